@@ -48,7 +48,7 @@ seed_provider:
       yield {
         span: entry.key.span,
         message: joinSentences(
-          `The setting ${entry.key.text} is deprecated.`,
+          `The setting ${entry.key.text} is deprecated, but it does not stop the node from starting.`,
           `Either Cassandra ${version.series} ignores it, or a later version will reject it.`,
         ),
         entities: [nodeSettingEntity(node, entry.key.text)],

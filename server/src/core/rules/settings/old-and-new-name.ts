@@ -91,7 +91,7 @@ seed_provider:
         effect: 'breaks-later',
         message: joinSentences(
           `${entry.key.text} and ${resolved.name} are two names for the same setting.`,
-          'The later line takes effect, and Cassandra 4.1 will not start with both.',
+          'In Cassandra 4.0, the later line takes effect. Cassandra 4.1 will not start with both names.',
         ),
         related: [{ span: newEntry.key.span, message: `the new name ${resolved.name} is set here` }],
         entities: [nodeSettingEntity(node, entry.key.text), nodeSettingEntity(node, resolved.name)],

@@ -61,7 +61,7 @@ seed_provider:
         span: entry.key.span,
         message: joinSentences(
           `The setting ${legacyName} was renamed to ${resolved.name}.`,
-          'Cassandra logs a warning about the old name at every start.',
+          'The old name still works, but Cassandra logs a warning about it at every start.',
         ),
         entities: [nodeSettingEntity(node, legacyName), nodeSettingEntity(node, resolved.name)],
         fixes: () => {

@@ -83,8 +83,8 @@ concurrent_reads: 64
         effect: isRejected ? 'refuses' : 'breaks-later',
         message: isRejected
           ? joinSentences(
-              `Cassandra will not start because ${key} is set twice,`,
-              'which `-Dcassandra.allow_duplicate_config_keys=false` does not allow.',
+              `Cassandra will not start because ${key} is set twice.`,
+              'The JVM option `-Dcassandra.allow_duplicate_config_keys=false` forbids duplicate keys.',
             )
           : joinSentences(
               `The key ${key} is set twice, and Cassandra uses the last value${formatValueAside(effective)}.`,

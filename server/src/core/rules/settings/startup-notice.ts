@@ -121,7 +121,10 @@ function* checkRaisedTimeouts(context: NoticeContext): Iterable<Violation> {
   for (const name of timeoutSettings) {
     const amount = knownValue(getStartupSettingAmount(config, name))
     if (amount === undefined || amount >= 10 || !isSettingSetInFile(config, name)) continue
-    const message = `Cassandra will raise ${getStartupSettingName(config, name)} to 10 ms, which is the minimum timeout.`
+    const message = joinSentences(
+      `The value of ${getStartupSettingName(config, name)} is below the minimum timeout.`,
+      'Cassandra will use the minimum of 10 ms instead.',
+    )
     yield createNotice(context, name, 'informs', message)
   }
 }
@@ -157,7 +160,7 @@ function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
       'allow_extra_insecure_udfs',
       'exposes',
       joinSentences(
-        'User-defined functions can call java.lang.System.',
+        'With allow_extra_insecure_udfs enabled, user-defined functions can call java.lang.System.',
         'Anyone who can create a function can stop the node or spy on it.',
       ),
     )

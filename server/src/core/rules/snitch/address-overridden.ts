@@ -15,8 +15,8 @@ export default defineRule({
   title: 'broadcast address that the snitch overrides',
   description: 'Reports Ec2MultiRegionSnitch on a node that sets broadcast_address or has a WireGuard interface.',
   rationale: joinSentences(
-    'Ec2MultiRegionSnitch gets the public address of the node from EC2 and broadcasts it to all nodes. It overrides',
-    'broadcast_address, so traffic to the node does not go through a WireGuard tunnel.',
+    'Ec2MultiRegionSnitch gets the public address of the node from EC2 and broadcasts it to all nodes.',
+    'The snitch overrides broadcast_address, so traffic to the node does not go through a WireGuard tunnel.',
   ),
   remedy: 'In a WireGuard mesh, use GossipingPropertyFileSnitch and broadcast the mesh address of the node.',
   errorMessages: ['EC2Snitch using publicIP as identifier: …'],
@@ -38,7 +38,9 @@ broadcast_address: 10.20.1.11
       span: (broadcast.kind === 'known' && broadcast.span) || findFactSpan(node.snitch) || node.span,
       message: joinSentences(
         msg`Ec2MultiRegionSnitch will broadcast the public address of node ${node}`,
-        broadcast.kind === 'known' ? msg`instead of ${broadcast.value}.` : 'instead of its mesh address.',
+        broadcast.kind === 'known'
+          ? msg`instead of its broadcast_address ${broadcast.value}.`
+          : 'instead of its mesh address.',
         tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
         'Use GossipingPropertyFileSnitch.',
       ),

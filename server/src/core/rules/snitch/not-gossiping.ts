@@ -22,8 +22,8 @@ export default defineRule({
     'and rack.',
   ),
   remedy: joinSentences(
-    'Use GossipingPropertyFileSnitch, with which each node gossips its own datacenter and rack. Keep the same',
-    'datacenter and rack names when you switch.',
+    'Use GossipingPropertyFileSnitch. Each node then tells the other nodes its own datacenter and rack.',
+    'Keep the same datacenter and rack names when you switch.',
   ),
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
@@ -56,8 +56,8 @@ endpoint_snitch: PropertyFileSnitch
         knownValue(first.snitch) === 'PropertyFileSnitch'
           ? msg`With PropertyFileSnitch, every node needs a topology file that lists all ${cluster.nodes.length} nodes.`
           : 'RackInferringSnitch takes the datacenter and rack from the second and third octets of the IP address.',
-        'With GossipingPropertyFileSnitch, each node configures only its own datacenter and rack.',
-        'Keep the same datacenter and rack names when you switch.',
+        'GossipingPropertyFileSnitch is easier to maintain, because each node sets only its own datacenter and rack.',
+        'If you switch, keep the same datacenter and rack names.',
       ),
       entities: [cluster],
     }

@@ -18,8 +18,8 @@ export default defineRule({
   title: 'prefer_local that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports `prefer_local=true` when it makes traffic bypass the WireGuard tunnel.',
-    'This happens when another node in the datacenter broadcasts a WireGuard address, but its',
-    'listen_address is outside the tunnel.',
+    'This happens when another node in the same datacenter has its broadcast address inside the tunnel',
+    'and its listen_address outside the tunnel.',
   ),
   rationale: joinSentences(
     'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',

@@ -24,18 +24,19 @@ export default defineRule({
   title: 'SimpleSnitch in a multi-datacenter cluster',
   description: joinSentences(
     'Reports SimpleSnitch in a cluster that needs a datacenter other than datacenter1.',
-    'Either a keyspace replicates to such a datacenter, or the cassandra-rackdc.properties',
-    'files and foretell.yaml together name several datacenters.',
+    'The rule applies if a keyspace replicates to such a datacenter. It also applies if Foretell finds',
+    'more than one datacenter name across foretell.yaml and the cassandra-rackdc.properties files.',
   ),
   rationale: joinSentences(
-    'SimpleSnitch puts every node in datacenter1, rack1, regardless of other files.',
+    'SimpleSnitch puts every node in datacenter datacenter1, rack rack1. It ignores cassandra-rackdc.properties.',
     'If a keyspace names any other datacenter, that datacenter has no nodes.',
     'Cassandra 4.0 and later reject the keyspace statement, and LOCAL_QUORUM requests never succeed.',
   ),
   remedy: joinSentences(
-    'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties. A node',
-    'with data will not start if its datacenter or rack changes. On such nodes, set `dc=datacenter1` and `rack=rack1`',
-    'when you change the snitch, and build the other datacenters from new nodes.',
+    'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
+    'A node with data will not start if its datacenter or rack changes.',
+    'When you change the snitch of such a node, set `dc=datacenter1` and `rack=rack1` in that file.',
+    'Build the other datacenters from new nodes.',
   ),
   errorMessages: [
     'Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …',
@@ -67,11 +68,11 @@ endpoint_snitch: SimpleSnitch
       span: isFromVariable ? dcSpan : (findFactSpan(first.snitch) ?? first.span),
       message: joinSentences(
         msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
-        'because SimpleSnitch puts every node in datacenter1, rack1.',
+        'because SimpleSnitch puts every node in datacenter datacenter1, rack rack1.',
         isFromVariable
           ? 'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.'
           : 'On new nodes, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
-        'Nodes that already have data must stay in datacenter1, rack1.',
+        'Nodes that already have data must stay in datacenter1 and rack1.',
       ),
       related: [
         ...[...datacenters.values()]

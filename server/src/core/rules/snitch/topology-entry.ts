@@ -27,9 +27,9 @@ export default defineRule({
     'Applies only when the snitch reads that file.',
   ),
   rationale: joinSentences(
-    'With PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0), a node will not start if the file has',
-    'neither an entry for its broadcast address nor a default. A value that is not in the form `DC:RACK` silently',
-    'becomes `default:default`.',
+    'PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0) reads cassandra-topology.properties.',
+    'A node will not start if that file has no entry for its broadcast address and no `default` entry.',
+    'If a value is not in the form `DC:RACK`, Cassandra silently uses `default` as the datacenter and rack name.',
   ),
   remedy: 'Add one line per node in the form `ADDRESS=DC:RACK`, and use the same file on all nodes.',
   errorMessages: [
@@ -83,8 +83,9 @@ endpoint_snitch: PropertyFileSnitch
         span: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
         effect: 'refuses',
         message: joinSentences(
-          msg`Node ${node} will not start because this file has no entry for ${ownAddress} and no default.`,
-          msg`Add ${code(`${ownAddress}=DC:RACK`)}.`,
+          msg`Node ${node} will not start because this file has no entry for its address ${ownAddress}`,
+          'and no `default` entry.',
+          msg`Add ${code(`${ownAddress}=DC:RACK`)}, where DC and RACK are the datacenter and rack of the node.`,
         ),
         entities: [fileEntity(file)],
         relatedEntities: [node],
@@ -96,7 +97,7 @@ endpoint_snitch: PropertyFileSnitch
         effect: 'breaks-later',
         message: joinSentences(
           msg`The value ${code(entry.value.trim())} is not in the form \`DC:RACK\`,`,
-          msg`so Cassandra will use the location \`default:default\` for ${entry.key}.`,
+          msg`so Cassandra will use \`default:default\` as the datacenter and rack of ${entry.key}.`,
           'Set both the datacenter and the rack.',
         ),
         entities: [settingEntity(topology, entry.key)],

@@ -68,7 +68,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span,
         message: joinSentences(
           `Cassandra${versionSuffix} will reject this statement because of a syntax error at ${tokenText}.`,
-          `Expected ${result.expected}.`,
+          isTrailingComma(result) ? 'Remove the comma before `}`.' : `Expected ${result.expected}.`,
         ),
         entities: [statementEntity(parsed, getStatementName(statement))],
         fixes: () => buildFixes(statement, result, span),
@@ -76,6 +76,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     }
   },
 })
+
+function isTrailingComma({ expected }: CqlSyntaxError): boolean {
+  return expected.startsWith('no comma')
+}
 
 /** Identifies a statement by its first words, which say what it creates or alters. */
 function getStatementName({ span }: CqlStatement): string {
@@ -107,8 +111,7 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
     const newText = toSingleQuoted(token)
     return [buildWholeMapFix(statement, `Replace with ${newText}`, { span, newText })]
   }
-  if (error.expected.startsWith('no comma'))
-    return [{ title: 'Remove the comma', safe: true, edits: [{ span, newText: '' }] }]
+  if (isTrailingComma(error)) return [{ title: 'Remove the comma', safe: true, edits: [{ span, newText: '' }] }]
   if (token.startsWith('#'))
     return [
       {

@@ -33,7 +33,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Foretell ignores the parts of foretell.yaml that it cannot understand.',
-    'It does not check an invalid entry under `assertions`.',
+    'If an entry under `assertions` is invalid, Foretell cannot tell whether that assertion passes.',
     'If an entry that should hide a finding is invalid, Foretell still reports the finding.',
   ),
   remedy:

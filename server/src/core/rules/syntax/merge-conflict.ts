@@ -15,7 +15,7 @@ export default defineRule({
   rationale: joinSentences(
     'The file contains two versions of the same lines, with conflict markers between them.',
     'Cassandra will not start with such a cassandra.yaml.',
-    'In other kinds of files, the program that reads the file does not get either version as it was intended.',
+    'Other kinds of files will not work as either version intended.',
   ),
   remedy: 'Resolve the conflict, and remove the conflict markers.',
   errorMessages: ['Invalid yaml: …'],

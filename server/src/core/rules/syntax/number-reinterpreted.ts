@@ -48,7 +48,10 @@ seed_provider:
       if (number === undefined) continue
       yield {
         span: value.span,
-        message: `YAML reads ${code(value.text)} as ${number}. Use a plain decimal number for the intended value.`,
+        message: joinSentences(
+          `Cassandra will use ${number}, because that is how YAML reads ${code(value.text)}.`,
+          'Write the value that you want as a decimal number without leading zeros, underscores or colons.',
+        ),
         entities: [settingEntity(parsed, key.text)],
         fixes: () => [
           { title: `Replace with ${number}`, safe: true, edits: [replaceSpan(value.span, String(number))] },

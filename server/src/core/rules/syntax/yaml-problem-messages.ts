@@ -25,7 +25,7 @@ const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
     'YAML reads this as a tag, but its prefix (handle) is not defined. Quote a value that starts with `!`.',
   'unknown-tag': 'YAML reads this as a tag, but the tag is unknown. Quote a value that starts with `!`.',
   'undefined-alias':
-    'YAML reads `*name` as a reference to an anchor `&name`, which is not defined. Quote a value that starts with `*`.',
+    'This value starts with `*`, so YAML reads it as a reference to an anchor that is not defined. Quote the value.',
   'recursive-alias': 'This alias (`*name`) is inside the value that it refers to.',
   'merge-without-block': 'The merge key `<<` needs a mapping, but this value is not one.',
   'list-entry-expected': 'A list entry is expected here. Check the indentation.',

@@ -31,7 +31,7 @@ export default defineRule({
 cluster_name: prod
 num_tokens: 16
 listen_address: *eth0
-#               ^^^^^ error[syntax/yaml-unreadable]: Quote a value
+#               ^^^^^ error[syntax/yaml-unreadable]: Quote the value
 commitlog_sync: periodic
 partitioner: a: b
 #             ^ error[syntax/yaml-unreadable]: second colon

@@ -18,10 +18,9 @@ export default defineRule({
   title: 'request timeouts that depend on synchronized clocks',
   description: 'Reports `cross_node_timeout: true` in Cassandra versions before 4.0.',
   rationale: joinSentences(
-    'With cross_node_timeout, a replica measures the age of a request from the timestamp of the sender.',
-    'If the clock of the sender is behind by more than the timeout, the replica drops every request from it.',
-    'If the clock of the sender is ahead, the replica ignores the timestamp and measures from',
-    'the arrival of the request.',
+    'With cross_node_timeout, a replica measures the age of a request from a timestamp that the sending node sets.',
+    'If the clock of that node is behind by more than the timeout, the replica drops every request from that node.',
+    'If the clock is ahead, the replica ignores the timestamp and measures from the arrival of the request.',
   ),
   remedy: 'Run NTP or chrony on every node, and monitor the clock offset.',
   errorMessages: ['… messages were dropped in last … ms: … internal and … cross node'],
@@ -44,8 +43,9 @@ cross_node_timeout: true
     yield {
       span: setting.span,
       message: joinSentences(
-        `With cross_node_timeout, ${describeNode(node)} expires requests by the timestamp of the sender,`,
-        'so clock skew can cause timeouts. Run NTP or chrony on every node.',
+        `With cross_node_timeout, ${describeNode(node)} measures the age of a request`,
+        'from a timestamp that the sending node sets.',
+        'If the clocks of the nodes differ, requests can time out. Run NTP or chrony on every node.',
       ),
       entities: [nodeSettingEntity(node, 'cross_node_timeout')],
       relatedEntities: [node],

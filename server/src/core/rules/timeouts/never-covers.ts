@@ -118,10 +118,11 @@ function createViolation(node: Node, { description, setting, millis }: TimeoutOv
   return {
     span: timeout?.span ?? node.span,
     message: joinSentences(
-      `${description} will always time out on node ${node.name}. Their round trips take ${needed},`,
+      `${description} will always time out on node ${node.name}.`,
+      `The round trips of one transaction take ${needed} in total,`,
       `but ${getNodeSettingName(node, setting)} is ${formatDuration(timeout?.value ?? 0)}.`,
-      'Raise the timeout to several times the total of the round trips,',
-      'or use LOCAL_SERIAL if a single datacenter makes all updates.',
+      'Raise the timeout to several times that total.',
+      'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead.',
     ),
     entities: [nodeSettingEntity(node, setting)],
   }

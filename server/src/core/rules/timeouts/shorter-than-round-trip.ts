@@ -37,7 +37,7 @@ export default defineRule({
   title: 'timeout that is too short for the cross-datacenter round trip',
   description: joinSentences(
     'Reports a request or connection timeout that is too short for requests that wait for another datacenter.',
-    'A timeout is too short if it is at most twice the round trip to that datacenter.',
+    'A timeout is too short if one round trip to that datacenter takes half of the timeout or more.',
     'Uses the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),
   rationale: joinSentences(

@@ -24,12 +24,12 @@ export default defineRule({
   title: 'new nodes whose join order matters for token allocation',
   description: joinSentences(
     'Reports a datacenter whose new nodes must join in a certain order.',
-    'Token allocation fails if they join before the ring has enough racks.',
+    'Token allocation fails if the nodes join before the ring has enough racks.',
     'Uses the `state` of nodes and datacenters in foretell.yaml to tell which nodes are new.',
   ),
   rationale: joinSentences(
-    'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails while the',
-    'ring has exactly two racks. No more nodes can join those two racks until a third rack has joined.',
+    'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails if the ring has exactly two racks.',
+    'Those racks cannot get more nodes until a node joins in a third rack.',
     'The first node of a rack can always join.',
   ),
   remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
@@ -90,9 +90,9 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
     yield {
       span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
       message: joinSentences(
-        msg`While only ${rackRange} of datacenter ${datacenter.name} are in the ring,`,
-        'more nodes will fail to join those racks.',
+        msg`New nodes of datacenter ${datacenter.name} can fail to join if they start in the wrong order.`,
         msg`Token allocation for RF ${rf} needs ${rf} racks.`,
+        msg`While only ${rackRange} are in the ring, no more nodes can join those racks.`,
         msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
       ),
       entities: [datacenter],

@@ -35,7 +35,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Check the replication factors of all keyspaces in the datacenter.',
-    'If none is higher than the number of racks, set',
+    'If no replication factor is higher than the number of racks, set',
     'allocate_tokens_for_local_replication_factor to the number of racks. Otherwise, add a rack.',
   ),
   errorMessages: [
@@ -97,8 +97,8 @@ allocate_tokens_for_local_replication_factor: 3
       message: joinSentences(
         describeJoinFailure(rejected, nodes),
         msg`Token allocation for RF ${rf} needs ${rf} racks, but datacenter ${name} has ${racks.length} racks.`,
-        msg`Add a rack, or set ${tokenAllocationRfSetting} to ${code(racks.length)} if no`,
-        'keyspace has a higher RF there.',
+        msg`Add a rack. Or, if no keyspace has an RF above ${racks.length} in this datacenter,`,
+        msg`set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
       ),
       related: racks.slice(0, 5).flatMap(rack => {
         const rackFact = rack.nodes[0]!.location.rack

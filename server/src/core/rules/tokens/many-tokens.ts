@@ -20,7 +20,7 @@ export default defineRule({
   rationale: joinSentences(
     'Each token makes a node share token ranges with its neighbors on the ring.',
     'With 256 tokens, a node shares ranges with every node in the other racks.',
-    'If any two nodes in different racks are down, some data then has no quorum.',
+    'As a result, some data has no quorum whenever two nodes in different racks are down.',
     'Repair and streaming are also split into many small ranges.',
   ),
   remedy: joinSentences(
@@ -53,8 +53,8 @@ cassandra: "4.1"
     yield {
       span: first.span,
       message: joinSentences(
-        msg`With ${tokens} tokens, a node shares token ranges with up to ${maxNeighbors} other nodes.`,
-        'If the node and any one of those nodes are down, some data has two replicas down.',
+        msg`With ${tokens} tokens per node, a node shares data with up to ${maxNeighbors} other nodes.`,
+        'If two nodes that share data are down, two replicas of that data are unavailable.',
         'You can change num_tokens only by migrating to a new datacenter.',
       ),
       related: rest

@@ -80,7 +80,7 @@ allocate_tokens_for_local_replication_factor: 3
           msg`[Node|Nodes] ${nodes} [picks|pick] tokens at random.`,
           msg`With only ${pluralize(tokens, 'token')} per node,`,
           msg`some nodes will get ${effect === 'costs' ? 'more' : 'much more'} data than others.`,
-          msg`Before nodes join, set ${getAllocationSetting(cluster.version.series)} or initial_token.`,
+          msg`Set ${getAllocationSetting(cluster.version.series)} or initial_token before a node joins the cluster.`,
         ),
         related: rest
           .slice(0, 20)

@@ -18,7 +18,10 @@ export default defineRule({
     'Tokens must be unique in the whole cluster, across all datacenters.',
     'The second node that claims a token fails to bootstrap.',
   ),
-  remedy: 'Give each node unique tokens. In an additional datacenter, offset the tokens by a small amount.',
+  remedy: joinSentences(
+    'Give each node unique tokens.',
+    'In an additional datacenter, shift the tokens by a small amount from those of the existing datacenters.',
+  ),
   errorMessages: ['Bootstrapping to existing token … is not allowed (decommission/removenode the old node first).'],
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],
   supersededBy: [supersededByOutOfRange],

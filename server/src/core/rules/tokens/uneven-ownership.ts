@@ -85,7 +85,8 @@ initial_token: -9223372036854775808
       message: joinSentences(
         msg`Node ${largest.name} owns ${formatDecimal(share)} % of the token ring in datacenter ${datacenter.name},`,
         msg`but the average is ${formatDecimal(mean)} %.`,
-        'If the nodes have not joined yet, space the tokens evenly.',
+        'This node will store more data and serve more requests than the average node.',
+        'If the nodes have not joined yet, space their initial_token values evenly.',
       ),
       entities: [datacenter],
       relatedEntities: [largest, nodeSettingEntity(largest, 'initial_token')],

@@ -21,7 +21,7 @@ export default defineRule({
   description: joinSentences(
     'Reports two datacenters that have the same replication factor for a keyspace but different layouts.',
     'Either their numbers of racks differ, or one has more than twice as many nodes.',
-    'Skips datacenters that have a `state`, or a `role` other than `operational`, in foretell.yaml.',
+    'Skips a datacenter if foretell.yaml gives it any `state`, or gives it a `role` other than `operational`.',
   ),
   rationale: joinSentences(
     'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',
@@ -65,8 +65,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       yield {
         span: other.span,
         message: joinSentences(
-          msg`Datacenters ${first} (${describeTopology(first)}) and ${other} (${describeTopology(other)})`,
-          'have the same replication factor, but a rack failure or a failover will affect them differently.',
+          msg`Datacenter ${first} has ${describeTopology(first)}, but ${other} has ${describeTopology(other)}.`,
+          'A rack failure or a failover will affect them differently, although they have the same replication factor.',
           'Give them the same number of racks and about the same number of nodes.',
         ),
         related: [{ span: first.span, message: msg`datacenter ${first} has ${describeTopology(first)}` }],

@@ -45,8 +45,9 @@ rack=r1
         span: zones[0]!.span,
         message: joinSentences(
           msg`Datacenters ${zones} are availability zones of one region.`,
+          'If a zone is down, LOCAL_QUORUM will fail in its datacenter.',
           'With the region as the datacenter and the zones as racks, LOCAL_QUORUM can tolerate one zone down.',
-          'Use that layout only for new clusters.',
+          'Make this change only in a new cluster that has no data yet.',
         ),
         related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),
         entities: zones,

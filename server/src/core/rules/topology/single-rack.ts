@@ -58,7 +58,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       message: joinSentences(
         msg`All ${nodes.length} nodes of datacenter ${name} are in rack ${racks[0]!}.`,
         msg`Cassandra cannot spread the ${String(maxRf)} replicas across racks,`,
-        'so one rack failure may take down all of them.',
+        'so one rack failure may take down all replicas.',
       ),
       entities: [datacenter],
     }

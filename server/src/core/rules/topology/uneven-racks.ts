@@ -16,8 +16,7 @@ export default defineRule({
   title: 'racks with different numbers of nodes',
   description: joinSentences(
     'Reports a datacenter whose racks have different numbers of nodes.',
-    'Applies when a keyspace has at least as many replicas as the datacenter has racks, but',
-    'fewer replicas than it has nodes.',
+    'Applies when a keyspace has a replica in every rack, but its RF is lower than the number of nodes.',
   ),
   rationale: joinSentences(
     'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
@@ -79,10 +78,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       effect: ratio >= 2 ? 'breaks-later' : 'costs',
       message: joinSentences(
         msg`In datacenter ${name}, rack ${smallest} has ${pluralize(smallest.nodes.length, 'node')},`,
-        msg`but rack ${largest} has ${String(largest.nodes.length)}.`,
+        msg`but rack ${largest} has ${String(largest.nodes.length)} nodes.`,
         'Each rack stores a replica of all data,',
         msg`so a node in rack ${smallest} holds up to ${formatDecimal(ratio)} times as much data`,
-        'as a node in the larger rack.',
+        msg`as a node in rack ${largest}.`,
       ),
       entities: [datacenter],
     }
