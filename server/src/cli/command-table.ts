@@ -27,7 +27,7 @@ const outputFile = value('FILE', 'Write to this file instead of standard output'
 
 const workspaceOptions = {
   cassandra: {
-    ...value('VERSION', 'Cassandra version to assume, such as 4.1 or 4.1.10'),
+    ...value('VERSION', 'Cassandra version to assume, either exact (such as 4.1.10) or a release series'),
     suggestions: allVersionSeries,
   },
   config: value('FILE', 'Use this foretell.yaml instead of searching for one'),
@@ -37,7 +37,8 @@ const workspaceOptions = {
 export const scenarioOptions = {
   replication: value(
     'SPEC',
-    'Replication to use instead of the schema, such as "dc1:3,dc2:2", "3" or "SimpleStrategy:3"',
+    'Replication to assume instead of the one in the schema, such as "dc1:3,dc2:2", ' +
+      '"3" (RF 3 in every datacenter) or "SimpleStrategy:3"',
   ),
   keyspace: value('NAME', 'Only this keyspace'),
   level: value('LEVEL', 'Only this consistency level'),
@@ -146,7 +147,11 @@ export const commandTable = {
     maxPositionals: Number.POSITIVE_INFINITY,
     options: {
       lose: {
-        ...value('TARGET', 'What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME or a unique name'),
+        ...value(
+          'TARGET',
+          'What is down: node:NAME, rack:DC/RACK, dc:NAME, gateway:NAME, or tunnel:A/B for the tunnel between ' +
+            'hosts A and B. You can omit the prefix if the name is unique',
+        ),
         multiple: true,
       },
       for: value('DURATION', 'How long the outage lasts, such as 90s, 30m, 6h or 10d'),
@@ -192,12 +197,18 @@ export const commandTable = {
     requiredArgument: 'procedure',
     listFirstArguments: () => allProcedures.map(({ name }) => name),
     options: {
-      to: value('VALUE', 'New value, such as a version or a port. See the procedures below'),
+      to: value('VALUE', 'New value, such as a version or a port. Each procedure below shows an example'),
       dc: value('NAME', 'Datacenter to change'),
       node: value('NAME', 'Node to change'),
       keyspace: value('NAME', 'Keyspace to change'),
       new: {
-        ...value('HOST', 'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. The endpoint is its address outside the tunnels'),
+        ...value(
+          'HOST',
+          'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. NAME is your name for the host. ' +
+            'ADDRESS is its IP address in the cluster (with WireGuard, its tunnel address). ' +
+            'RACK is its Cassandra rack, left empty for add-site. ' +
+            'ENDPOINT is optional: the address outside the tunnels that WireGuard peers connect to, without a port',
+        ),
         multiple: true,
       },
       format: format('pretty', 'markdown', 'json'),
@@ -219,7 +230,10 @@ export const commandTable = {
       'num-tokens': { ...integer(1, 1536, 'Tokens per node'), defaultValue: 16 },
       factor: { ...integer(1, 100, 'Replication factor in the datacenter'), defaultValue: 3 },
       dc: { ...value('NAME', 'Name of the datacenter'), defaultValue: 'dc1' },
-      seed: { ...integer(0, Number.MAX_SAFE_INTEGER, 'Random seed for the first tokens'), defaultValue: 1 },
+      seed: {
+        ...integer(0, Number.MAX_SAFE_INTEGER, 'Seed of the random number generator that picks the first tokens'),
+        defaultValue: 1,
+      },
       format: format('pretty', 'json'),
     },
     examples: ['foretell tokens --nodes 6 --racks 3 --num-tokens 8'],

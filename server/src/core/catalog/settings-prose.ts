@@ -82,10 +82,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Give each cluster its own name, because two clusters with the default name will merge if they meet.',
   ],
   num_tokens: [
-    'The number of tokens (vnodes) of this node, which sets its share of the data and its number of token ranges.',
-    'It cannot be changed after the node has joined.',
+    'The number of tokens (vnodes) of this node. More tokens give it more token ranges and a larger share of the data.',
+    'The number cannot be changed after the node has joined.',
     'Since 4.0, the default file sets 16 tokens and allocates them for replication factor 3.',
-    'With fewer tokens, fewer pairs of nodes cause an outage when they are down together.',
+    'With fewer tokens, two nodes that are down together are less likely to cause an outage.',
   ],
   initial_token: [
     'A comma-separated list of tokens that this node takes instead of automatically chosen ones.',
@@ -237,8 +237,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   hinted_handoff_throttle: [
     'The maximum amount of hints per second that a returning node receives from all other nodes together.',
-    'Each node sends an equal share, so each sends more slowly in a larger cluster.',
-    'Under a heavy write load, delivery takes longer than the outage did. Raise the limit before the nodes return.',
+    'The sending nodes share this limit equally, so each one sends more slowly in a larger cluster.',
+    'Under a heavy write load, delivering the hints takes longer than the outage lasted.',
+    'In that case, raise the limit before the nodes return.',
   ],
   max_hints_delivery_threads: [
     'The number of nodes to which this node delivers hints at the same time.',
@@ -261,8 +262,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Whether a node that is being decommissioned hands its stored hints over to other nodes.',
   ],
   batchlog_replay_throttle: [
-    'The maximum amount of logged batches that is replayed per second.',
-    'Cassandra divides it by the number of nodes and rounds down to whole KiB. A result of 0 means no limit.',
+    'The maximum rate at which the whole cluster replays logged batches.',
+    'Each node divides this rate by the number of nodes and rounds down to whole KiB. A result of 0 means no limit.',
   ],
   commitlog_sync: [
     'When the commit log is synced to disk, which makes a write durable on this node.',
@@ -352,7 +353,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   stream_throughput_outbound: [
     'The maximum rate at which this node streams data to all other nodes together, or 0 for no limit.',
-    'The old name of this setting uses Mbit/s and the new name uses MiB/s. For comparison, 200 Mbit/s is 25 MB/s.',
+    'The old name, stream_throughput_outbound_megabits_per_sec, uses Mbit/s. The new name uses MiB/s.',
+    'For comparison, 200 Mbit/s is 25 MB/s.',
   ],
   inter_dc_stream_throughput_outbound: [
     'The maximum rate at which this node streams data to other datacenters, or 0 for no limit.',
@@ -367,7 +369,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   streaming_keep_alive_period: [
     'How often a streaming session sends a keep-alive message. A session that stalls for two periods fails.',
-    'Set it higher than the longest pause of a tunnel during rekeying.',
+    'Set the period higher than the longest time for which a tunnel carries no traffic while it renews its keys.',
   ],
   streaming_connections_per_host: [
     'The number of streaming connections to each other node.',
@@ -390,13 +392,14 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   cas_contention_timeout: [
     'How long a lightweight transaction keeps retrying when it competes with others for the same partition.',
     'With paxos_variant `v2`, the prepare and propose phases must finish within this time.',
-    'With `v1`, the whole transaction must finish within write_request_timeout.',
+    'With paxos_variant `v1`, write_request_timeout limits the whole transaction.',
   ],
   truncate_request_timeout: ['How long a coordinator waits for `TRUNCATE`, which needs a response from every node.'],
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],
   internode_timeout: [
-    'Whether a replica drops requests that have already timed out, based on the time when the coordinator sent them.',
-    'It requires synchronized clocks. By default, it is on from 4.0 onward.',
+    'Whether a replica counts the timeout of a request from the time when the coordinator sent the request.',
+    'The replica drops requests that have already timed out. The clocks of all nodes must be synchronized for this.',
+    'By default, it is on from 4.0 onward.',
   ],
   slow_query_log_timeout: ['The duration above which a query is logged as slow, or 0 to log no slow queries.'],
   phi_convict_threshold: [
@@ -488,7 +491,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   memtable_cleanup_threshold: [
     'The fraction of memtable memory in use at which the largest memtable is flushed.',
-    'It is deprecated, because Cassandra derives it from memtable_flush_writers.',
+    'This setting is deprecated, because Cassandra calculates the fraction from memtable_flush_writers.',
   ],
   memtable: ['The named memtable configurations that tables can choose from.'],
   key_cache_size: [
@@ -563,6 +566,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   dynamic_snitch_badness_threshold: [
     'How much worse the latency score of the nearest replica must be before reads go to another replica.',
+    'The value is a fraction of the best score.',
   ],
   user_defined_functions_enabled: [
     'Whether users may create user-defined functions (UDFs) in CQL.',
@@ -794,8 +798,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   group_by_enabled: ['Whether queries may use `GROUP BY`.'],
   hint_window_persistent_enabled: [
-    'Whether the hint window for a node starts at its oldest undelivered hint, so that restarts do not reset it.',
-    'While hints older than the window are waiting for delivery, no hints are stored if that node goes down again.',
+    'Whether the hint window (max_hint_window) for a node starts at the oldest undelivered hint for that node.',
+    'If so, restarting that node does not reset the window.',
+    'If the node goes down again while its undelivered hints are older than the window, no new hints are stored.',
   ],
   internode_application_receive_queue_reserve_endpoint_capacity: [
     'The reserve memory for incoming messages from one node, used when the queue of a connection is full.',
@@ -808,7 +813,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   internode_application_send_queue_reserve_global_capacity: [
     'The reserve memory for outgoing messages to all nodes together, used when the queue of a connection is full.',
-    'When it is used up, messages are dropped. It must be large enough that an unreachable datacenter cannot fill it.',
+    'When the reserve is used up, messages are dropped.',
+    'The reserve must be large enough that messages to an unreachable datacenter cannot fill it.',
   ],
   listen_interface_prefer_ipv6: ['Whether the node uses an IPv6 address if listen_interface has several addresses.'],
   rpc_interface_prefer_ipv6: ['Whether the node uses an IPv6 address if rpc_interface has several addresses.'],
@@ -823,11 +829,13 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Whether client requests are limited to native_transport_max_requests_per_second.',
   ],
   native_transport_max_request_data_in_flight: [
-    'The maximum total size of the client requests in progress. Further requests wait or are rejected.',
+    'The maximum total size of the client requests in progress.',
+    'Further requests wait, or are rejected if the connection uses the THROW_ON_OVERLOAD option.',
     'The default is a tenth of the heap.',
   ],
   native_transport_max_request_data_in_flight_per_ip: [
-    'The maximum total size of the requests in progress from one IP address. Further requests wait or are rejected.',
+    'The maximum total size of the requests in progress from one IP address.',
+    'Further requests wait, or are rejected if the connection uses the THROW_ON_OVERLOAD option.',
     'The default is a fortieth of the heap.',
   ],
   non_partition_restricted_index_query_enabled: [
@@ -837,7 +845,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often expired messages are dropped from the queue to another node. It is only used in 3.x.',
   ],
   otc_coalescing_enough_coalesced_messages: [
-    'The number of queued messages at which they are sent without waiting for more. It is only used in 3.x.',
+    'How many messages must be queued before the node sends them without waiting for more. It is only used in 3.x.',
   ],
   otc_coalescing_window_us: [
     'How long messages to another node are collected before they are sent together. It is only used in 3.x.',
@@ -846,8 +854,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How far commit log syncs may fall behind before writes have to wait, when commitlog_sync is `periodic`.',
   ],
   prefer_local_connections: [
-    'Whether this node connects to nodes in the same datacenter at their local addresses.',
-    'Enable it only if the local addresses are reachable without the tunnel.',
+    'Whether this node connects to nodes in the same datacenter at their local addresses (listen_address).',
+    'Enable it only if those addresses are reachable without the tunnel.',
   ],
   read_before_write_list_operations_enabled: [
     'Whether users may run list operations that need a read before the write, such as setting an element by index.',
@@ -878,7 +886,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   traverse_auth_from_root: [
     'The order in which permissions are looked up.',
-    '`true` checks all keyspaces, then the keyspace, then the table. `false` starts at the table.',
+    'With `true`, Cassandra first checks permissions on `ALL KEYSPACES`, then on the keyspace, then on the table.',
+    'With `false`, it starts at the table.',
   ],
   uncompressed_tables_enabled: ['Whether users may create tables without compression.'],
   use_statements_enabled: ['Whether clients may run `USE` statements.'],

@@ -1,6 +1,6 @@
 /** Parses the options that describe a planned change. The command line and the editor use the same options. */
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { code } from '../format/message-template.ts'
+import { code, joinSentences } from '../format/message-template.ts'
 import { parseIpAddress } from '../ip/ip-network.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
@@ -19,7 +19,11 @@ export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: Pl
     const host = parseNewHost(text)
     if (!host)
       return err(
-        `Invalid --new "${text}". Expected NAME=ADDRESS,RACK,ENDPOINT, such as db7=10.20.3.11,r1,198.51.100.71.`,
+        joinSentences(
+          `Invalid --new "${text}". Expected NAME=ADDRESS,RACK,ENDPOINT, such as db7=10.20.3.11,r1,198.51.100.71.`,
+          'These are the name of the host, its IP address in the cluster, its Cassandra rack,',
+          'and the address that its WireGuard peers connect to.',
+        ),
       )
     hosts.push(host)
   }

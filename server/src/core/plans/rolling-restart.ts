@@ -48,7 +48,11 @@ export function listRestartPreconditions({ cluster }: PlanClusterState): readonl
   return [
     { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
     affected.length === 0
-      ? { description: 'Client requests succeed while any one restart batch is down.', isMet: true }
+      ? {
+          description:
+            'Foretell predicts that client requests will succeed while any one batch of nodes is restarting.',
+          isMet: true,
+        }
       : {
           description: joinSentences(
             'Client requests must succeed while any one node is down.',

@@ -20,10 +20,13 @@ export function buildOutagePrecondition(
   subject: string,
   targets: readonly string[],
 ): PlanPrecondition {
-  const description = `Client requests succeed while ${subject} is down.`
   const requirement = `Client requests must succeed while ${subject} is down.`
   const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
-  if (!result.ok) return { description, verifyWith: 'nodetool status' }
+  if (!result.ok)
+    return {
+      description: joinSentences(requirement, 'Foretell cannot simulate this outage.'),
+      verifyWith: 'nodetool status',
+    }
   const { lines, scenario } = result.value.pages[0]!
   // A result that rests on an assumed replication neither passes nor fails a plan.
   const isAssumed = ({ results }: SimulationSummaryLine) =>
@@ -35,7 +38,7 @@ export function buildOutagePrecondition(
   if (certain) return { description: joinSentences(requirement, certain.says), isMet: false }
   const uncertain = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
   if (uncertain) return { description: joinSentences(requirement, uncertain.says) }
-  return { description, isMet: true }
+  return { description: `Foretell predicts that client requests will succeed while ${subject} is down.`, isMet: true }
 }
 
 /** Returns the most urgent recovery advice for an outage, such as the time within which no repair is needed. */

@@ -53,8 +53,8 @@ export const createSeedRemovalStep = (nodes: readonly Node[]): PlanStep => ({
   },
   actions: buildSeedReloadActions,
   outOfOrder: joinSentences(
-    'Without this step, a node that starts later contacts seeds that no longer exist.',
-    'It will not start unless it reaches another node.',
+    'Without this step, the seed lists will name nodes that no longer exist.',
+    'A node that starts later will fail to start unless it reaches at least one running node.',
   ),
 })
 
@@ -96,13 +96,16 @@ export const createDecommissionStep = (nodes: readonly Node[], removal?: Datacen
       kind: 'do',
       instruction: joinSentences(
         msg`Wait until ${code('nodetool status')} no longer lists [node|nodes] ${nodes}.`,
-        'Only then stop Cassandra there and remove the files.',
+        'Only then stop Cassandra on each decommissioned node and remove its configuration files.',
       ),
     },
     ...buildTunnelSyncActions(after.cluster.mesh?.interfaces ?? [], 'each remaining host'),
     ...(removal?.actions(after) ?? []),
   ],
-  outOfOrder: 'If you remove the files and tunnels first, the node keeps running but cannot hand over its data.',
+  outOfOrder: joinSentences(
+    'If you remove the configuration files and tunnels of a node before you decommission it,',
+    'the node will keep running but cannot hand over its data.',
+  ),
 })
 
 function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): readonly PlanStepAction[] {

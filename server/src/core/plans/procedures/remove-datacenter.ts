@@ -38,8 +38,8 @@ export const removeDatacenterProcedure: Procedure = {
     return ok({
       title: `Remove datacenter ${datacenter}`,
       rationale: joinSentences(
-        'If you remove the nodes or their files first, consistency levels still count the datacenter.',
-        'QUORUM then waits for replicas that no longer exist.',
+        'Consistency levels count the datacenter for as long as keyspaces have replicas in it.',
+        'If you remove its nodes or their configuration first, QUORUM will wait for replicas that no longer exist.',
       ),
       steps: [
         createMoveClientsStep(datacenter, successor),
@@ -150,14 +150,17 @@ const createDropReplicasStep = (datacenter: string): PlanStep => ({
         `Also remove datacenter ${datacenter} from the replication of every other keyspace.`,
         '`DESCRIBE SCHEMA` lists the keyspaces.',
         requiresAuthEverywhere(state) &&
-          `Keep RF 1 in ${datacenter} for ${code('system_auth')}, which needs replicas in every datacenter with nodes.`,
+          joinSentences(
+            `The exception is keyspace ${code('system_auth')}, which needs replicas in every datacenter with nodes.`,
+            `Keep its RF at 1 in ${datacenter}.`,
+          ),
       ),
     },
   ],
   outOfOrder: joinSentences(
     `Without this step, keyspaces still have replicas in datacenter ${datacenter}.`,
     'Each leaving node then streams its data to the remaining nodes of that datacenter.',
-    'In 4.0 and later, `nodetool decommission` eventually fails',
-    'with "Not enough live nodes to maintain replication factor".',
+    'In 4.0 and later, `nodetool decommission` fails once too few nodes would remain.',
+    'The error is "Not enough live nodes to maintain replication factor".',
   ),
 })

@@ -91,7 +91,7 @@ const createReplaceStep = (name: string, address: string): PlanStep => ({
   ],
   outOfOrder: joinSentences(
     'The new node will not start if it is in its own seed list or has `auto_bootstrap: false`.',
-    'It logs "Replacing a node without bootstrapping risks invalidating consistency guarantees".',
+    'In both cases, it logs "Replacing a node without bootstrapping risks invalidating consistency guarantees".',
   ),
 })
 
@@ -115,6 +115,9 @@ const createRemoveFlagStep = (name: string): PlanStep => ({
     if (path !== undefined) drafts.write(path, readWithoutFlag(drafts, path))
     return drafts.contents
   },
-  actions: () => [{ kind: 'do', instruction: `From now on, start node ${name} without this JVM option.` }],
-  outOfOrder: 'If the older option replace_address is still set, the node will fail at its next start.',
+  actions: () => [
+    { kind: 'do', instruction: `From now on, start node ${name} without the JVM option replace_address_first_boot.` },
+  ],
+  outOfOrder:
+    'If you used the older option replace_address instead and leave it set, the node will fail at its next start.',
 })

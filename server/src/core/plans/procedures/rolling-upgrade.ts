@@ -107,8 +107,8 @@ const createPreparationStep = (from: VersionSeries): PlanStep => ({
     },
   ],
   outOfOrder: joinSentences(
-    `SSTables from versions before ${from} may be too old for the new version.`,
-    'A schema disagreement will not resolve while the nodes run different versions.',
+    `Without this step, SSTables from versions before ${from} may be too old for the new version to read.`,
+    'Also, if nodes disagree on the schema, they will not agree again while they run different Cassandra versions.',
   ),
 })
 
@@ -148,13 +148,13 @@ function createUpgradeSteps(
         {
           kind: 'restart',
           batches: group,
-          instruction: `Install Cassandra ${target.series} and the new files while each node is stopped.`,
+          instruction: `Install Cassandra ${target.series} and the new configuration files while each node is stopped.`,
         },
       ],
       outOfOrder:
         index === 0
           ? 'A mistake will affect every node in the batch. Upgrade one node first, and check its log.'
-          : 'If two batches are down at once, all replicas of some data may be down.',
+          : 'If you stop two batches of nodes at the same time, all replicas of some data may be down.',
     }
   })
 }
@@ -237,7 +237,10 @@ const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOf
   restartsNodes: true,
   preconditions: () => [
     {
-      description: 'You have decided not to roll back. After this step, the previous version cannot read the SSTables.',
+      description: joinSentences(
+        'You have decided not to roll back the upgrade.',
+        `After the switch to mode ${mode}, the previous Cassandra version cannot read the SSTables.`,
+      ),
     },
   ],
   edit(state) {
@@ -258,7 +261,7 @@ const compatibilitySteps: readonly PlanStep[] = [
   createModeStep(
     'UPGRADING',
     node => getStorageMode(node) !== 'UPGRADING' && !isInFinalMode(node),
-    'If any node does not support this mode yet, other nodes may write data that it cannot read.',
+    'If any node does not support mode UPGRADING yet, that node may be unable to read data that other nodes write.',
   ),
   createModeStep(
     'NONE',

@@ -66,8 +66,8 @@ const createRotationStep = (name: string, iface: MeshInterface): PlanStep => ({
     ...(iface.node ? listRecoveryActions(state, [`node:${name}`]) : []),
   ],
   outOfOrder: joinSentences(
-    'A peer that still has the old public key ignores the host.',
-    'Handshakes fail, and the tunnel goes down within 3 minutes.',
+    `If a peer still has the old public key of host ${name}, their handshakes will fail.`,
+    'The tunnel between them will go down within 3 minutes.',
   ),
 })
 
