@@ -23,10 +23,9 @@ export default defineRule({
     'An assertion states what the cluster must survive.',
     'If it fails, there is an outage that you expect the cluster to tolerate, but that will cause errors.',
   ),
-  remedy: joinSentences(
-    'Change the replication factors, racks, consistency levels or tunnels until the assertion passes,',
-    'or change the assertion.',
-  ),
+  remedy:
+    'Change the replication factors, racks, consistency levels or tunnels until the assertion passes. ' +
+    'Alternatively, change the assertion.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Cassandra: NetworkTopologyStrategy'],
   invalid: `
 #- cluster: 2x3

@@ -17,11 +17,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'assertion that cannot be checked',
-  description: joinSentences(
-    'Reports an entry under `assertions` in foretell.yaml that cannot be checked because the files lack some facts.',
-    'Also reports an entry under `workloads` that uses a local consistency level but does not name the datacenter of',
-    'its clients.',
-  ),
+  description:
+    'Reports an entry under `assertions` in foretell.yaml that cannot be checked because a fact is unknown, such ' +
+    'as the tokens of a node. Also reports an entry under `workloads` that uses a local consistency level but ' +
+    'does not name the datacenter of its clients.',
   rationale: joinSentences(
     'The result can depend on tokens, on a node whose files are missing, or on the datacenter of the clients.',
     'Without these facts, Foretell cannot tell whether the assertion passes or fails.',

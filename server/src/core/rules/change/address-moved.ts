@@ -16,12 +16,12 @@ export default defineRule({
   versions: 'all',
   title: 'reference to the old address of a node',
   description:
-    'Reports a node whose address changes while its old address is still in use. Checks seed lists, ' +
-    'cassandra-topology.properties and WireGuard AllowedIPs entries.',
+    'Reports a node whose address changes while configuration files still contain its old address. Checks seed ' +
+    'lists, cassandra-topology.properties and WireGuard AllowedIPs entries.',
   rationale:
     'A node keeps its data when its address changes, and the other nodes learn the new address through gossip. ' +
-    'Files are not updated that way. A seed, route or topology entry with the old address no longer leads to the ' +
-    'node.',
+    'Gossip does not update configuration files. A seed, route or topology entry with the old address no longer ' +
+    'leads to the node.',
   remedy: 'Replace the old address with the new one everywhere, in the same edit.',
   sources: [
     'Cassandra: SimpleSeedProvider, PropertyFileSnitch',

@@ -20,8 +20,8 @@ export default defineRule({
     'Reports a node that switches client TLS from off to required, or from required to off. The edit skips the step ' +
     'in which TLS is optional.',
   rationale:
-    'After its restart, a node accepts only clients with TLS, or only clients without TLS. The other clients lose ' +
-    'their connections, one node after another.',
+    'If you turn TLS on, each restarted node rejects clients without TLS. If you turn TLS off, each restarted ' +
+    'node rejects clients with TLS. These clients lose their connections, one node after another.',
   remedy:
     'First set `enabled: true` and `optional: true` in client_encryption_options, so that nodes accept both kinds ' +
     'of client. Then switch the clients, and finally set `optional: false`. To turn TLS off, also set `enabled: ' +
@@ -62,7 +62,7 @@ client_encryption_options:
         message: joinSentences(
           `${describeNodeCapitalized(after)} will reject clients ${newMode === 'on' ? 'without' : 'with'} TLS`,
           'after its restart. First set `enabled: true` and `optional: true` in client_encryption_options.',
-          'Then switch the clients, and only then make this edit.',
+          `Then turn TLS ${newMode === 'on' ? 'on' : 'off'} in the clients. Apply this edit last.`,
         ),
         entities: [nodeSettingEntity(after, 'client_encryption_options')],
         relatedEntities: [after],

@@ -18,8 +18,8 @@ export default defineRule({
   title: 'changed client port',
   description: 'Reports a node whose native_transport_port changes.',
   rationale:
-    'Clients, firewalls and load balancers still use the old port. A driver that has learned the old port loses ' +
-    'each node as it restarts.',
+    'Clients, firewalls and load balancers still use the old port. When a node restarts, a driver that has ' +
+    'learned the old port loses its connection to that node.',
   remedy:
     'Open the new port everywhere and configure the clients for both ports. Then restart the nodes one at a time.',
   sources: ['cassandra.yaml: native_transport_port', 'Measured: restarts of nodes, 3.11.19, 4.1.10 and 5.0.9'],

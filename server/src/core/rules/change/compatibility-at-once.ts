@@ -23,9 +23,9 @@ export default defineRule({
     'Reports a storage_compatibility_mode that changes directly from a mode such as CASSANDRA_4 to NONE. Applies ' +
     'only to clusters with more than one node.',
   rationale:
-    'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step in ' +
-    'between, in which a node writes the new formats to disk but stays compatible with the other nodes. Once a node ' +
-    'has written an SSTable in the new format, you cannot roll back to 4.x.',
+    'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
+    'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +
+    'nodes. Once a node has written an SSTable in the new format, you cannot roll back to 4.x.',
   remedy:
     'Set storage_compatibility_mode to `UPGRADING` on every node and do a rolling restart. Then set it to `NONE` ' +
     'and do another rolling restart.',
@@ -63,7 +63,7 @@ storage_compatibility_mode: UPGRADING
           `${describeNodeCapitalized(after)} will restart in mode NONE`,
           `and use features that nodes in mode ${oldMode} do not support.`,
           'Set storage_compatibility_mode to `UPGRADING` on every node first.',
-          'After that, you cannot roll back to the previous version.',
+          'Once a node runs in mode UPGRADING, you cannot roll back to the previous version.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

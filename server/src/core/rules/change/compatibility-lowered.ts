@@ -23,9 +23,9 @@ export default defineRule({
     'Reports a storage_compatibility_mode that changes to a mode with an older SSTable format. The node has already ' +
     'been writing SSTables in a newer format.',
   rationale:
-    'In mode NONE or UPGRADING, Cassandra 5.0 writes SSTables that it cannot read in mode CASSANDRA_4, so the node ' +
-    'will not start in that mode. CASSANDRA_4 is the default in 5.0, so deleting the setting has the same effect in ' +
-    'that version.',
+    'In mode NONE or UPGRADING, Cassandra 5.0 writes SSTables in a newer format. In mode CASSANDRA_4, the node ' +
+    'cannot read these SSTables and will not start. In 5.0, deleting the setting also selects CASSANDRA_4, ' +
+    'because that mode is the default.',
   remedy: 'Restore the previous value of storage_compatibility_mode.',
   errorMessages: ['Detected unreadable sstables …'],
   sources: [

@@ -17,8 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'empty replicas in a datacenter added to a keyspace',
   description:
-    'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if the ' +
-    'new replicas alone can answer reads from clients in other datacenters.',
+    'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if ' +
+    'clients in other datacenters may miss data. That can happen if the new, empty replicas are enough for the ' +
+    'consistency level of a read.',
   rationale:
     'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. A ' +
     'read that only these replicas answer misses all existing rows. LOCAL_QUORUM reads in other datacenters never ' +
@@ -89,9 +90,9 @@ CREATE KEYSPACE shop WITH replication =
                   `Do not send clients to ${datacenter} before that.`,
                 )
               : joinSentences(
-                  `Reads of keyspace ${keyspace} at ${level} may miss existing data,`,
-                  `because the empty replicas in datacenter ${datacenter} can answer them alone.`,
-                  `Use LOCAL_QUORUM until you have run ${rebuild} on each node there.`,
+                  `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,
+                  `The new replicas in datacenter ${datacenter} are empty, and a read may use only those replicas.`,
+                  `Use LOCAL_QUORUM until you have run ${rebuild} on each node of that datacenter.`,
                 ),
           entities: [pair.after, datacenterEntity(cluster, datacenter)],
         }

@@ -24,9 +24,9 @@ export default defineRule({
     'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
-    'First move the clients to another datacenter, and run `nodetool repair --full` so that their last writes reach ' +
-    'it. Then alter the keyspace. If you are removing the datacenter, run `nodetool decommission` on each of its ' +
-    'nodes last.',
+    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the other datacenter has ' +
+    'their latest writes. Then alter the keyspace. If you are removing the old datacenter, run `nodetool ' +
+    'decommission` on each of its nodes as the last step.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
   invalid: `

@@ -19,9 +19,10 @@ export default defineRule({
     'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
     'hints_directory.',
   rationale:
-    'Without its data, a node counts as a new node. If a running peer knows its address, the node will not start. ' +
-    'Otherwise, it can start empty. Writes that are only in the old commit log are lost unless the node was shut ' +
-    'down cleanly. Hints in the old directory are never delivered.',
+    'A node that does not find its data counts as a new node. It will not start if a running peer knows the ' +
+    "node's address. If no running peer knows the address, the node can start empty. Writes that are only in the " +
+    'old commit log are lost unless the node was shut down cleanly. Hints in the old directory are never ' +
+    'delivered.',
   remedy:
     'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
     'node.',
@@ -57,7 +58,8 @@ data_file_directories: [/srv/a, /srv/b]
           message: joinSentences(
             msg`${describeNodeCapitalized(pair.after)} will no longer use ${abandoned} (${name}).`,
             consequences[name],
-            'Run `nodetool drain`, stop the node, move the files, and then start the node.',
+            'Run `nodetool drain` and stop the node.',
+            'Move the contents of the old directory to the new directory, and then start the node.',
           ),
           entities: [nodeSettingEntity(pair.after, name)],
           relatedEntities: [pair.after],

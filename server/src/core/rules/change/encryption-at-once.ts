@@ -30,9 +30,9 @@ export default defineRule({
     'affects only incoming connections. In 5.0 and later, a node with that setting also retries outgoing ' +
     'connections without TLS.',
   remedy:
-    'In 4.0 and later, use three rolling restarts. First add the keystores with `internode_encryption: none`, then ' +
-    'set `internode_encryption: all` with `optional: true`, and finally set `optional: false`. Reverse the order to ' +
-    'turn encryption off. In 3.11, plan a shutdown of the whole cluster.',
+    'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +
+    '`internode_encryption: none`. Second, set `internode_encryption: all` and `optional: true`. Third, set ' +
+    '`optional: false`. Reverse the order to turn encryption off. In 3.11, plan a shutdown of the whole cluster.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: OutboundConnectionSettings',
@@ -103,12 +103,13 @@ server_encryption_options:
 function describeRollout({ initiatesTls }: TlsSupport): string {
   return initiatesTls
     ? joinSentences(
-        'Use three rolling restarts. First add the keystores with `internode_encryption: none`,',
-        'then set `internode_encryption: all` with `optional: true`, and finally set `optional: false`.',
+        'Use three steps, with a rolling restart after each step.',
+        'First add the keystores and keep `internode_encryption: none`.',
+        'Second, set `internode_encryption: all` and `optional: true`. Third, set `optional: false`.',
       )
     : joinSentences(
-        'Use three rolling restarts. First set `optional: true`, then `internode_encryption: none`,',
-        'and finally `optional: false`.',
+        'Use three steps, with a rolling restart after each step. First set `optional: true`.',
+        'Second, set `internode_encryption: none`. Third, set `optional: false`.',
       )
 }
 

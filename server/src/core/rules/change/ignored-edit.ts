@@ -54,7 +54,7 @@ auto_bootstrap: true
         yield {
           span: getSettingSpan(pair.after, name),
           message: joinSentences(
-            `${describeNodeCapitalized(pair.after)} will keep its tokens.`,
+            `${describeNodeCapitalized(pair.after)} will keep its tokens, so this edit has no effect on it.`,
             `${name} affects only nodes that have not joined the cluster yet.`,
           ),
           entities: [nodeSettingEntity(pair.after, name)],

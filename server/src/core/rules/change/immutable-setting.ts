@@ -20,8 +20,8 @@ export default defineRule({
     'After the change, the node will not start, or will start without its data.',
   rationale:
     'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins, and checks ' +
-    'them at every start. It will not start if the configuration differs. With a different partitioner, Cassandra ' +
-    '5.0 instead skips all its SSTables and acts as a new, empty node.',
+    'them at every start. It will not start if the configuration differs. The exception is a different ' +
+    'partitioner in Cassandra 5.0. In that case, the node skips all its SSTables and acts as a new, empty node.',
   remedy:
     'Restore the old value. To change the number of tokens, datacenter or rack, decommission the nodes one at a ' +
     'time and add them again as new nodes, or add a new datacenter with the new value. This does not work for ' +

@@ -23,9 +23,10 @@ export default defineRule({
     'After its restart, each node rejects clients that send no credentials. Logins are checked against keyspace ' +
     '`system_auth`, so they fail while its replicas are down.',
   remedy:
-    'First replicate `system_auth` to every datacenter and repair it. Enable the authenticator on one node that no ' +
-    'client uses, and create the roles there. Configure all clients with credentials, which AllowAllAuthenticator ' +
-    'ignores. Then enable the authenticator on the other nodes, one at a time, and enable the authorizer last.',
+    'First replicate `system_auth` to every datacenter and repair it. Enable the authenticator on one node that ' +
+    'no client uses, and create the roles there. Configure all clients with credentials. Nodes that still use ' +
+    'AllowAllAuthenticator ignore the credentials. Then enable the authenticator on the other nodes, one at a ' +
+    'time. Enable the authorizer last.',
   sources: [
     'Cassandra: PasswordAuthenticator',
     'Measured: clients without a password after a restart, 3.11.19, 4.1.10 and 5.0.9',

@@ -73,7 +73,8 @@ function describeManualRemoval(change: ChangedCluster): string {
   const seeds = collectSeedNodes(before, before.nodes)
   const removesAllSeeds = seeds !== undefined && seeds.size > 0 && [...seeds].every(seed => removed.includes(seed))
   return joinSentences(
-    msg`[Node|Nodes] ${removed} [is|are] no longer in the files, but will stay in the ring until decommissioned.`,
+    msg`[Node|Nodes] ${removed} [is|are] no longer in the configuration files,`,
+    'but will stay in the ring until decommissioned.',
     affectedKeyspace !== undefined &&
       `If you only shut ${removed.length > 1 ? 'them' : 'it'} down, ` +
         `keyspace ${code(affectedKeyspace)} may lose quorum.`,

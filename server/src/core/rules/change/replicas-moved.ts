@@ -24,12 +24,12 @@ export default defineRule({
   title: 'new replicas that are empty until a repair',
   description:
     'Reports an edit that assigns token ranges to nodes that do not have their data. The cause is a higher ' +
-    'replication factor, another replication strategy, or a rack change while the startup check of the rack is ' +
-    'disabled.',
+    'replication factor, another replication strategy, or a rack change. A rack change has this effect only if ' +
+    'the startup check of the rack is disabled.',
   rationale:
-    'Such a change immediately affects which nodes are replicas, but it streams no data. Until a full repair, the ' +
-    'new replicas answer as if the existing rows had never been written. If there are enough new replicas to form a ' +
-    'quorum, even quorum reads can miss data.',
+    'A change of replication or rack immediately affects which nodes are replicas, but it streams no data. Until ' +
+    'a full repair, the new replicas answer as if the existing rows had never been written. If there are enough ' +
+    'new replicas to form a quorum, even quorum reads can miss data.',
   remedy:
     'Raise the replication factor by 1, run `nodetool repair --full` for the keyspace on every node of the ' +
     'datacenter, and only then raise it again.',

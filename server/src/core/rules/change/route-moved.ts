@@ -22,12 +22,13 @@ export default defineRule({
   title: 'AllowedIPs prefix moved to another peer',
   description: 'Reports an AllowedIPs prefix that moves from one existing peer of a WireGuard interface to another.',
   rationale:
-    'WireGuard assigns a prefix to the peer that is configured last, and removes it from the other peer at the same ' +
-    'moment. Packets can take the new route before the host there forwards them. Replies can still arrive by the ' +
-    'old route, and are then dropped.',
+    'WireGuard assigns a prefix to the peer that is configured last, and removes it from the old peer at the same ' +
+    'moment. Packets can reach the new peer before that peer is set up to forward them. Replies can still arrive ' +
+    'through the old peer, and WireGuard then drops them.',
   remedy:
-    "First configure the new peer to forward traffic to the network. The new peer must also allow this host's " +
-    'addresses. Then move the prefix on this host, and finally remove the route on the old peer.',
+    'First configure the new peer to forward traffic to the network of the prefix. The new peer must also allow ' +
+    'the addresses of the host whose AllowedIPs you are editing. Then move the prefix on that host. Finally, ' +
+    'remove the route on the old peer.',
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
@@ -108,7 +109,8 @@ PersistentKeepalive = 25
           span,
           message: joinSentences(
             `Host ${formatInterfaceName(pair.after)} will route ${text} through ${newName} instead of ${oldName}`,
-            `as soon as it loads this file. First configure ${newName} to forward that traffic and allow the replies.`,
+            'as soon as it loads this file.',
+            `First configure ${newName} to forward that traffic, and to let the replies pass back to this host.`,
           ),
           entities: [ipPrefixEntity(pair.after.file, text)],
           relatedEntities: [

@@ -78,7 +78,8 @@ seed_provider:
         message:
           effect === 'refuses'
             ? joinSentences(
-                `${describeNodeCapitalized(pair.after)} will not start unless a peer from its previous run responds.`,
+                `${describeNodeCapitalized(pair.after)} will not start`,
+                'unless it can reach a node that it knew before the restart.',
                 'Its seed list contains neither itself nor any other known node.',
                 'Add a running node to the seed list.',
               )

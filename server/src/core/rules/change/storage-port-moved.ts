@@ -19,11 +19,12 @@ export default defineRule({
   description: 'Reports a node in a multi-node cluster whose storage_port changes.',
   rationale:
     'During a rolling restart, restarted nodes listen on the new port while the others still connect to the old ' +
-    'one. In 3.x, a node connects to every peer on its own storage_port. In 4.0 and later, a node learns each ' +
-    "peer's port through gossip, but that gossip has to reach it first.",
+    'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
+    'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
   remedy:
-    'Stop all nodes for this change. In 4.0 and later, you can instead move to a new datacenter that uses the new ' +
-    'port. In those versions, also add the port to the seed lists, as `address:port`.',
+    'Stop all nodes for this change. In 4.0 and later, you can instead migrate the cluster to a new datacenter ' +
+    'that uses the new port. With either method, in 4.0 and later, also add the new port to the seed lists, as ' +
+    '`address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
   invalid: `
@@ -56,7 +57,7 @@ storage_port: 7000
             ? 'The cluster will be split in two until the last node restarts. Stop all nodes for this change.'
             : joinSentences(
                 'They will not reach the node until they restart too.',
-                'Stop all nodes for this change, and add the port to the seed lists.',
+                'Stop all nodes for this change, and add the new port to the seed lists.',
               ),
         ),
         entities: [nodeSettingEntity(after, 'storage_port')],

@@ -22,8 +22,8 @@ export default defineRule({
     'Reports a replication change that makes client requests fail during an outage that they survived before. ' +
     'Checks the outage of one node, rack, datacenter, tunnel or gateway.',
   rationale:
-    'Before the edit, these requests succeeded while any one node, rack or datacenter was down. After the edit, ' +
-    'they fail for part of the data during such an outage.',
+    'Before the edit, requests to the keyspace succeeded while any one node, rack or datacenter was down. After ' +
+    'the edit, requests for part of the data fail during such an outage.',
   remedy:
     'Revert the edit, or confirm that no client depends on tolerating this failure. `foretell resilience` shows the ' +
     'failures that each keyspace tolerates.',

@@ -21,9 +21,12 @@ export default defineRule({
   description:
     "Reports a WireGuard interface whose ListenPort changes. Applies only if a peer's Endpoint has the new port.",
   rationale:
-    'Until both ends have loaded the new files, peers send to a port on which nothing listens. If the changed host ' +
-    'sends keepalives (PersistentKeepalive), its peers learn the new port within that interval.',
-  remedy: 'Open the new port in the firewall. Then apply the new files, starting with the host whose port changes.',
+    'Until both ends have loaded the new WireGuard configuration, peers send to a port on which nothing listens. ' +
+    'If the host with the new port has PersistentKeepalive set, its peers learn the new port from its next ' +
+    'keepalive.',
+  remedy:
+    'Open the new port in the firewall. Then apply the new WireGuard configuration, starting with the host whose ' +
+    'port changes.',
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
   supersededBy: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
   invalid: `
@@ -72,7 +75,7 @@ PersistentKeepalive = 25
         span: port.span ?? after.span,
         message: joinSentences(
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
-          'Its tunnels will be down until both ends have loaded the new files,',
+          'Its tunnels will be down until both ends have loaded the new WireGuard configuration,',
           keepalive > 0
             ? `or until this host sends a keepalive (within ${keepalive} s).`
             : 'or until this host sends a packet.',

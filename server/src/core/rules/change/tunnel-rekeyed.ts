@@ -17,12 +17,13 @@ export default defineRule({
   title: 'changed WireGuard key',
   description: 'Reports a WireGuard interface whose key changes.',
   rationale:
-    'An interface has one private key, and its peers identify it by the matching public key. Handshakes between two ' +
-    'hosts fail while only one of them has loaded the new files. An established session lasts for up to three more ' +
-    'minutes.',
+    'An interface has one private key, and its peers identify it by the matching public key. Handshakes between ' +
+    'two hosts fail while only one of them has loaded its new WireGuard configuration. An established session ' +
+    'keeps working for at most three more minutes.',
   remedy:
-    'Apply the new files on all hosts within the hint window, at a time when the cluster can tolerate this host ' +
-    'being down. To avoid any interruption, add a second interface with the new key and then move the routes to it.',
+    'Apply the new WireGuard configuration on all hosts within the hint window (max_hint_window). Choose a time ' +
+    'when the cluster can tolerate an outage of the host whose key changes. To avoid any interruption, add a ' +
+    'second interface with the new key and then move the routes to that interface.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
@@ -69,8 +70,8 @@ PersistentKeepalive = 25
         span: privateKey.kind === 'known' ? privateKey.value.span : after.span,
         message: joinSentences(
           `Host ${name} gets a new WireGuard key.`,
-          'Each of its tunnels will be down while only one end has loaded the new files.',
-          `Apply the files on all hosts within the hint window.`,
+          'Each of its tunnels will be down while only one end has loaded its new WireGuard configuration.',
+          'Apply the new configuration on all hosts within the hint window.',
           `Choose a time when the cluster can tolerate ${name} being down.`,
         ),
         entities: [hostEntity(after)],

@@ -23,7 +23,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'An analytics or search datacenter is kept separate so that long scans do not slow down the application.',
-    'A consistency level that counts its replicas sends requests there anyway.',
+    'If a consistency level counts the replicas in that datacenter, requests go there anyway.',
     'These requests become slow whenever that datacenter is busy.',
   ),
   remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the datacenter that serves the application.',

@@ -16,11 +16,11 @@ import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared-supersessions.ts'
 import { assumedLevelNote, describeWorkloadUse, formatClientClause, locateWorkloadUse } from '../workload-messages.ts'
 
-/** Describes a shortage, such as `2 replicas in dc1 must respond, and there is only 1`. */
+/** Describes a shortage, such as `2 replicas in dc1 must respond, but only 1 exists`. */
 function describeMissingReplicas({ datacenter, needed, remaining }: ReplicaShortage): string {
   const inDatacenter = datacenter !== null && ` in ${datacenter}`
-  const availability = remaining === 0 ? 'there are none' : msg`there [is|are] only ${remaining}`
-  return msg`${needed} [replica|replicas]${inDatacenter} must respond, and ${availability}`
+  const availability = remaining === 0 ? 'none exists' : `only ${remaining} ${remaining === 1 ? 'exists' : 'exist'}`
+  return msg`${needed} [replica|replicas]${inDatacenter} must respond, but ${availability}`
 }
 
 export default defineRule({

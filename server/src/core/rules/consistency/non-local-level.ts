@@ -30,10 +30,10 @@ export default defineRule({
     'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL to a keyspace with replicas in a remote datacenter.',
     'Uses the consistency levels under `workloads` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'These consistency levels count the replicas in every datacenter.',
-    'A request may wait for a cross-datacenter round trip, and it depends on the link between the datacenters.',
-  ),
+  rationale:
+    'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the replicas in every datacenter. A request at one of these ' +
+    'levels may wait for a cross-datacenter round trip. The request then depends on the link between the ' +
+    'datacenters.',
   remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL, unless the other datacenter must take part in the request.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
   invalid: `

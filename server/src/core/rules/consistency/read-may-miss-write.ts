@@ -31,12 +31,10 @@ export default defineRule({
     'Uses the consistency levels under `workloads` in foretell.yaml.',
     'The finding is an error if the entry there has `strong: true`.',
   ),
-  rationale: joinSentences(
-    'A read is guaranteed to see the latest acknowledged write only if at least one replica takes part in both.',
-    'This requires R + W > RF.',
-    'The read waits for R replicas and the write for W replicas.',
-    'Both must count the same set of replicas.',
-  ),
+  rationale:
+    'A read is guaranteed to see the latest acknowledged write only if at least one replica takes part in both ' +
+    'the read and the write. If a read waits for R replicas and a write waits for W replicas, R + W must be ' +
+    'greater than the replication factor (RF). The read and the write must also count the same set of replicas.',
   remedy: joinSentences(
     'Within one datacenter, read and write at LOCAL_QUORUM.',
     'Across datacenters, write at EACH_QUORUM and read at LOCAL_QUORUM, or read and write at QUORUM.',
@@ -146,8 +144,9 @@ function describeSameDatacenterStaleRead(
     msg`Reads of keyspace ${code(name)} at ${read} may miss the latest write at ${write}.`,
     writeCount + readCount <= rf
       ? joinSentences(
-          msg`A write waits for ${writeCount} [replica|replicas] and a read for ${readCount},`,
-          msg`and ${writeCount} + ${readCount} does not exceed RF ${rf}${inDatacenter}.`,
+          msg`A write waits for ${writeCount} [replica|replicas], and a read waits for ${readCount}.`,
+          'They may have no replica in common,',
+          msg`because ${writeCount} + ${readCount} is not greater than RF ${rf}${inDatacenter}.`,
         )
       : msg`The read and the write may have no replica in common${inDatacenter}.`,
   )

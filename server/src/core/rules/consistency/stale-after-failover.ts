@@ -20,11 +20,11 @@ export default defineRule({
     'Reports clients that write at a local consistency level and can fail over to another datacenter with replicas.',
     'Uses `workloads` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'Only local replicas acknowledge a write at a LOCAL_* level.',
-    'Other datacenters receive the write a moment later, from hints, or only through repair.',
-    'Clients that fail over may miss the latest writes, and may miss writes again if they move back too early.',
-  ),
+  rationale:
+    'Only local replicas acknowledge a write at a LOCAL_* level. Other datacenters normally receive the write a ' +
+    'moment later. If they miss it, they receive it from hints or only through repair. Clients that fail over may ' +
+    'therefore miss the latest writes. They may miss writes again if they move back before their original ' +
+    'datacenter has caught up.',
   remedy: joinSentences(
     'Move clients back only after hints have been delivered,',
     'or after a repair if the outage was longer than the hint window.',
@@ -66,7 +66,8 @@ workloads:
         message: joinSentences(
           msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${code(keyspace)}`,
           msg`may miss the latest ${use.level} writes.`,
-          'Move clients back only after hints have been delivered or a repair has finished.',
+          'The same can happen when clients return to their original datacenter.',
+          'Move them back only after hints have been delivered or a repair has finished.',
         ),
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace), ...failover.map(name => datacenterEntity(cluster, name))],

@@ -52,7 +52,7 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
       yield {
         span: memtable.span,
         message: joinSentences(
-          'Cassandra will reject this statement because no node has a memtable configuration',
+          'Cassandra 4.1 and 5.0 will reject this statement because no node has a memtable configuration',
           `named ${code(memtable.value)}.`,
           'Add it to memtable.configurations on every node, or remove the memtable option.',
         ),

@@ -13,12 +13,11 @@ export default defineRule({
   description:
     'Reports two clusters in one Kubernetes namespace that get the same object name. The Kubernetes operator ' +
     'derives that name from the cluster name.',
-  rationale: joinSentences(
-    'The operator names the seed service after the cluster,',
-    'in lowercase and without the parts that Kubernetes does not allow.',
-    'If two clusters in one namespace get the same name, they share one service that lists the seeds of both.',
-    'A node ignores seeds with another cluster name, and will not start without a seed of its own cluster.',
-  ),
+  rationale:
+    'The operator names the seed service after the cluster. It converts the name to lowercase and removes the ' +
+    'parts that Kubernetes does not allow. Two clusters in one namespace can therefore get the same service, ' +
+    'which lists the seeds of both. A node ignores the seeds of the other cluster. If it finds no seed of its own ' +
+    'cluster, it will not start.',
   remedy: 'Give the clusters names that differ in their first letters or digits, or put them in separate namespaces.',
   errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
@@ -55,8 +54,7 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`The operator converts this cluster name to "${sharedName}".`,
-          msg`It does the same with the name of cluster "${otherName.value}",`,
+          msg`The operator converts both this cluster name and "${otherName.value}" to "${sharedName}",`,
           'so the two clusters will share a seed service.',
           'A node that finds only seeds of the other cluster will not start. Use another name or another namespace.',
         ),

@@ -62,7 +62,7 @@ spec:
       yield {
         span,
         message: joinSentences(
-          'The operator treats this value as not set,',
+          'The operator ignores false, 0 and empty strings in the settings of a datacenter,',
           msg`so ${setting} will keep the cluster-level value ${clusterValue.value}.`,
           'Remove the setting at the cluster level, and set it in each datacenter.',
         ),

@@ -15,13 +15,15 @@ export default defineRule({
     'configuration file.',
     'Either the value changes, or the file becomes invalid.',
   ),
-  rationale: joinSentences(
-    'The entrypoint of the official image writes the values of its variables with sed and without quotes.',
-    'Characters that are special in YAML or sed (` #`, `: `, `&`, `/`) change the value or make the container exit.',
-  ),
+  rationale:
+    'The entrypoint script copies the values of its variables into configuration files with sed, and does not ' +
+    'escape them. In sed, `&` and `\\` are special, and so is `/` in the official image. In YAML, ` #`, `: ` and ' +
+    'quotes can be special. Such characters change the value or make the container exit.',
   remedy:
-    'Use only letters, digits, spaces, dots, hyphens and underscores. Alternatively, make quotes part of the value ' +
-    'itself, as in `"\'Shop #2\'"`.',
+    'Remove the special characters. In a name, use only letters, digits, spaces, dots, hyphens and underscores. ' +
+    'With the official image, you can keep ` #` or `: ` in the cluster name if you add single quotes inside the ' +
+    'value. For example, write `"\'Shop #2\'"` in a Compose file. Inner quotes do not protect `&`, `/` or `\\`. Do ' +
+    'not add them to CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK, where they become part of the value.',
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
@@ -55,27 +57,38 @@ services:
       CASSANDRA_CLUSTER_NAME: Prod East
 `,
   *check(node) {
-    for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled'))
+    for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled')) {
+      const cause = msg`The entrypoint script copies ${variable} into a configuration file without escaping it`
       yield actualValue === undefined
         ? {
             span,
             effect: 'refuses',
             message: joinSentences(
               msg`Node ${node} will not start.`,
-              msg`The entrypoint script writes ${variable} into a configuration file without quotes.`,
-              'This makes the file invalid.',
-              'Remove `#`, `: `, `&` and `/` from the value.',
+              `${cause}, so the script will fail or the file will be invalid.`,
+              describeFix(variable),
             ),
           }
         : {
             span,
             effect: 'never-works',
             message: joinSentences(
-              msg`The entrypoint script writes ${variable} into a configuration file without quotes,`,
-              msg`so Cassandra will read it as "${actualValue}".`,
-              'Make quotes part of the value itself, as in `"\'Shop #2\'"`,',
-              'or remove the characters that are special in YAML.',
+              msg`${cause}, so Cassandra will read it as "${actualValue}".`,
+              describeFix(variable),
             ),
           }
+    }
   },
 })
+
+/**
+ * Inner quotes protect a value only from YAML, not from sed, and only if the script adds no quotes itself. In a
+ * properties file, they become part of the value.
+ */
+function describeFix(variable: string): string {
+  return joinSentences(
+    'Remove special characters such as `#`, `: `, `&`, `/`, `\\` and apostrophes from the value.',
+    variable === 'CASSANDRA_CLUSTER_NAME' &&
+      'With the official image, you can keep `#` and `: ` if you add inner quotes, for example `"\'Shop #2\'"`.',
+  )
+}
