@@ -31,7 +31,10 @@ export default defineRule({
     'The node starts, so the problem is easy to miss. At most, Cassandra logs one line about it.',
     'Cassandra may raise the value or ignore the setting. Some settings also let users bypass a protection.',
   ),
-  remedy: 'Set the value that Cassandra will actually use, or remove the line.',
+  remedy: joinSentences(
+    'If Cassandra adjusts or ignores the value, set the value that it will use, or remove the line.',
+    'If the setting turns off a protection, keep it only if you need it.',
+  ),
   errorMessages: [
     'found …::… less than lowest acceptable value …, continuing with …',
     'Setting server_encryption_options.enabled has no effect, use internode_encryption',
