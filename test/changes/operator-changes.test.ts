@@ -15,8 +15,8 @@ function listMembershipMessages(oldText: string, newText: string): readonly stri
 }
 
 test.each([
-  ['a smaller size', 'size: 6', 'size: 3', 'The operator will decommission nodes'],
-  ['a larger size', 'size: 6', 'size: 9', 'The operator starts new nodes itself'],
+  ['a smaller size', 'size: 6', 'size: 3', 'The Kubernetes operator will decommission nodes'],
+  ['a larger size', 'size: 6', 'size: 9', 'The Kubernetes operator starts new nodes itself'],
   ['a renamed rack', 'name: r3', 'name: r9', 'does not allow a rack to be renamed or removed. Restore rack r3'],
   ['a removed rack', '      - name: r3\n', '', 'does not allow a rack to be renamed or removed. Restore rack r3'],
   ['a rack without new nodes', '- name: r3\n', '- name: r3\n      - name: r4\n', 'a rack without enough new nodes'],

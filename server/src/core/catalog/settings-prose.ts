@@ -266,9 +266,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Each node divides this rate by the number of nodes and rounds down to whole KiB. A result of 0 means no limit.',
   ],
   commitlog_sync: [
-    'When the commit log is synced to disk, which makes a write durable on this node.',
+    'Controls when the commit log is synced to disk, which makes a write durable on this node.',
     '`periodic` syncs at a fixed interval and does not make writes wait.',
-    '`batch` syncs before each write is acknowledged, and `group` does so for several writes together.',
+    '`batch` syncs each write before acknowledging it. `group` syncs several writes together before acknowledging them.',
     'Use `periodic` with replicas in several racks, and `batch` if one power failure can hit all replicas.',
   ],
   commitlog_sync_period: [
@@ -354,7 +354,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   stream_throughput_outbound: [
     'The maximum rate at which this node streams data to all other nodes together, or 0 for no limit.',
     'The old name, stream_throughput_outbound_megabits_per_sec, uses Mbit/s. The new name uses MiB/s.',
-    'For comparison, 200 Mbit/s is 25 MB/s.',
+    'For comparison, 200 Mbit/s is about 24 MiB/s.',
   ],
   inter_dc_stream_throughput_outbound: [
     'The maximum rate at which this node streams data to other datacenters, or 0 for no limit.',

@@ -38,7 +38,7 @@ export const removeDatacenterProcedure: Procedure = {
     return ok({
       title: `Remove datacenter ${datacenter}`,
       rationale: joinSentences(
-        'Consistency levels count the datacenter for as long as keyspaces have replicas in it.',
+        'Remove the datacenter from the replication of every keyspace before you remove its nodes.',
         'If you remove its nodes or their configuration first, QUORUM will wait for replicas that no longer exist.',
       ),
       steps: [

@@ -153,7 +153,8 @@ function createUpgradeSteps(
       ],
       outOfOrder:
         index === 0
-          ? 'A mistake will affect every node in the batch. Upgrade one node first, and check its log.'
+          ? 'This step upgrades several nodes together, so a configuration error will affect all of them. ' +
+            'Upgrade one node first, and check its log.'
           : 'If you stop two batches of nodes at the same time, all replicas of some data may be down.',
     }
   })
@@ -238,7 +239,7 @@ const createModeStep = (mode: string, isAffected: (node: Node) => boolean, outOf
   preconditions: () => [
     {
       description: joinSentences(
-        'You have decided not to roll back the upgrade.',
+        'Continue only if you will not roll back the upgrade.',
         `After the switch to mode ${mode}, the previous Cassandra version cannot read the SSTables.`,
       ),
     },

@@ -17,7 +17,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a failed assertion.',
     'An assertion is a line in foretell.yaml that states what the cluster must survive.',
-    'The finding shows the smallest failure that breaks the assertion.',
+    'The finding shows the smallest outage that breaks the assertion.',
   ),
   rationale: joinSentences(
     'An assertion states what the cluster must survive.',

@@ -68,7 +68,10 @@ function describeJoin(change: ChangedCluster, datacenter: string, joining: reado
   if (rejection !== undefined) return joinSentences(msg`[Node|Nodes] ${joining} will not be added.`, rejection)
   const takeover = msg`[Node|Nodes] ${joining} will join datacenter ${datacenter} and take over part of its data.`
   if (joining.every(isOperatorManaged))
-    return joinSentences(takeover, 'The operator starts new nodes itself, and by default runs a cleanup afterward.')
+    return joinSentences(
+      takeover,
+      'The Kubernetes operator starts new nodes itself, and by default runs a cleanup afterward.',
+    )
   return joinSentences(
     takeover,
     joining.length > 1 && 'Start them one at a time.',

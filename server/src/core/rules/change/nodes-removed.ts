@@ -60,7 +60,7 @@ function describeOperatorRemoval(change: ChangedCluster): string | undefined {
   return (
     rejection ??
     joinSentences(
-      msg`The operator will decommission [node|nodes] ${removed}.`,
+      msg`The Kubernetes operator will decommission [node|nodes] ${removed}.`,
       'Do not run `nodetool decommission` yourself.',
     )
   )

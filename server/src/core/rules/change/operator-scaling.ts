@@ -20,7 +20,7 @@ export function describeRackRejection({ before, after }: ChangedCluster, datacen
   const removedRacks = oldDatacenter.racks.filter(rack => !newDatacenter.racks.some(({ name }) => name === rack.name))
   if (removedRacks.length > 0)
     return joinSentences(
-      'The operator will reject this edit, because it does not allow a rack to be renamed or removed.',
+      'The Kubernetes operator will reject this edit, because it does not allow a rack to be renamed or removed.',
       msg`Restore [rack|racks] ${removedRacks} in datacenter ${datacenter}.`,
     )
   const addedRackCount = newDatacenter.racks.length - oldDatacenter.racks.length
@@ -28,7 +28,7 @@ export function describeRackRejection({ before, after }: ChangedCluster, datacen
   const minSize = oldDatacenter.nodes.length + addedRackCount * smallestRackSize
   if (addedRackCount === 0 || newDatacenter.nodes.length >= minSize) return undefined
   return joinSentences(
-    'The operator will reject this edit, because it adds a rack without enough new nodes.',
+    'The Kubernetes operator will reject this edit, because it adds a rack without enough new nodes.',
     `Raise the size of datacenter ${datacenter} to at least ${minSize}.`,
   )
 }

@@ -24,6 +24,7 @@ export default defineRule({
     'Reports a node whose new seed list keeps none of the old seeds. Before Cassandra 6.0, the finding is an error ' +
     'if the new list contains no known node, not even the node itself.',
   rationale:
+    'After every seed is replaced, a restarting node depends on the new seeds. ' +
     'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +
     'seed responds, it tries the peers that it has saved. If no peer responds either, the node will not start.',
   remedy:

@@ -50,7 +50,7 @@ export default defineRule({
     'Cassandra rejects materialized views, user-defined functions,',
     'SASI indexes and DROP COMPACT STORAGE while they are disabled in cassandra.yaml,',
     'which is the default from 4.0 on.',
-    'It accepts a table with `cdc = true`, but writes no change data capture (CDC) log for it.',
+    'While cdc_enabled is false, it accepts a table with `cdc = true`, but writes no change data capture (CDC) log for it.',
   ),
   remedy:
     'Enable the setting that the message names on every node and do a rolling restart, or do not use the feature.',

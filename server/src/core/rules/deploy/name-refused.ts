@@ -54,8 +54,8 @@ spec:
         span,
         message:
           allowed === 'label'
-            ? msg`The operator will reject the name "${name}". Use only lowercase letters, digits and hyphens.`
-            : msg`The operator will reject the name "${name}". Use a name without a hyphen.`,
+            ? msg`The Kubernetes operator will reject the name "${name}". Use only lowercase letters, digits and hyphens.`
+            : msg`The Kubernetes operator will reject the name "${name}". Use a name without a hyphen.`,
       }
   },
 })

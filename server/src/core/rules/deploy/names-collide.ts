@@ -14,7 +14,7 @@ export default defineRule({
     'Reports two clusters in one Kubernetes namespace that get the same object name. The Kubernetes operator ' +
     'derives that name from the cluster name.',
   rationale:
-    'The operator names the seed service after the cluster. It converts the name to lowercase and removes the ' +
+    'The Kubernetes operator names the seed service after the cluster. It converts the name to lowercase and removes the ' +
     'parts that Kubernetes does not allow. Two clusters in one namespace can therefore get the same service, ' +
     'which lists the seeds of both. A node ignores the seeds of the other cluster. If it finds no seed of its own ' +
     'cluster, it will not start.',
@@ -54,7 +54,7 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`The operator converts both this cluster name and "${otherName.value}" to "${sharedName}",`,
+          msg`The Kubernetes operator converts both this cluster name and "${otherName.value}" to "${sharedName}",`,
           'so the two clusters will share a seed service.',
           'A node that finds only seeds of the other cluster will not start. Use another name or another namespace.',
         ),

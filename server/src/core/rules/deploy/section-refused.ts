@@ -9,13 +9,13 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'config section that the operator rejects for this version',
+  title: 'config section that the Kubernetes operator rejects for this version',
   description:
-    'Reports a config section that belongs to another Cassandra version or server type. Checks Kubernetes operator ' +
+    'Reports a `config` section that does not match the Cassandra version or `serverType`. Checks Kubernetes operator ' +
     'resources.',
   rationale: joinSentences(
     'JVM options belong in jvm-options up to Cassandra 3.11, and in jvm-server-options from 4.0 on.',
-    'The webhook of the operator rejects a resource that uses the wrong section.',
+    'The webhook of the Kubernetes operator rejects a resource that uses the wrong section.',
   ),
   remedy: 'Move the options to the section for this Cassandra version.',
   sources: [
@@ -56,7 +56,7 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`The operator will reject the section ${section} for Cassandra ${version.value}.`,
+          msg`The Kubernetes operator will reject the section ${section} for Cassandra ${version.value}.`,
           alternative === undefined ? 'Remove the section.' : msg`Use ${alternative} instead.`,
         ),
         related: [{ span: version.span, message: 'Cassandra version' }],

@@ -9,12 +9,12 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'setting that the operator overwrites',
+  title: 'setting that the Kubernetes operator overwrites',
   description:
     'Reports a cassandra.yaml setting that has no effect in a Kubernetes operator resource. The operator replaces ' +
     'the value with its own.',
   rationale: joinSentences(
-    'The operator sets the addresses, the seeds, the snitch and the cluster name itself.',
+    'The Kubernetes operator sets the addresses, the seeds, the snitch and the cluster name itself.',
     'Values for these settings in the resource have no effect.',
   ),
   remedy: 'Remove the setting. If the resource has a dedicated field for it, use that field.',
@@ -55,7 +55,7 @@ spec:
     for (const { span, setting } of listDeploymentFaults(node, 'setting-overwritten'))
       yield {
         span,
-        message: msg`The operator overwrites ${setting}, so this value will have no effect. Remove the setting.`,
+        message: msg`The Kubernetes operator overwrites ${setting}, so this value will have no effect. Remove the setting.`,
         cause: setting,
       }
   },

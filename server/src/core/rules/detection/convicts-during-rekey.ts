@@ -28,7 +28,7 @@ export default defineRule({
     'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
     'Without keepalive, traffic stalls for up to 16.1 seconds.',
     'A node with a phi_convict_threshold below 7 does not wait that long.',
-    'It marks the node at the other end down, although that node is running.',
+    'It marks a running node as down.',
   ),
   remedy: 'Set `PersistentKeepalive = 25` on the peers, or set phi_convict_threshold to 10 or more.',
   errorMessages: ['InetAddress … is now DOWN'],

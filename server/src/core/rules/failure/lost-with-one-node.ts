@@ -26,7 +26,7 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'consistency level that fails with one node down',
   description:
-    'Reports client requests that fail for part of the data while any single node is down. Uses the consistency ' +
+    'Reports client requests that fail for part of the data when just one node is down. Uses the consistency ' +
     'levels under `workloads` in foretell.yaml.',
   rationale: joinSentences(
     'If a consistency level needs every replica, a request fails while one of its replicas is down.',

@@ -4,7 +4,7 @@
  * After a restart, the side without an Endpoint must wait until the initiator has traffic to send.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
@@ -110,7 +110,7 @@ PersistentKeepalive = 25
         message: joinSentences(
           msg`Host ${passiveName} has no Endpoint for host ${initiatorName}.`,
           msg`After ${passiveName} restarts, it cannot reach ${initiatorName} until ${initiatorName} sends a packet.`,
-          'Set `PersistentKeepalive = 25` in this [Peer] section.',
+          msg`To make ${initiatorName} send packets regularly, set ${code('PersistentKeepalive = 25')} in its [Peer] section for ${passiveName}.`,
         ),
         related: [{ span: passive.section.header, message: msg`no Endpoint for host ${initiatorName} here` }],
         entities: [interfaceTunnelEntity(initiator.iface, passive.iface)],

@@ -136,7 +136,7 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
     message: joinSentences(
       msg`Node ${formatInterfaceName(iface)} sends no keepalives to this peer.`,
       'After the node restarts, its tunnels without a keepalive may take 16 s to come up.',
-      'Set `PersistentKeepalive = 25` so that the node reconnects immediately.',
+      'Set `PersistentKeepalive = 25` so that WireGuard contacts the peer as soon as the interface is up.',
     ),
     related: rest
       .slice(0, 20)

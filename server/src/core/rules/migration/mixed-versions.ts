@@ -16,8 +16,8 @@ export default defineRule({
   versions: 'all',
   title: 'nodes of one cluster on different Cassandra versions',
   description: joinSentences(
-    'Reports a cluster whose nodes run different Cassandra versions, for example according to `cassandra` in',
-    'foretell.yaml.',
+    'Reports a cluster whose nodes run different Cassandra versions.',
+    'Foretell takes the version of each node from sources such as foretell.yaml.',
     'The finding is usually informational.',
     'It is a warning if a node with 5.0 or later uses `storage_compatibility_mode: NONE` while others are below 5.0.',
   ),

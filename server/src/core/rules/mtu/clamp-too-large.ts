@@ -28,7 +28,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'To keep the clamp instead, round that number down to a multiple of 16.',
+    'To keep the clamp instead, round the resulting MTU down to a multiple of 16.',
     'Then subtract 40, or 60 for IPv6 inside the tunnel.',
     'Use the result for `--set-mss`.',
   ),

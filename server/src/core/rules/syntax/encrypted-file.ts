@@ -29,8 +29,8 @@ export default defineRule({
     'or is a Git LFS or git-annex pointer.',
   ),
   rationale: joinSentences(
-    'Foretell cannot read the real content of the file.',
-    'It still counts the node or host, but treats every setting that the file could contain as unknown.',
+    'The file is encrypted or is a placeholder, such as a Git LFS pointer, so Foretell cannot read its content.',
+    'Foretell still checks the node or host, but treats every setting that the file could contain as unknown.',
   ),
   remedy: 'No change is needed. To check the file, run Foretell where the file is decrypted or fetched.',
   sources: [

@@ -12,7 +12,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'DNS server in the WireGuard file of a Cassandra node',
-  description: 'Reports a DNS setting with a server address in the WireGuard file of a Cassandra node.',
+  description: 'Reports a `DNS =` line that names a server in the WireGuard file of a Cassandra node.',
   rationale: joinSentences(
     'wg-quick passes the DNS setting to resolvconf.',
     'If resolvconf is not installed, wg-quick fails and removes the interface, so the node stays out of the mesh.',

@@ -1,4 +1,4 @@
-/** Reports a port that does not fit in 16 bits, which wg silently truncates, and an endpoint with port 0. */
+/** Reports a port above 65535, which wg silently truncates, and an endpoint with port 0. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -12,7 +12,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard port that is out of range',
-  description: 'Reports a ListenPort or Endpoint port that does not fit in 16 bits, and an Endpoint with port 0.',
+  description: 'Reports a ListenPort or Endpoint port above 65535, and an Endpoint with port 0.',
   rationale: joinSentences(
     'wg parses a port with the system resolver, which truncates the number to 16 bits.',
     'Port 70000 becomes 4464, and 65536 becomes 0. Port 0 means a random port in ListenPort, and no port in Endpoint.',
