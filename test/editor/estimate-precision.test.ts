@@ -129,6 +129,6 @@ describe('with all inputs in foretell.yaml', async () => {
 test('omits hint estimates when the mean write size is missing', async () => {
   const outputs = await renderOutputs(buildFixture(', writesPerSecond: 4000'))
   for (const [name, text] of outputs)
-    expect(text, name).not.toMatch(/hint delivery (?:takes|after)|delivering the hints|of hints are stored/i)
+    expect(text, name).not.toMatch(/hint delivery (?:takes|after)|delivering the hints will take|of hints are stored/i)
   expect(outputs.get('simulate')).toContain('the files do not state meanWriteSize for keyspace shop')
 })

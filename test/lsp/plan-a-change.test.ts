@@ -26,7 +26,7 @@ test('lists procedures, reports missing options, and edits the files of the next
 
   const result = await requestPlan({ name: 'internode-encryption', options: '--to all' })
   expect(result.problem).toBeUndefined()
-  expect(result.markdown).toContain('## 1. Give every node its keystore')
+  expect(result.markdown).toContain('## 1. Add a keystore and truststore to every node')
   const changes = result.next!.edit.documentChanges as TextDocumentEdit[]
   expect(changes).toHaveLength(result.next!.files)
   for (const { textDocument, edits } of changes) {

@@ -21,7 +21,7 @@ describe('level-never-met', () => {
     )
     expect(messages).toHaveLength(2)
     expect(messages[0]).toBe(
-      'error Reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc2 will always fail, even with every node up: 1 replica in dc2 must respond, and there are none. Add replicas in datacenter dc2. Alternatively, use another consistency level.',
+      'error Reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc2 will always fail, even with every node up: 1 replica in dc2 must respond, but none exists. Add replicas in datacenter dc2. Alternatively, use another consistency level.',
     )
   })
 
@@ -31,7 +31,7 @@ describe('level-never-met', () => {
         'level-never-met',
         `#- cluster: 1x3\n${schema("'dc1': 2")}${workload('read: THREE, write: ONE, clients: [dc1]')}`,
       ),
-    ).toEqual([expect.stringContaining('3 replicas must respond, and there are only 2')])
+    ).toEqual([expect.stringContaining('3 replicas must respond, but only 2 exist')])
   })
 
   test('reports EACH_QUORUM with RF 0 in 3.11, but not in later versions, which drop the entry', () => {
@@ -113,7 +113,7 @@ describe('read-may-miss-write', () => {
   test('reports stale reads within a datacenter and across datacenters', () => {
     expect(listStaleReads('read: LOCAL_ONE, write: LOCAL_QUORUM, clients: [dc1]')).toEqual([
       expect.stringContaining(
-        'info Reads of keyspace `shop` at LOCAL_ONE may miss the latest write at LOCAL_QUORUM. A write waits for 2 replicas and a read for 1, and 2 + 1 does not exceed RF 3 in datacenter dc1',
+        'info Reads of keyspace `shop` at LOCAL_ONE may miss the latest write at LOCAL_QUORUM. A write waits for 2 replicas, and a read waits for 1. They may have no replica in common, because 2 + 1 is not greater than RF 3 in datacenter dc1',
       ),
     ])
     expect(listStaleReads('read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1, dc2]')).toEqual([

@@ -41,7 +41,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-rack] While one of the racks r1 and r2 in datacenter dc1 is down, reads and writes of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail for part of the data. One rack in dc1 holds at least 3 of 5 replicas (3 replicas in dc1 must respond, but only 2 are up). Use as many racks as the replication factor.',
+      'warning[failure/lost-with-one-rack] While one of the racks r1 and r2 in datacenter dc1 is down, reads and writes of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail for part of the data. One rack in dc1 holds at least 3 of 5 replicas. That is too many: 3 replicas in dc1 must respond, but only 2 are up. Use as many racks as the replication factor.',
     ])
   })
 
@@ -63,7 +63,7 @@ describe('failure of one rack', () => {
     )
     expect(messages).toEqual([
       expect.stringMatching(
-        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 is down, .* holds 2 of 4 replicas for \d+ % of the data \(3 replicas in dc1 must respond, but only 2 are up/,
+        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 is down, .* holds 2 of 4 replicas for \d+ % of the data\. That is too many: 3 replicas in dc1 must respond, but only 2 are up/,
       ),
     ])
   })

@@ -36,7 +36,7 @@ const listAuthMessages = (workspace: string) =>
 describe('explicit replication', () => {
   test.each(['4.1', '5.0', '6.0'])('RF 2 blocks logins on %s', version => {
     expect(listAuthMessages(cluster(alter(2), { version }))).toEqual([
-      expect.stringMatching(/^warning: .*RF 2 in dc1, and logins read it at LOCAL_QUORUM.* to 3.*level to LOCAL_ONE/),
+      expect.stringMatching(/^warning: .*RF 2 in dc1, and logins read this keyspace at LOCAL_QUORUM.* to 3.*level to LOCAL_ONE/),
     ])
     expect(applyEachFix(rule, cluster(alter(2), { version }))[0]!.text).toContain("'dc1': 3")
   })
@@ -120,7 +120,7 @@ describe('default replication', () => {
     const schema = userSchema.replace('dc1', 'datacenter1')
     expect(
       listAuthMessages(`#- compose.yaml\nservices:\n${['db1', 'db2', 'db3'].map(service).join('')}${schema}`),
-    ).toEqual([expect.stringMatching(/^info: .*one node down will block some logins/)])
+    ).toEqual([expect.stringMatching(/^info: .*some logins will fail while one node is down/)])
   })
 })
 

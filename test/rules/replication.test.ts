@@ -261,7 +261,7 @@ test('assumes that an ALTER of system_auth ran before a joining datacenter was a
 })
 
 test.each([
-  ["'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM tolerates no replica down in datacenter dc2, but 1 in dc1.'],
+  ["'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM tolerates no replica down in datacenter dc2, but 1 replica down in dc1.'],
   ["'dc1': 4, 'dc2': 3", 'LOCAL_QUORUM tolerates 1 replica down in each datacenter, but LOCAL_ONE tolerates fewer'],
 ])('compares the failures that uneven replication factors tolerate: %s', (factors, expected) => {
   const text = `#- cluster: 2x4\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = ${nts(`, ${factors}`)};\n`

@@ -106,8 +106,9 @@ describe('the default seed', () => {
     const { sizes, findings } = analyzeGrouping(threeNodes('', '10.0.0', seed, name))
     expect(sizes).toEqual([3])
     expect(findings.filter(({ rule }) => rule.startsWith('seeds/')).map(({ message }) => message)).toEqual([
-      'Nodes db1, db2 and db3 will not start ("Unable to gossip with any peers"). They listen on the network, ' +
-        `so no node answers at the seed ${seed}. Set the seeds to the addresses of real nodes.`,
+      'Nodes db1, db2 and db3 will not start ("Unable to gossip with any peers"). ' +
+        `The seed ${seed} is a loopback address, and no node listens there. ` +
+        'These nodes listen on the network instead. Set the seeds to the addresses of real nodes.',
     ])
   })
 
