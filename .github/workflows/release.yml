@@ -1,4 +1,4 @@
-# A tag v1.2.3 releases that version everywhere. CONTRIBUTING.md, *A release of Foretell*, says what comes before.
+# A tag v1.2.3 releases that version everywhere. CONTRIBUTING.md, *Release Foretell*, has the steps before that.
 name: release
 on:
   push: { tags: ["v*.*.*"] }
@@ -17,7 +17,7 @@ jobs:
       # Provenance wants to know where the package comes from.
       - run: npm pkg set repository.type=git repository.url="git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm run package
-      # That word keeps anybody from publishing by hand.
+      # `private` in package.json prevents an accidental publish from a workstation.
       - run: npm pkg delete private
       # This workflow is the package's trusted publisher: npm takes its identity, and there is no token to lose.
       - run: npx --yes npm@11 publish --provenance --access public

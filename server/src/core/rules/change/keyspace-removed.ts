@@ -43,7 +43,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span: keyspace.nameSpan,
         message: joinSentences(
           `Keyspace ${code(keyspace)} is no longer defined in the files.`,
-          'It stays in the cluster until you run `DROP KEYSPACE`. That statement deletes it with all its data.',
+          'If this edit adds `DROP KEYSPACE`, running that statement will delete the keyspace with all its data.',
+          'Otherwise, the keyspace stays in the cluster.',
         ),
         entities: [after],
         relatedEntities: [keyspace],
