@@ -36,7 +36,9 @@ const listAuthMessages = (workspace: string) =>
 describe('explicit replication', () => {
   test.each(['4.1', '5.0', '6.0'])('RF 2 blocks logins on %s', version => {
     expect(listAuthMessages(cluster(alter(2), { version }))).toEqual([
-      expect.stringMatching(/^warning: .*RF 2 in dc1, and logins read this keyspace at LOCAL_QUORUM.* to 3.*level to LOCAL_ONE/),
+      expect.stringMatching(
+        /^warning: .*RF 2 in dc1, and logins read this keyspace at LOCAL_QUORUM.* to 3.*level to LOCAL_ONE/,
+      ),
     ])
     expect(applyEachFix(rule, cluster(alter(2), { version }))[0]!.text).toContain("'dc1': 3")
   })
