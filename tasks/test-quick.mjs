@@ -10,8 +10,7 @@ import { root } from './load-sources.mjs'
 
 /** Folders and files of test/: 15 seconds of one core together, most of it for loading the sources once. */
 const suites = [
-  'house.test.ts',
-  'function-limits.test.ts',
+  'architecture.test.ts',
   'generated.test.ts',
   'samples.test.ts',
   'catalog',
@@ -19,8 +18,8 @@ const suites = [
   'cli/pages.test.ts',
   'client',
   'entry',
-  'features/cassandra-yaml',
-  'features/wireguard',
+  'editor/cassandra-yaml',
+  'editor/wireguard',
   'findings',
   'lsp/cluster-tree.test.ts',
   'lsp/conversions.test.ts',
@@ -28,8 +27,9 @@ const suites = [
   'rules/node-rules.test.ts',
   'syntax/cql',
   'syntax/properties',
-  'text',
-  'verdicts/cassandra-yaml',
+  'source',
+  'strings',
+  'validation/cassandra-yaml',
 ]
 
 const missing = suites.filter(suite => !existsSync(join(root, 'test', suite)))

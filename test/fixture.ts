@@ -1,79 +1,72 @@
 /**
- * The notation of fixtures: one text holds several files and marks the places that a reader should look at.
- *
- * `#- path` starts a file. A line such as `#      ^^^^ 💡 error[group/rule]: words` marks the line above it; a comment
- * sign that is glued to the carets counts as carets, so that column 0 can be marked. Mark lines are comments of the
- * format and stay in the text. `$0` is the cursor. `#- cluster: 2x3` makes the files of a healthy cluster of two
- * datacenters of three nodes, which later files of the same path replace. `#- cassandra: 4.1` states the release, `#-
- * today: 2027-01-31` the date, `#- isolated` judges each file by itself. `#- edit` stands between the files before an
- * edit and what it changes; `#- removed: path` takes away a file, or a folder with all files in it.
+ * Parser for fixtures: texts that hold several files and mark the findings expected in them. CONTRIBUTING.md describes
+ * the notation. Marks are comments in the file's own format and stay in its text.
  */
-import { parseRelease, type Release } from '../server/src/core/catalog/release.ts'
-import { lineText, positionAt } from '../server/src/core/text/line-index.ts'
-import type { SourceFile } from '../server/src/core/text/source-file.ts'
+import { type CassandraVersion, parseCassandraVersion } from '../server/src/core/catalog/cassandra-version.ts'
+import { getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
+import type { SourceFile } from '../server/src/core/source/source-file.ts'
+import { exampleHostConfig } from './example-mesh.ts'
+import { patchYaml } from './yaml-patch.ts'
 
+/** An expected finding, written as a comment with carets under the text that it refers to. */
 export interface Mark {
   readonly path: string
-  /** From 0. */
+  /** Zero-based. */
   readonly line: number
   readonly column: number
   readonly length: number
   readonly hasFix: boolean
   readonly severity: string
   readonly rule: string
-  /** What the message must contain. */
-  readonly words: string | undefined
+  /** Text that the message must contain. */
+  readonly messagePart: string | undefined
 }
 
 export interface Fixture {
-  /** As they were before the edit; undefined without one. */
+  /** The files before the `#- edit` directive, or undefined if there is none. */
   readonly before?: readonly SourceFile[] | undefined
   readonly files: readonly SourceFile[]
   readonly marks: readonly Mark[]
   readonly cursor: { readonly file: SourceFile; readonly offset: number } | undefined
-  readonly release: Release | undefined
+  readonly version: CassandraVersion | undefined
   readonly today: string | undefined
   readonly isolated: boolean
 }
 
-const directive = /^#- (.+?)\s*$/
-const markLine =
-  /^(\s*)(#|--|\/\/|!)(\s*)(\^+)\s*(💡)?\s*(error|warning|info|hint)\[([a-z0-9-]+\/[a-z0-9-]+)\](?::\s*(.*?))?\s*$/u
+const markLinePattern =
+  /^(\s*)(#|--|\/\/|!)(\s*)(\^+)(\.\.\.)?\s*(💡)?\s*(error|warning|info|hint)\[([a-z0-9-]+\/[a-z0-9-]+)\](?::\s*(.*?))?\s*$/u
 
-/** The files, marks and circumstances that a fixture describes. */
+export function isMarkLine(line: string): boolean {
+  return markLinePattern.test(line)
+}
+
+/** A `#- header` line and the lines up to the next one. */
+interface Section {
+  readonly header: string
+  readonly lines: string[]
+}
+
+/** Parses the files, marks and options of a fixture. */
 export function parseFixture(text: string): Fixture {
   const contents = new Map<string, string>()
-  let current: string | undefined
-  let release: Release | undefined
+  let version: CassandraVersion | undefined
   let today: string | undefined
   let isolated = false
   let before: Fixture['before']
-  for (const line of text.replace(/^\n/, '').split('\n')) {
-    const header = directive.exec(line)
-    if (header) {
-      const words = header[1]!
-      const cluster = /^cluster: (\d+)x(\d+)$/.exec(words)
-      const stated = /^cassandra: (\S+)$/.exec(words)
-      const date = /^today: (\S+)$/.exec(words)
-      if (cluster)
-        for (const [path, content] of healthyCluster(Number(cluster[1]), Number(cluster[2])))
-          contents.set(path, content)
-      else if (stated) release = parseRelease(stated[1]!)
-      else if (date) today = date[1]
-      else if (words === 'isolated') isolated = true
-      else if (words === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
-      else if (words.startsWith('removed: ')) {
-        removeFrom(contents, words.slice('removed: '.length))
-        current = undefined
-      } else {
-        current = words
-        contents.set(current, '')
-      }
-    } else if (current !== undefined) {
-      contents.set(current, `${contents.get(current)}${line}\n`)
-    } else if (line.trim() !== '') {
-      throw new Error(`a fixture starts with "#- path", not with: ${line}`)
+  for (const section of splitSections(text)) {
+    const [directive, value = ''] = section.header.split(': ')
+    if (directive === 'cluster') addCluster(contents, value)
+    else if (directive === 'mesh') addMesh(contents, Number(value))
+    else if (directive === 'cassandra') version = parseCassandraVersion(value)
+    else if (directive === 'today') today = value
+    else if (directive === 'isolated') isolated = true
+    else if (directive === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
+    else if (directive === 'removed') removePath(contents, value)
+    else {
+      writeFiles(contents, section)
+      continue
     }
+    rejectStrayLines(section.lines)
   }
   let cursor: Fixture['cursor']
   const files: SourceFile[] = []
@@ -83,58 +76,116 @@ export function parseFixture(text: string): Fixture {
     const file = { path, text: offset < 0 ? content : content.slice(0, offset) + content.slice(offset + 2) }
     if (offset >= 0) cursor = { file, offset }
     files.push(file)
-    marks.push(...marksOf(file))
+    marks.push(...parseMarks(file))
   }
-  for (const file of before ?? []) if (!contents.has(file.path)) marks.push(...marksOf(file))
-  return { before, files, marks, cursor, release, today, isolated }
+  for (const file of before ?? []) if (!contents.has(file.path)) marks.push(...parseMarks(file))
+  return { before, files, marks, cursor, version, today, isolated }
 }
 
-function removeFrom(contents: Map<string, string>, path: string): void {
-  for (const one of contents.keys()) if (one === path || one.startsWith(`${path}/`)) contents.delete(one)
+function splitSections(text: string): Section[] {
+  const sections: Section[] = []
+  for (const line of text.split('\n')) {
+    if (line.startsWith('#- ')) sections.push({ header: line.slice(3).trimEnd(), lines: [] })
+    else if (sections.length > 0) sections.at(-1)!.lines.push(line)
+    else rejectStrayLines([line])
+  }
+  return sections
 }
 
-function marksOf(file: SourceFile): Mark[] {
+function rejectStrayLines(lines: readonly string[]): void {
+  const stray = lines.find(line => line.trim() !== '')
+  if (stray !== undefined) throw new Error(`Expected "#- path" before this line of the fixture: ${stray}`)
+}
+
+function addCluster(contents: Map<string, string>, shape: string): void {
+  const [datacenters, nodes] = shape.split('x').map(Number)
+  for (const [path, content] of healthyCluster(datacenters!, nodes!)) contents.set(path, content)
+}
+
+/** Adds a full mesh of up to four hosts. After `#- cluster`, the hosts are that cluster's nodes. */
+function addMesh(contents: Map<string, string>, hosts: number): void {
+  for (let host = 1; host <= hosts; host++) {
+    const nodeFile = [...contents.keys()].find(path => matchesGlob(path, `*/db${host}/cassandra.yaml`))
+    contents.set(
+      nodeFile?.replace('cassandra.yaml', 'wg0.conf') ?? `db${host}/wg0.conf`,
+      exampleHostConfig(host, hosts),
+    )
+  }
+}
+
+/** Replaces or patches the files that a section names. With a glob, only the first file gets the marks. */
+function writeFiles(contents: Map<string, string>, { header, lines }: Section): void {
+  const [, pattern = header, patch, removedKey] = /^(\S+) \((patch)(?:, without (\w+))?\)$/.exec(header) ?? []
+  const mustExist = patch !== undefined || pattern.includes('*')
+  const paths = mustExist ? [...contents.keys()].filter(path => matchesGlob(path, pattern)) : [pattern]
+  if (paths.length === 0) throw new Error(`No earlier file of the fixture matches "#- ${header}"`)
+  for (const [index, path] of paths.entries()) {
+    const fileLines = index === 0 ? lines : lines.filter(line => !isMarkLine(line))
+    const text = fileLines.map(line => `${line}\n`).join('')
+    contents.set(path, patch ? patchYaml(contents.get(path)!, text, removedKey) : text)
+  }
+}
+
+/** `*` stands for one whole folder name. */
+function matchesGlob(path: string, pattern: string): boolean {
+  const [names, patternNames] = [path.split('/'), pattern.split('/')]
+  return (
+    names.length === patternNames.length && patternNames.every((name, index) => name === '*' || name === names[index])
+  )
+}
+
+function removePath(contents: Map<string, string>, path: string): void {
+  for (const filePath of contents.keys())
+    if (filePath === path || filePath.startsWith(`${path}/`)) contents.delete(filePath)
+}
+
+function parseMarks(file: SourceFile): Mark[] {
   const marks: Mark[] = []
-  const last = positionAt(file, file.text.length).line
-  let marked = -1
-  for (let line = 0; line <= last; line++) {
-    const match = markLine.exec(lineText(file, line))
+  const lastLine = offsetToPosition(file, file.text.length).line
+  let markedLine = -1
+  for (let line = 0; line <= lastLine; line++) {
+    const match = markLinePattern.exec(getLineText(file, line))
     if (!match) {
-      marked = line
+      markedLine = line
       continue
     }
-    const [, indent, sign, gap, carets, bulb, severity, rule, words] = match
-    const glued = gap === ''
-    const column = indent!.length + (glued ? 0 : sign!.length + gap!.length)
-    const length = carets!.length + (glued ? sign!.length : 0)
+    const [, indent, commentMarker, gap, carets, toLineEnd, fixIcon, severity, rule, messagePart] = match
+    const touchesMarker = gap === ''
+    const column = indent!.length + (touchesMarker ? 0 : commentMarker!.length + gap!.length)
+    const length = toLineEnd
+      ? getLineText(file, markedLine).length - column
+      : carets!.length + (touchesMarker ? commentMarker!.length : 0)
     marks.push({
       path: file.path,
-      line: marked,
+      line: markedLine,
       column,
       length,
-      hasFix: bulb !== undefined,
+      hasFix: fixIcon !== undefined,
       severity: severity!,
       rule: rule!,
-      words,
+      messagePart,
     })
   }
   return marks
 }
 
-/** A cluster without a fault: `datacenters` × `nodes`, each node in a rack of its own, two seeds per datacenter. */
+/**
+ * Returns the files of a cluster without problems: `datacenters` × `nodes` nodes, each in its own rack, with two seeds
+ * per datacenter.
+ */
 export function healthyCluster(datacenters: number, nodes: number): Map<string, string> {
   const files = new Map<string, string>()
-  const all: { name: string; datacenter: string; rack: string; address: string }[] = []
+  const clusterNodes: { name: string; datacenter: string; rack: string; address: string }[] = []
   for (let d = 1; d <= datacenters; d++)
     for (let n = 1; n <= nodes; n++)
-      all.push({
+      clusterNodes.push({
         name: `db${(d - 1) * nodes + n}`,
         datacenter: `dc${d}`,
         rack: `r${n}`,
         address: `10.20.${d}.${10 + n}`,
       })
-  const seeds = all.filter(node => Number(node.rack.slice(1)) <= 2).map(node => node.address)
-  for (const node of all) {
+  const seeds = clusterNodes.filter(node => Number(node.rack.slice(1)) <= 2).map(node => node.address)
+  for (const node of clusterNodes) {
     files.set(
       `${node.datacenter}/${node.name}/cassandra.yaml`,
       [

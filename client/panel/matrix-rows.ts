@@ -1,59 +1,63 @@
 /**
- * Outcomes as rows of a matrix, merged so that thirty keyspaces fit on a screen. Keyspaces share rows only if every
- * explanation is the same for all of them. Client datacenters share a row if their results are equal.
+ * Groups outcomes into the rows of the availability matrix, merged so that thirty keyspaces fit on a screen.
+ *
+ * Keyspaces share rows only if every explanation is the same for all of them. Client datacenters share a row if their
+ * results are equal.
  */
-import { levelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
-import type { ComparedOutcome as Outcome } from '../../server/src/core/features/reports/failure-report.ts'
-import { groupBy } from '../../server/src/core/text/groups.ts'
+import { consistencyLevelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
+import { groupBy } from '../../server/src/core/collections/group-by.ts'
+import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
 
-export interface MatrixRow {
+export interface AvailabilityRow {
   readonly clients: readonly string[]
-  /** One for each column; of the first keyspace and client. */
+  /** One outcome per column, taken from the first keyspace and the first client datacenter. */
   readonly cells: readonly (Outcome | undefined)[]
 }
-export interface MatrixGroup {
+export interface AvailabilityRowGroup {
   readonly keyspaces: readonly string[]
-  readonly rows: readonly MatrixRow[]
+  readonly rows: readonly AvailabilityRow[]
 }
-export interface MatrixRows {
-  /** Levels, those that ask less first. */
+export interface AvailabilityMatrixRows {
+  /** Consistency levels, weakest first. */
   readonly columns: readonly string[]
-  readonly groups: readonly MatrixGroup[]
+  readonly groups: readonly AvailabilityRowGroup[]
 }
 
-const rank = (column: string) => levelOrder.indexOf(column.split(',')[0] as Outcome['level'])
+const getColumnRank = (column: string) => consistencyLevelOrder.indexOf(column.split(',')[0] as Outcome['level'])
 
-export function columnOf({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
+export function getAvailabilityColumnLabel({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
   return commitLevel === undefined ? level : `${level}, commit ${commitLevel}`
 }
 
-export function matrixRows(outcomes: readonly Outcome[]): MatrixRows {
-  const columns = [...new Set(outcomes.map(columnOf))].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
-  const groups = new Map<string, { keyspaces: string[]; rows: readonly MatrixRow[] }>()
-  for (const [keyspace, own] of groupBy(outcomes, outcome => outcome.keyspace)) {
-    const rows = rowsOf(own, columns)
+export function buildAvailabilityRows(outcomes: readonly Outcome[]): AvailabilityMatrixRows {
+  const columns = [...new Set(outcomes.map(getAvailabilityColumnLabel))].sort(
+    (a, b) => getColumnRank(a) - getColumnRank(b) || (a < b ? -1 : 1),
+  )
+  const groups = new Map<string, { keyspaces: string[]; rows: readonly AvailabilityRow[] }>()
+  for (const [keyspace, keyspaceOutcomes] of groupBy(outcomes, outcome => outcome.keyspace)) {
+    const rows = mergeClientRows(keyspaceOutcomes, columns)
     const key = JSON.stringify(
-      rows.map(({ clients, cells }) => [clients, cells.map(looks), cells.map(cell => cell?.because)]),
+      rows.map(({ clients, cells }) => [clients, cells.map(getDisplayedValues), cells.map(cell => cell?.because)]),
     )
-    const there = groups.get(key)
-    if (there) there.keyspaces.push(keyspace)
+    const existing = groups.get(key)
+    if (existing) existing.keyspaces.push(keyspace)
     else groups.set(key, { keyspaces: [keyspace], rows })
   }
   return { columns, groups: [...groups.values()] }
 }
 
-function rowsOf(outcomes: readonly Outcome[], columns: readonly string[]): readonly MatrixRow[] {
-  const rows = new Map<string, { clients: string[]; cells: MatrixRow['cells'] }>()
-  for (const [client, own] of groupBy(outcomes, outcome => outcome.clientDatacenter)) {
-    const cells = columns.map(column => own.find(outcome => columnOf(outcome) === column))
-    const key = JSON.stringify(cells.map(looks))
-    const there = rows.get(key)
-    if (there) there.clients.push(client)
+function mergeClientRows(outcomes: readonly Outcome[], columns: readonly string[]): readonly AvailabilityRow[] {
+  const rows = new Map<string, { clients: string[]; cells: AvailabilityRow['cells'] }>()
+  for (const [client, clientOutcomes] of groupBy(outcomes, outcome => outcome.clientDatacenter)) {
+    const cells = columns.map(column => clientOutcomes.find(outcome => getAvailabilityColumnLabel(outcome) === column))
+    const key = JSON.stringify(cells.map(getDisplayedValues))
+    const existing = rows.get(key)
+    if (existing) existing.clients.push(client)
     else rows.set(key, { clients: [client], cells })
   }
   return [...rows.values()]
 }
 
-/** What a cell shows: equal ones need no cell each. */
-const looks = (outcome: Outcome | undefined) =>
+/** Returns the values that a cell displays. Outcomes with equal values can share a cell. */
+const getDisplayedValues = (outcome: Outcome | undefined) =>
   outcome && [outcome.verdict, outcome.before, outcome.onBase, outcome.dependsOnCoordinator, outcome.ring]

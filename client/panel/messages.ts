@@ -1,52 +1,56 @@
 /**
- * What the what-if page and its host say to each other; all of it JSON. The page knows no editor: a saved page, and
- * whoever else has the same data, shows the same.
+ * JSON messages between the what-if page and its host.
+ *
+ * The page does not depend on an editor, so a saved page or any other host with the same data shows the same content.
  */
-import type { ClusterMap } from '../../server/src/core/features/reports/cluster-map.ts'
-import type { ClusterFailure } from '../../server/src/core/features/reports/failure-report.ts'
-import type { OutageAdvice } from '../../server/src/core/features/reports/outage-advice.ts'
-import type { PageAnswers } from '../../server/src/core/features/reports/page-answers.ts'
-import type { SmallestLoss } from '../../server/src/core/features/reports/smallest-loss.ts'
-import type { SmallestLossParams } from '../../server/src/lsp/custom-requests.ts'
+import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
+import type { ClusterFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
+import type { PrecomputedSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
+import type { SmallestFailure } from '../../server/src/core/reports/smallest-failure.ts'
+import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 
-/** Host → page: what has changed; what is missing is as before. */
-export interface HostMessage {
-  /** Comes when files have changed, not with every press. */
+/** A message from the host to the page. It holds what has changed, and omitted fields keep their previous values. */
+export interface MessageToWhatIfPage {
+  /** Sent when files have changed, not on every click. */
   readonly clusters?: readonly ClusterMap[]
-  readonly now?: WhatIf
-  /** In a page that works alone: it answers itself, with what it was given. */
-  readonly answers?: PageAnswers
+  /** The current state of the page. */
+  readonly now?: WhatIfState
+  /** Precomputed results for a standalone page, which has no host to run simulations. */
+  readonly answers?: PrecomputedSimulations
 }
 
-export interface WhatIf {
-  /** The cluster that is looked at. */
+export interface WhatIfState {
+  /** The selected cluster. */
   readonly cluster: string
+  /** The ids of the failure targets that are down. */
   readonly lose: readonly string[]
-  /** The only keyspace that is shown; all where it is missing. */
+  /** The only keyspace to show. All keyspaces are shown if it is omitted. */
   readonly keyspace?: string
   /** A replication that the user is trying instead of the one in the files. */
   readonly replication?: string | undefined
-  /** `asking`: the answer is the one before. */
+  /** During `asking`, a simulation is running and `answer` is still the previous result. */
   readonly phase: 'loading' | 'asking' | 'ready' | 'cancelled' | 'failed'
-  readonly answer?: WhatIfAnswer
-  /** Why there is no answer. */
+  readonly answer?: WhatIfResult
+  /** The reason why there is no result. */
   readonly problem?: string
-  readonly smallest?: SmallestLoss
-  /** Of a page that was saved as a file: nobody answers it. */
+  /** The smallest failing sets that the user asked for last. */
+  readonly smallest?: SmallestFailure
+  /** The date on which the page was saved as a file. A saved page has no host. */
   readonly savedOn?: string
 }
 
-export interface WhatIfAnswer {
-  /** What was lost in it. */
+export interface WhatIfResult {
+  /** The failure targets that were down in this simulation. */
   readonly lose: readonly string[]
-  readonly failure: ClusterFailure
+  readonly failure: ClusterFailureReport
   readonly advice: readonly OutageAdvice[]
-  /** While a branch is compared with: how to read the matrix. */
+  /** Explains how to read the matrix during a comparison with a branch. */
   readonly compared?: string | undefined
 }
 
-/** Page → host. */
-export type PageMessage =
+/** A message from the page to the host. */
+export type MessageFromWhatIfPage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' }
   | {
       readonly kind: 'lose'
@@ -55,4 +59,4 @@ export type PageMessage =
       readonly keyspace?: string
       readonly replication?: string
     }
-  | { readonly kind: 'break'; readonly request: SmallestLossParams }
+  | { readonly kind: 'break'; readonly request: SmallestFailureParams }

@@ -1,25 +1,26 @@
-/** The extension in the browser's host: the server is a web worker. */
+/** Entry point of the extension in the web extension host, where the server runs as a web worker. */
 import * as vscode from 'vscode'
 import { BrowserMessageReader, BrowserMessageWriter, LanguageClient } from 'vscode-languageclient/browser'
-import { clientOptions, start } from './extension.ts'
+import { activateExtension, languageClientOptions } from './extension.ts'
 
 export function activate(context: vscode.ExtensionContext): void {
-  let address: string | undefined
+  let workerUrl: string | undefined
   let worker: Worker | undefined
   const connect = async () => {
     worker?.terminate()
-    address ??= await workerAddress(context.extensionUri)
-    worker = new Worker(address)
-    // Said in full: the editor's host has workers of its own, which the client does not know as such.
+    workerUrl ??= await createWorkerUrl(context.extensionUri)
+    worker = new Worker(workerUrl)
+    // Pass the reader and writer explicitly, because the extension host has its own kind of worker, which the language
+    // client does not recognize.
     return { reader: new BrowserMessageReader(worker), writer: new BrowserMessageWriter(worker) }
   }
-  start(context, new LanguageClient('foretell', 'Foretell', connect, clientOptions))
+  activateExtension(context, new LanguageClient('foretell', 'Foretell', connect, languageClientOptions))
 }
 
-/** A worker is started from one address of the web: the texts of the core and of the server are given one together. */
-async function workerAddress(extension: vscode.Uri): Promise<string> {
-  const read = async (path: string) =>
-    new Uint8Array(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension, path)))
-  const texts = await Promise.all(['dist/core.cjs', 'dist/web/server.js'].map(read))
-  return URL.createObjectURL(new Blob(texts, { type: 'text/javascript' }))
+/** Returns a blob URL that concatenates the core and server bundles, because a worker starts from a single URL. */
+async function createWorkerUrl(extensionUri: vscode.Uri): Promise<string> {
+  const readBundle = async (path: string) =>
+    new Uint8Array(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extensionUri, path)))
+  const bundles = await Promise.all(['dist/core.cjs', 'dist/web/server.js'].map(readBundle))
+  return URL.createObjectURL(new Blob(bundles, { type: 'text/javascript' }))
 }

@@ -1,21 +1,24 @@
 /**
- * What both hosts share: wires commands, the status bar and the tree to a language client that its host made, and
- * starts that when the workspace turns out to have to do with Cassandra or WireGuard, or a command asks for it.
+ * Activation code shared by the desktop and web entry points.
+ *
+ * Connects the commands, the status bar and the views to a language client. The client starts when the workspace turns
+ * out to contain Cassandra or WireGuard files, or when a command needs it.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
-import { serveFiles } from './client-files.ts'
+import { registerFileRequestHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
-import { createComparison } from './comparison.ts'
-import { whenConcerned } from './first-look.ts'
+import { createBranchComparison } from './comparison.ts'
 import { createReportDocuments } from './report-documents.ts'
-import { createServerLife } from './server-life.ts'
-import { type Status, status } from './server-requests.ts'
+import { registerRuleDocuments, rulePageScheme } from './rule-documents.ts'
+import { createLanguageServerController } from './server-lifecycle.ts'
+import { statusNotificationMethod, type WorkspaceStatus } from './server-requests.ts'
 import { createStatusItem } from './status-item.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
+import { watchForRelevantFiles } from './workspace-detection.ts'
 
-/** Files that the server judges; which of them really are configuration it decides itself. */
+/** The files that are sent to the server. The server decides which of them really are configuration files. */
 const documentSelector = [
   { language: 'wireguard' },
   { language: 'cql' },
@@ -25,34 +28,37 @@ const documentSelector = [
   },
 ]
 
-export const clientOptions: LanguageClientOptions = {
+export const languageClientOptions: LanguageClientOptions = {
   documentSelector,
-  initializationOptions: { clientCommands: true, clientFiles: true },
+  initializationOptions: { clientCommands: true, clientFiles: true, rulePageScheme },
   diagnosticCollectionName: 'foretell',
-  // Trust is asked for nowhere: reports hold text and tables only.
+  // Trusted Markdown is never needed, because reports contain only text and tables.
   markdown: { isTrusted: false, supportHtml: false },
 }
 
-export function start(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
+export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
   const reports = createReportDocuments(context.extensionUri)
-  // One listener for each kind of notification: a second would take the first one's place.
-  const refreshed = new vscode.EventEmitter<Status>()
-  const listening = client.onNotification(status, (now: Status) => refreshed.fire(now))
-  const server = createServerLife(client, refreshed.event)
-  const comparison = createComparison(server, reports, refreshed.event)
-  const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [refreshed.event, comparison.changed])
+  // The client keeps one handler per notification type and a second would replace the first, so an emitter fans it out.
+  const statusEmitter = new vscode.EventEmitter<WorkspaceStatus>()
+  const statusSubscription = client.onNotification(statusNotificationMethod, (status: WorkspaceStatus) =>
+    statusEmitter.fire(status),
+  )
+  const server = createLanguageServerController(client, statusEmitter.event)
+  const comparison = createBranchComparison(server, reports, statusEmitter.event)
+  const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [statusEmitter.event, comparison.onDidChange])
   context.subscriptions.push(
     reports,
     comparison,
-    refreshed,
-    listening,
+    statusEmitter,
+    statusSubscription,
     server,
     createStatusItem(server),
-    createClusterTree(client, refreshed.event),
-    serveFiles(client),
+    createClusterTree(client, statusEmitter.event),
+    registerFileRequestHandlers(client),
+    registerRuleDocuments(server),
     whatIf,
     ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison }),
-    whenConcerned(() => void server.started().catch(() => undefined)),
+    watchForRelevantFiles(() => void server.ensureStarted().catch(() => undefined)),
     client,
   )
 }

@@ -1,4 +1,6 @@
-/** *Open a Lesson…*: a copy of one cluster of samples/course, where the user wants it, in a window of its own. */
+/**
+ * The *Open a Lesson…* command. Copies a cluster from samples/course to a chosen folder and opens it in a new window.
+ */
 import * as vscode from 'vscode'
 
 interface Lesson {
@@ -13,13 +15,13 @@ export async function openLesson(extensionUri: vscode.Uri): Promise<void> {
   const course = await fs.readFile(vscode.Uri.joinPath(extensionUri, 'dist/course.json'))
   const lessons = JSON.parse(new TextDecoder().decode(course)) as readonly Lesson[]
   const lesson = await vscode.window.showQuickPick(
-    lessons.map(each => ({ ...each, label: each.title, detail: each.question })),
-    { title: 'Small clusters with one mistake each', matchOnDetail: true },
+    lessons.map(entry => ({ ...entry, label: entry.title, detail: entry.question })),
+    { title: 'Select a lesson', placeHolder: 'Each lesson is a small cluster with one mistake', matchOnDetail: true },
   )
   if (!lesson) return
   const [parent] =
     (await vscode.window.showOpenDialog({
-      title: 'Where shall the lesson be copied to?',
+      title: 'Select a folder to copy the lesson to',
       openLabel: 'Copy Here',
       canSelectFiles: false,
       canSelectFolders: true,
@@ -27,8 +29,8 @@ export async function openLesson(extensionUri: vscode.Uri): Promise<void> {
   if (!parent) return
   const name = `foretell-${lesson.name}`
   const folder = vscode.Uri.joinPath(parent, name)
-  // A lesson that was begun is opened as it was left.
-  if (!(await fs.readDirectory(parent)).some(([there]) => there === name))
+  // An existing copy is not overwritten, so the user can continue a lesson.
+  if (!(await fs.readDirectory(parent)).some(([entryName]) => entryName === name))
     for (const { path, text } of lesson.files)
       await fs.writeFile(vscode.Uri.joinPath(folder, path), new TextEncoder().encode(text))
   await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow: true })

@@ -1,47 +1,52 @@
 /**
- * Reports as pages with titles of their own: the editor's Markdown, in its own style, selectable, searchable, in every
- * theme, read by screen readers. Its preview would put "Preview" before each title, and come back empty after a reload.
+ * Shows Markdown reports in webview panels with their own titles.
+ *
+ * The panels use the editor's Markdown renderer and styles, so the text is selectable, searchable, themed and
+ * accessible to screen readers. The built-in preview is not used, because it puts "Preview" before each title and comes
+ * back empty after a reload.
  */
 import * as vscode from 'vscode'
 
 const scheme = 'foretell-report'
 
-export interface ReportDocuments extends vscode.Disposable {
-  /** Shows a page under a title; a page with the same title is replaced. */
+export interface MarkdownReportViewer extends vscode.Disposable {
+  /** Shows a report under a title. Replaces an open report with the same title. */
   show(title: string, markdown: string): Promise<void>
 }
 
-export function createReportDocuments(extensionUri: vscode.Uri): ReportDocuments {
-  const pages = new Map<string, vscode.WebviewPanel>()
-  const plain = createPlainPages()
+export function createReportDocuments(extensionUri: vscode.Uri): MarkdownReportViewer {
+  const panelsByTitle = new Map<string, vscode.WebviewPanel>()
+  const fallback = createPlainTextDocuments()
   return {
     async show(title, markdown) {
-      if (!styleFolder()) return plain.show(title, markdown)
-      const panel = pages.get(title) ?? openPage(title, extensionUri)
-      if (!pages.has(title)) {
-        pages.set(title, panel)
-        panel.onDidDispose(() => pages.delete(title))
+      if (!findStyleFolder()) return fallback.show(title, markdown)
+      const panel = panelsByTitle.get(title) ?? createReportPanel(title, extensionUri)
+      if (!panelsByTitle.has(title)) {
+        panelsByTitle.set(title, panel)
+        panel.onDidDispose(() => panelsByTitle.delete(title))
       }
       panel.reveal()
-      // The page is there at once; its text waits for the editor to start its Markdown extension.
+      // The panel appears at once, but its content has to wait until the editor has started the Markdown extension.
       const html = await vscode.commands.executeCommand<string>('markdown.api.render', markdown)
-      if (pages.get(title) === panel) panel.webview.html = pageOf(panel.webview, title, html)
+      if (panelsByTitle.get(title) === panel) panel.webview.html = renderReportHtml(panel.webview, title, html)
     },
     dispose() {
-      for (const panel of pages.values()) panel.dispose()
-      plain.dispose()
+      for (const panel of panelsByTitle.values()) panel.dispose()
+      fallback.dispose()
     },
   }
 }
 
-/** Undefined in an editor without its Markdown extension. */
-const styleFolder = () => {
+/**
+ * Finds the folder with the Markdown extension's style sheets. Returns undefined if the editor lacks that extension.
+ */
+const findStyleFolder = () => {
   const markdown = vscode.extensions.getExtension('vscode.markdown-language-features')
   return markdown && vscode.Uri.joinPath(markdown.extensionUri, 'media')
 }
 
-function openPage(title: string, extensionUri: vscode.Uri): vscode.WebviewPanel {
-  const styles = styleFolder()
+function createReportPanel(title: string, extensionUri: vscode.Uri): vscode.WebviewPanel {
+  const styles = findStyleFolder()
   const panel = vscode.window.createWebviewPanel('foretell.report', title, vscode.ViewColumn.Active, {
     enableFindWidget: true,
     localResourceRoots: styles ? [styles] : [],
@@ -50,8 +55,8 @@ function openPage(title: string, extensionUri: vscode.Uri): vscode.WebviewPanel 
   return panel
 }
 
-function pageOf(webview: vscode.Webview, title: string, html: string): string {
-  const folder = styleFolder()
+function renderReportHtml(webview: vscode.Webview, title: string, html: string): string {
+  const folder = findStyleFolder()
   const styles = folder ? ['markdown.css', 'highlight.css'].map(name => vscode.Uri.joinPath(folder, name)) : []
   const links = styles.map(uri => `<link rel="stylesheet" href="${webview.asWebviewUri(uri)}">`).join('\n')
   return `<!DOCTYPE html>
@@ -67,13 +72,14 @@ ${links}
 </html>`
 }
 
-/** The text itself, which reads well enough. */
-function createPlainPages(): ReportDocuments {
+/** Creates the fallback that shows the Markdown source, which is readable enough. */
+function createPlainTextDocuments(): MarkdownReportViewer {
   const texts = new Map<string, string>()
   const changed = new vscode.EventEmitter<vscode.Uri>()
   const registration = vscode.workspace.registerTextDocumentContentProvider(scheme, {
     onDidChange: changed.event,
-    provideTextDocumentContent: uri => texts.get(uri.path) ?? 'This page is gone: run the command again.',
+    provideTextDocumentContent: uri =>
+      texts.get(uri.path) ?? 'This report is no longer available. Run the command again.',
   })
   return {
     async show(title, markdown) {

@@ -156,6 +156,18 @@ async function largeFolder(folder, kinds) {
   return found
 }
 
+/** V8 returns unused memory to the system only after about 100 idle seconds. */
+async function idleMemory(folder) {
+  const editor = await openEditor(ours, folder)
+  const pass = editor.pass()
+  await editor.start()
+  await pass
+  await pause(150_000)
+  const { memory } = editor.use()
+  await editor.close()
+  return memory
+}
+
 async function passAfterKeystroke(editor) {
   await settledMemory(editor)
   const [{ cpu }, pass, start] = [editor.use(), editor.pass(), { line: 0, character: 0 }]
@@ -175,9 +187,9 @@ async function settledMemory(editor) {
 }
 
 /** Milliseconds of the processor that a program takes, from its start to its end. */
-function processorOf(words, times = 1, env = process.env) {
+function processorOf(words, times = 1) {
   const before = processorOfChildren()
-  for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd: root, env, maxBuffer: 2 ** 30 })
+  for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd: root, maxBuffer: 2 ** 30 })
   return (processorOfChildren() - before) / times
 }
 
@@ -233,13 +245,9 @@ async function oneLargeWorkspace(folder) {
 
 const cli = join(root, 'dist/cli.cjs')
 
-function commandLine(env) {
+function smallCheck() {
   const check = [cli, 'check', 'samples/two-datacenters']
-  // The first run of a build writes its compiled code to the cache folder.
-  processorOf(check)
-  return ratioOf(
-    Array.from({ length: 5 * rounds }, () => [processorOf(check, 5, env), processorOf(['-e', '0'], 5, env)]),
-  )
+  return middle(Array.from({ length: rounds }, () => processorOf(check, 5)))
 }
 
 function diffBesideCheck() {
@@ -322,34 +330,37 @@ function textOf(found, bySize, hostile) {
 
 ${mark}
 
-Foretell beside other programs, in one run and in turn. A ratio below 1 is less time, or memory, than the other takes.
-Node ${process.version} on ${machine}; load ${loadavg()[0].toFixed(1)} at the end: others worked on the machine too where it is above 1.
+Foretell and each baseline are measured alternately in one run, and each ratio is the median of ${rounds} rounds. A ratio below 1 means that Foretell needs less
+time or memory than the baseline.
+Node ${process.version} on ${machine}, load average ${loadavg()[0].toFixed(1)} at the end.
 
-| What | Beside | Ratio | Least to most |
+| Measurement | Baseline | Ratio | Range |
 |---|---|---|---|
 ${lines.join('\n')}
 
-yaml-language-server is release ${peerRelease}, with a schema of the file's keys. With 1,000 nodes of stock files the server holds ${shown(found.memoryOfMany)} MB.
-\`foretell check\` took ${shown(found.check.own)} ms, from its second run on. Where \`NODE_EXTRA_CA_CERTS\` is set, every start of Node reads certificates, which flatters the
-ratio; on this machine it is ${process.env.NODE_EXTRA_CA_CERTS ? 'set' : 'not set'}.
+yaml-language-server is version ${peerRelease}, with a schema of the file's keys. With full-size files for 1,000 nodes, Foretell's language server uses ${shown(found.memoryOfMany)} MB.
+\`foretell check\` on the sample of six nodes takes ${shown(found.check)} ms of CPU time.
 
-## How cost grows
+## Scaling
 
-Nodes with the files that a release ships, without their comments. The last column is the power of the number of nodes that a
-cost grows with, from 100 nodes on: 1 is in step, 0 not at all.
+Each node has the default files without their comments. The last column is the exponent of growth in the number of nodes, from 100 nodes up: 1 is
+linear and 0 is constant.
 
-| | ${sizes.map(nodes => `${nodes.toLocaleString('en')} nodes`).join(' | ')} | Power |
+| | ${sizes.map(nodes => `${nodes.toLocaleString('en')} nodes`).join(' | ')} | Exponent |
 |---|${'---|'.repeat(sizes.length + 1)}
 ${costs.join('\n')}
 
-A keystroke is timed until the findings of its own file arrive. Findings about several nodes follow in a pass over everything, which grows with the
-workspace; what an edit of foretell.yaml means for other files waits for it, too.
+A keystroke is timed until the diagnostics of the edited file arrive. Findings that involve several nodes, and the effects of foretell.yaml on other
+files, follow in the full pass, which grows with the workspace.
 
-## Hostile sizes
+Memory is the resident size a few seconds after the pass, including garbage that V8 has not yet collected. After 150 idle seconds, the server
+holds ${shown(found.idleMemory)} MB with 5,000 nodes.
 
-\`foretell check\` on one file. Beside a quarter of the size, 4 is linear and 16 is the square.
+## Very large files
 
-| File | Seconds of the processor | Beside a quarter |
+\`foretell check\` on one file. The ratio compares with a file of a quarter of the size: 4 is linear and 16 is quadratic.
+
+| File | CPU seconds | Ratio |
 |---|---|---|
 ${hostile.join('\n')}
 `
@@ -358,8 +369,8 @@ ${hostile.join('\n')}
 export async function printTable() {
   const found = {
     ...(await besidePeer()),
-    check: commandLine(process.env),
-    checkBare: commandLine({ ...process.env, NODE_EXTRA_CA_CERTS: undefined }),
+    check: smallCheck(),
+    idleMemory: await idleMemory(workspaceOf(5000, true)),
     diff: diffBesideCheck(),
     placement: besideJava(),
   }

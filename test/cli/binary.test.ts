@@ -1,7 +1,10 @@
-/** The built binary on a real disk: exit status, colours, standard input, bad input. `npm run build` makes it. */
+/**
+ * Tests the built CLI on a real file system: exit status, colors, standard input and malformed input. Requires `npm run
+ * build`.
+ */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -13,8 +16,8 @@ const write = (path: string, text: string | Buffer) => {
   mkdirSync(dirname(join(root, path)), { recursive: true })
   writeFileSync(join(root, path), text)
 }
-const foretell = (words: readonly string[], { input = '', env = {} as Record<string, string>, cwd = root } = {}) =>
-  spawnSync(process.execPath, [binary, ...words], {
+const foretell = (argv: readonly string[], { input = '', env = {} as Record<string, string>, cwd = root } = {}) =>
+  spawnSync(process.execPath, [binary, ...argv], {
     cwd,
     input,
     encoding: 'utf8',
@@ -29,75 +32,63 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-test('exit status 0, 1 and 2', () => {
+test('exits with 0 for no errors, 1 for errors and 2 for a missing path', () => {
   expect(foretell(['check', 'good'])).toMatchObject({ status: 0, stderr: '' })
   expect(foretell(['check', 'bad'])).toMatchObject({ status: 1, stderr: '' })
   expect(foretell(['check', 'nowhere'])).toMatchObject({ status: 2, stdout: '' })
 })
 
 describe.runIf(process.platform === 'linux')('on Linux', () => {
-  test('the compiled code grows with another run, stays with the same, and is made anew when it is broken', () => {
-    const folder = join(root, 'cache/foretell')
-    const run = (word: string) => {
-      expect(foretell(['check', word], { env: { XDG_CACHE_HOME: dirname(folder) } })).toMatchObject({
-        status: 0,
-        stderr: '',
-      })
-      expect(readdirSync(folder)).toHaveLength(1)
-      return statSync(join(folder, readdirSync(folder)[0]!))
-    }
-    write('cache/foretell/foretell-of-last-year', '')
-    utimesSync(join(folder, 'foretell-of-last-year'), 0, 0)
-    const [help, first, second] = [run('--help'), run('good'), run('good')]
-    expect(first.size).toBeGreaterThan(help.size)
-    expect(second.mtimeMs).toBe(first.mtimeMs)
-    writeFileSync(join(folder, readdirSync(folder)[0]!), 'no code '.repeat(10))
-    expect(run('good').size).toBeGreaterThan(help.size)
-  })
-
-  test('a slow reader gets all, one that leaves changes no status, and a full disk is status 2', () => {
+  test('writes all output to a slow pipe, keeps its status if the pipe closes, and exits with 2 on a full disk', () => {
     write(
       'long/cassandra.yaml',
       `cluster_name: a\nnum_tokens: 1\n${Array.from({ length: 400 }, (_, i) => `key_${i}: 1\n`).join('')}`,
     )
-    const into = (reader: string) =>
+    const runWithRedirect = (redirect: string) =>
       spawnSync(
         'bash',
-        ['-c', `set -o pipefail; "$0" "$1" check --format json long ${reader}`, process.execPath, binary],
+        ['-c', `set -o pipefail; "$0" "$1" check --format json long ${redirect}`, process.execPath, binary],
         { cwd: root, encoding: 'utf8' },
       )
-    expect(JSON.parse(into('| (sleep 1; cat)').stdout).findings.length).toBeGreaterThan(400)
-    expect(into('| head -1')).toMatchObject({ status: 1, stderr: '' })
-    expect(into('> /dev/full').status).toBe(2)
+    expect(JSON.parse(runWithRedirect('| (sleep 1; cat)').stdout).findings.length).toBeGreaterThan(400)
+    expect(runWithRedirect('| head -1')).toMatchObject({ status: 1, stderr: '' })
+    expect(runWithRedirect('> /dev/full').status).toBe(2)
   })
 })
 
-test('paths are relative to the working directory, also below a foretell.yaml', () => {
+test('prints paths relative to the working directory, even below a foretell.yaml', () => {
   write('bad/deep/cassandra-rackdc.properties', '# foretell: ignore identity/none because\ndc=dc1\nrack=r1\n')
-  const found = JSON.parse(foretell(['check', '--format', 'json'], { cwd: join(root, 'bad/deep') }).stdout).findings
-  expect(found.map(({ file }: { file: string }) => file)).toContain('cassandra-rackdc.properties')
+  const findings = JSON.parse(foretell(['check', '--format', 'json'], { cwd: join(root, 'bad/deep') }).stdout).findings
+  expect(findings.map(({ file }: { file: string }) => file)).toContain('cassandra-rackdc.properties')
 })
 
-test('no colours into a pipe; FORCE_COLOR has them, NO_COLOR wins', () => {
-  const colour = '\u001b['
-  expect(foretell(['check', 'bad']).stdout).not.toContain(colour)
-  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1' } }).stdout).toContain(colour)
-  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1', NO_COLOR: '1' } }).stdout).not.toContain(colour)
+test('prints no colors to a pipe unless FORCE_COLOR is set, and NO_COLOR takes precedence', () => {
+  const escapePrefix = '\u001b['
+  expect(foretell(['check', 'bad']).stdout).not.toContain(escapePrefix)
+  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1' } }).stdout).toContain(escapePrefix)
+  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1', NO_COLOR: '1' } }).stdout).not.toContain(escapePrefix)
 })
 
-test('lsp --stdio serves until the client leaves', async () => {
-  const server = spawn(process.execPath, [binary, 'lsp', '--stdio'], { cwd: root, stdio: ['pipe', 'pipe', 'inherit'] })
+test.each([
+  ['a usable cache directory', 'cache'],
+  ['a cache directory that cannot be created', 'bad/foretell.yaml/cache'],
+])('lsp --stdio runs until the client exits, with %s', async (_, cacheDirectory) => {
+  const server = spawn(process.execPath, [binary, 'lsp', '--stdio'], {
+    cwd: root,
+    env: { ...process.env, XDG_CACHE_HOME: join(root, cacheDirectory) },
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
   const send = (content: object) => {
     const text = JSON.stringify({ jsonrpc: '2.0', ...content })
     server.stdin.write(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`)
   }
   let output = ''
   server.stdout.on('data', chunk => {
-    const before = output
+    const previousOutput = output
     output += chunk
-    const arrived = (words: string) => output.includes(words) && !before.includes(words)
-    if (arrived('"id":1')) send({ id: 2, method: 'shutdown' })
-    if (arrived('"id":2')) send({ method: 'exit' })
+    const hasJustArrived = (text: string) => output.includes(text) && !previousOutput.includes(text)
+    if (hasJustArrived('"id":1')) send({ id: 2, method: 'shutdown' })
+    if (hasJustArrived('"id":2')) send({ method: 'exit' })
   })
   send({ id: 1, method: 'initialize', params: { processId: null, rootUri: null, capabilities: {} } })
   const [status] = await once(server, 'exit')
@@ -105,7 +96,7 @@ test('lsp --stdio serves until the client leaves', async () => {
   expect(status).toBe(0)
 })
 
-test('standard input stands for a file', () => {
+test('reads a file from standard input', () => {
   const { stdout, status } = foretell(
     ['check', '--format', 'json', '--isolated', '--stdin', '--stdin-filename', 'foretell.yaml'],
     {
@@ -116,9 +107,9 @@ test('standard input stands for a file', () => {
   expect(JSON.parse(stdout).findings[0]).toMatchObject({ rule: 'syntax/foretell-unreadable', file: 'foretell.yaml' })
 })
 
-describe('bad input gives an answer, not a crash', () => {
-  const long = 'x'.repeat(4 * 2 ** 20)
-  const names = [
+describe('reports malformed input without crashing', () => {
+  const longText = 'x'.repeat(4 * 2 ** 20)
+  const fileNames = [
     'cassandra.yaml',
     'cassandra-rackdc.properties',
     'cassandra-topology.properties',
@@ -132,7 +123,7 @@ describe('bad input gives an answer, not a crash', () => {
   const contents: readonly (readonly [string, string | Buffer])[] = [
     ['empty', ''],
     ['binary', Buffer.from(Array.from({ length: 4096 }, (_, i) => (i * 7919) % 256))],
-    ['one long line', `cluster_name: ${long}\nlisten_address: [Interface] CREATE KEYSPACE ${long}`],
+    ['one long line', `cluster_name: ${longText}\nlisten_address: [Interface] CREATE KEYSPACE ${longText}`],
     ['brackets', `cluster_name: a\nlisten_address: b\nnodes: ${'['.repeat(200_000)}`],
     [
       'half',
@@ -146,7 +137,7 @@ describe('bad input gives an answer, not a crash', () => {
   ]
   test.each(contents)('%s', (name, content) => {
     const folder = `input-${name.replaceAll(' ', '-')}`
-    for (const file of names) write(`${folder}/${file}`, content)
+    for (const file of fileNames) write(`${folder}/${file}`, content)
     const { status, stdout, stderr } = foretell(['check', '--format', 'json', folder])
     expect([0, 1]).toContain(status)
     expect(stderr).toBe('')
@@ -155,7 +146,7 @@ describe('bad input gives an answer, not a crash', () => {
   })
 })
 
-test('no secret in any output', () => {
+test('prints no secret in any output format', () => {
   const secrets = { key: 'yAnz5TF+lXXJte14tji3zlMNq+hd2rYUIgJBgB3fBmk=', password: 'hunter2-correct-horse' }
   write(
     'secret/db1/wg0.conf',

@@ -1,4 +1,4 @@
-/** What shells complete, asked of the shells that are there; bash always is. */
+/** Tests the shell completion scripts in real shells. Bash is required; zsh and fish are used if they are installed. */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,13 +6,13 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runCommand } from './run-command.ts'
 
-const script = async (shell: string) => (await runCommand(['completion', shell], [])).output
+const getScript = async (shell: string) => (await runCommand(['completion', shell], [])).output
 
-async function inBash(line: string): Promise<readonly string[]> {
+async function completeInBash(line: string): Promise<readonly string[]> {
   const words = line.split(' ')
-  const typed = `COMP_WORDS=(${words.map(word => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}`
-  const asked = `${await script('bash')}\n${typed}; _foretell; printf '%s\\n' "\${COMPREPLY[@]}"`
-  const { stdout, stderr } = spawnSync('bash', ['--noprofile', '--norc', '-c', asked], { encoding: 'utf8' })
+  const setup = `COMP_WORDS=(${words.map(word => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}`
+  const program = `${await getScript('bash')}\n${setup}; _foretell; printf '%s\\n' "\${COMPREPLY[@]}"`
+  const { stdout, stderr } = spawnSync('bash', ['--noprofile', '--norc', '-c', program], { encoding: 'utf8' })
   expect(stderr).toBe('')
   return stdout.trim().split('\n')
 }
@@ -25,25 +25,28 @@ test.each([
   ['foretell schema ', ['3.11', '4.0', '4.1', '5.0', '6.0']],
   ['foretell explain seeds/too', ['seeds/too-few']],
   ['foretell plan add-n', ['add-node']],
-  // Paths are the shell's own matter.
+  ['foretell init --', ['--write', '--cassandra']],
+  ['foretell calculate --format ', ['pretty', 'json']],
+  ['foretell simulate --operation l', ['lwt']],
+  // Paths are left to the shell's own completion.
   ['foretell check ', ['']],
   ['foretell check --config ', ['']],
-])('bash: %s', async (line, answers) => {
-  expect(await inBash(line)).toEqual(answers)
+])('bash completes "%s"', async (line, expected) => {
+  expect(await completeInBash(line)).toEqual(expected)
 })
 
-test.each(['zsh', 'fish'])('%s reads its script, where it is installed', async shell => {
+test.each(['zsh', 'fish'])('the %s script has valid syntax, if that shell is installed', async shell => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-completion-'))
-  writeFileSync(join(folder, 'script'), await script(shell))
+  writeFileSync(join(folder, 'script'), await getScript(shell))
   const { error, status, stderr } = spawnSync(shell, ['-n', join(folder, 'script')], { encoding: 'utf8' })
   rmSync(folder, { recursive: true })
   if (!error) expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
-  expect(await script(shell)).toMatch(/simulate[\s\S]*scan/)
+  expect(await getScript(shell)).toMatch(/simulate[\s\S]*scan/)
 })
 
-test('another shell is refused', async () => {
-  expect(await runCommand(['completion', 'csh'], [])).toMatchObject({
+test('rejects an unsupported shell', async () => {
+  expect(await runCommand(['completion', 'powershell'], [])).toMatchObject({
     status: 2,
-    complaint: expect.stringContaining('bash, zsh or fish'),
+    errorOutput: expect.stringContaining('bash, zsh, fish'),
   })
 })

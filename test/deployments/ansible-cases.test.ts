@@ -1,11 +1,11 @@
-/** Inventories with templates, and the nodes that ansible-core makes of them. */
+/** Tests Ansible inventories with templates against the nodes that ansible-core produces from them. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { differences } from './declared-case.ts'
+import { diffDeploymentCase } from './deployment-case.ts'
 
 const root = join(process.cwd(), 'test/deployments/cases/ansible')
 
 test.each(readdirSync(root))('%s', name => {
-  expect(differences(join(root, name))).toEqual([])
+  expect(diffDeploymentCase(join(root, name))).toEqual([])
 })

@@ -1,7 +1,10 @@
-/** What only a machine, a key or another program's file knows: unknown, and nothing is concluded from it. */
+/**
+ * Tests Ansible values that depend on a host's facts, a vault key or another program's file. They are unknown, and no
+ * finding is based on them.
+ */
 import { expect, test } from 'vitest'
-import { knownValue } from '../../server/src/core/text/fact.ts'
-import { check, snapshotOf } from '../check.ts'
+import { knownValue } from '../../server/src/core/source/fact.ts'
+import { buildSnapshot, check } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
 const inventory = `
@@ -11,7 +14,7 @@ db1 ansible_host=10.0.0.1
 db2 ansible_host=10.0.0.2
 db3 ansible_host=10.0.0.3
 `
-const rest = `
+const otherSettings = `
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period: 10s
@@ -22,7 +25,7 @@ allocate_tokens_for_local_replication_factor: 3
 endpoint_snitch: GossipingPropertyFileSnitch
 `
 
-test('a setting that depends on a fact is unknown, and either branch may be', () => {
+test('reports nothing for settings and branches that depend on an Ansible fact', () => {
   check(`${inventory}
 #- templates/cassandra.yaml.j2
 cluster_name: shop
@@ -36,11 +39,11 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "{{ groups.cassandra[:2] | map('extract', hostvars, 'ansible_host') | join(',') }}"
-${rest}`)
+${otherSettings}`)
 })
 
-test('an encrypted value is unknown, the others of its file are not', () => {
-  const { nodes } = snapshotOf(
+test('an encrypted value does not make the other values in its file unknown', () => {
+  const { nodes } = buildSnapshot(
     parseFixture(`${inventory}
 #- group_vars/cassandra.yml
 cassandra_configuration:
@@ -58,8 +61,8 @@ cassandra_configuration:
   expect(nodes.map(({ clusterName }) => knownValue(clusterName))).toEqual(['shop', 'shop', 'shop'])
 })
 
-test('a file that is encrypted as a whole may set any variable', () => {
-  const { nodes } = snapshotOf(
+test('a fully encrypted file makes any variable unknown', () => {
+  const { nodes } = buildSnapshot(
     parseFixture(`${inventory}
 #- group_vars/cassandra.yml
 $ANSIBLE_VAULT;1.1;AES256

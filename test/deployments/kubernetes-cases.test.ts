@@ -1,11 +1,11 @@
-/** Manifests and operators' resources, and the nodes that the real programs make of them. */
+/** Tests Kubernetes manifests and operator resources against the nodes that the real programs produce from them. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { differences } from './declared-case.ts'
+import { diffDeploymentCase } from './deployment-case.ts'
 
 const root = join(process.cwd(), 'test/deployments/cases/kubernetes')
 
 test.each(readdirSync(root))('%s', name => {
-  expect(differences(join(root, name))).toEqual([])
+  expect(diffDeploymentCase(join(root, name))).toEqual([])
 })

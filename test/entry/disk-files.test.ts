@@ -1,9 +1,9 @@
-/** Reading from the disk: what is met on the way, what is left alone, what git ignores. */
+/** Tests reading files from disk: directory traversal, skipped files and .gitignore patterns. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findForetellFileAbove, listFiles, readPaths } from '../../server/src/entry/disk-files.ts'
+import { findForetellFileAbove, listFiles, readFilesAtPaths } from '../../server/src/entry/disk-files.ts'
 import { isIgnored, parseIgnoreFile } from '../../server/src/entry/ignore-file.ts'
 
 let root = ''
@@ -28,14 +28,14 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-const paths = (wanted: readonly string[], exclude: (path: string) => boolean = () => false) =>
-  readPaths(root, root, wanted, exclude).files.map(file => file.path)
+const listPaths = (requestedPaths: readonly string[], exclude: (path: string) => boolean = () => false) =>
+  readFilesAtPaths(root, root, requestedPaths, exclude).files.map(file => file.path)
 
-describe('a folder', () => {
-  test('gives what may matter, without what is ignored, linked or excluded', () => {
-    expect(paths(['.'])).toEqual(['db1/cassandra.yaml', 'foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
-    expect(paths(['.'], path => path === 'db1')).toEqual(['foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
-    expect(paths(['sub'])).toEqual(['sub/wg0.conf', 'sub/x.cql'])
+describe('reading a folder', () => {
+  test('returns candidate files, and skips ignored files, symbolic links and excluded paths', () => {
+    expect(listPaths(['.'])).toEqual(['db1/cassandra.yaml', 'foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
+    expect(listPaths(['.'], path => path === 'db1')).toEqual(['foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
+    expect(listPaths(['sub'])).toEqual(['sub/wg0.conf', 'sub/x.cql'])
     expect(listFiles(root).map(path => path.slice(root.length + 1))).toEqual([
       'db1/cassandra.yaml',
       'foretell.yaml',
@@ -43,55 +43,55 @@ describe('a folder', () => {
       'sub/x.cql',
     ])
   })
-  test('tells what it skipped, and reads what WireGuard and Cassandra call so although git ignores it', () => {
+  test('reports skipped files, and reads standard WireGuard and Cassandra file names even if Git ignores them', () => {
     write('secret/.gitignore', '*.conf\n*.yaml\n')
     write('secret/wg0.conf', 'a')
     write('secret/nginx.conf', 'a')
     write('secret/cassandra.yaml', 'a')
-    const { files, skipped } = readPaths(root, root, ['secret', 'sub'], path => path === 'sub/x.cql')
+    const { files, skipped } = readFilesAtPaths(root, root, ['secret', 'sub'], path => path === 'sub/x.cql')
     expect(files.map(({ path }) => path)).toEqual(['secret/cassandra.yaml', 'secret/wg0.conf', 'sub/wg0.conf'])
     expect(skipped).toEqual([
-      { path: 'secret/nginx.conf', why: 'git ignores it' },
-      { path: 'sub/x.cql', why: 'foretell.yaml excludes it' },
-      { path: 'sub/x.tmp.cql', why: 'git ignores it' },
+      { path: 'secret/nginx.conf', reason: 'ignored by .gitignore' },
+      { path: 'sub/x.cql', reason: 'excluded by foretell.yaml' },
+      { path: 'sub/x.tmp.cql', reason: 'ignored by .gitignore' },
     ])
     rmSync(join(root, 'secret'), { recursive: true })
   })
-  test('a path that is named is read whatever it is', () => {
-    expect(paths(['db1/notes.txt', 'build/cassandra.yaml', 'sub/x.tmp.cql', 'build'])).toEqual([
+  test('always reads an explicitly given path', () => {
+    expect(listPaths(['db1/notes.txt', 'build/cassandra.yaml', 'sub/x.tmp.cql', 'build'])).toEqual([
       'db1/notes.txt',
       'build/cassandra.yaml',
       'sub/x.tmp.cql',
     ])
-    expect(paths(['linked'])).toEqual(['linked/cassandra.yaml'])
+    expect(listPaths(['linked'])).toEqual(['linked/cassandra.yaml'])
   })
-  test('what is not there is told', () => {
-    expect(readPaths(root, root, ['nowhere'], () => false).unopened).toEqual([
-      { path: 'nowhere', why: 'no such file or folder' },
+  test('reports a path that does not exist', () => {
+    expect(readFilesAtPaths(root, root, ['nowhere'], () => false).openErrors).toEqual([
+      { path: 'nowhere', reason: 'no such file or folder' },
     ])
   })
-  test('bytes that are no text and a byte order mark are kept for the parsers', () => {
-    const text = (path: string) => readPaths(root, root, [path], () => false).files[0]!.text
-    expect(text('sub/x.cql')).toBe('\ufffd\u0000A')
-    expect(text('sub/wg0.conf')).toBe('\ufeff[Interface]')
+  test('passes invalid bytes and a byte order mark on to the parsers', () => {
+    const readText = (path: string) => readFilesAtPaths(root, root, [path], () => false).files[0]!.text
+    expect(readText('sub/x.cql')).toBe('\ufffd\u0000A')
+    expect(readText('sub/wg0.conf')).toBe('\ufeff[Interface]')
   })
-  test('paths are relative to the root that is asked for', () => {
-    expect(readPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([
+  test('returns paths relative to the given root', () => {
+    expect(readFilesAtPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([
       'sub/wg0.conf',
       'sub/x.cql',
     ])
     expect(
-      readPaths(join(root, 'sub'), join(root, 'sub'), ['../db1'], () => false).files.map(file => file.path),
+      readFilesAtPaths(join(root, 'sub'), join(root, 'sub'), ['../db1'], () => false).files.map(file => file.path),
     ).toEqual(['../db1/cassandra.yaml'])
   })
-  test('the foretell.yaml above is found as far as the repository reaches', () => {
+  test('finds foretell.yaml in a parent directory within the repository', () => {
     expect(findForetellFileAbove(join(root, 'sub'), '.')).toBe(join(root, 'foretell.yaml'))
     expect(findForetellFileAbove(join(root, 'sub'), '../db1/cassandra.yaml')).toBe(join(root, 'foretell.yaml'))
   })
 })
 
 describe('.gitignore', () => {
-  const ignored = (patterns: string, path: string, isFolder = false) =>
+  const matchesPatterns = (patterns: string, path: string, isFolder = false) =>
     isIgnored(path, isFolder, [parseIgnoreFile('', patterns)])
   test.each([
     ['*.log', 'a/b.log', true],
@@ -110,14 +110,14 @@ describe('.gitignore', () => {
     ['# x', '# x', false],
     ['*.log\n!keep.log', 'keep.log', false],
     ['x ', 'x', true],
-  ])('%j and %s', (patterns, path, expected) => {
-    expect(ignored(patterns, path)).toBe(expected)
+  ])('pattern %j against %s', (patterns, path, expected) => {
+    expect(matchesPatterns(patterns, path)).toBe(expected)
   })
-  test('a pattern with a final slash is for folders', () => {
-    expect(ignored('build/', 'build')).toBe(false)
-    expect(ignored('build/', 'build', true)).toBe(true)
+  test('a pattern with a trailing slash matches only folders', () => {
+    expect(matchesPatterns('build/', 'build')).toBe(false)
+    expect(matchesPatterns('build/', 'build', true)).toBe(true)
   })
-  test('the nearer file decides', () => {
+  test('the nearest .gitignore takes precedence', () => {
     const files = [parseIgnoreFile('', '*.cql'), parseIgnoreFile('sub', '!a.cql')]
     expect(isIgnored('sub/a.cql', false, files)).toBe(false)
     expect(isIgnored('sub/b.cql', false, files)).toBe(true)

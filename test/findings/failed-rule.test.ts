@@ -1,36 +1,39 @@
-/** A rule that throws costs its own findings and nothing else, and everybody is told. */
+/**
+ * Tests error isolation: a rule, parser or fix that throws loses only its own results, and the CLI and the editor
+ * report the error.
+ */
 import { expect, test, vi } from 'vitest'
 import type { FileSubject } from '../../server/src/core/model/file-subject.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
-import { spanOf } from '../../server/src/core/text/span.ts'
+import { createSpan } from '../../server/src/core/source/span.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { converse } from '../lsp/conversation.ts'
+import { startLspSession } from '../lsp/lsp-session.ts'
 
-vi.mock('../../server/src/core/rules/all-rules.ts', async original => {
-  const { allRules } = await original<{ readonly allRules: readonly AnyRule[] }>()
-  const failing = (scope: string) => ({
+vi.mock('../../server/src/core/rules/all-rules.ts', async importOriginal => {
+  const { allRules } = await importOriginal<{ readonly allRules: readonly AnyRule[] }>()
+  const createFailingRule = (scope: string) => ({
     ...allRules[0]!,
     id: `broken/${scope}`,
     scope,
-    releases: 'all',
+    versions: 'all',
     checkFile: undefined,
     check: () => {
       throw new TypeError('hunter2 of a file')
     },
   })
   const scopes = ['file', 'node', 'datacenter', 'cluster', 'keyspace', 'mesh', 'foretell']
-  const fixless = {
-    ...failing('file'),
+  const ruleWithFailingFix = {
+    ...createFailingRule('file'),
     id: 'broken/fix',
     *check({ parsed }: FileSubject) {
       if (parsed.kind !== 'cassandra-yaml') return
       const fixes = () => {
         throw new TypeError('hunter2 of a file')
       }
-      yield { at: spanOf(parsed.file, 0, 1), message: 'This one cannot be fixed.', fixes }
+      yield { span: createSpan(parsed.file, 0, 1), message: 'This one cannot be fixed.', fixes }
     },
   }
-  return { allRules: [...scopes.map(failing), fixless, ...allRules] }
+  return { allRules: [...scopes.map(createFailingRule), ruleWithFailingFix, ...allRules] }
 })
 vi.mock('../../server/src/core/syntax/cql/parser.ts', () => ({
   parseCql: () => {
@@ -38,7 +41,7 @@ vi.mock('../../server/src/core/syntax/cql/parser.ts', () => ({
   },
 }))
 vi.mock('../../server/src/core/deployments/ansible/ansible-deployments.ts', () => ({
-  ansibleDeployments: () => {
+  readAnsibleDeployments: () => {
     throw new RangeError('hunter2 of a file')
   },
 }))
@@ -53,28 +56,28 @@ const files = {
   'schema.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};\n",
 }
 
-test('check says it once for each rule, shows the rest and ends with 2', async () => {
-  const words = ['check', '--format', 'concise', '--fail-on', 'never', '.']
-  const { output, complaint, status } = await runCommand(words, Object.entries(files))
+test('check reports each failed rule once, shows the other findings and exits with 2', async () => {
+  const argv = ['check', '--format', 'concise', '--fail-on', 'never', '.']
+  const { output, errorOutput, status } = await runCommand(argv, Object.entries(files))
   expect(output.match(/The rule broken\/\w+/g)?.sort()).toEqual(
     [...new Set(output.match(/The rule broken\/\w+/g))].sort(),
   )
   for (const scope of ['file', 'node', 'cluster', 'foretell'])
     expect(output).toContain(`internal/rule-failed The rule broken/${scope} failed here (TypeError).`)
   expect(output).toContain('nothing_known')
-  expect(output + complaint).not.toContain('hunter2')
+  expect(output + errorOutput).not.toContain('hunter2')
   expect(status).toBe(2)
 })
 
-test('a selection that leaves it out does not hide it', async () => {
-  const words = ['check', '--select', 'settings', '--fail-on', 'never', '.']
-  const { complaint, status } = await runCommand(words, Object.entries(files))
-  expect(complaint).toMatch(/internal\/rule-failed: .*rule broken\/file/)
+test('--select does not hide a failed rule', async () => {
+  const argv = ['check', '--select', 'settings', '--fail-on', 'never', '.']
+  const { errorOutput, status } = await runCommand(argv, Object.entries(files))
+  expect(errorOutput).toMatch(/internal\/rule-failed: .*rule broken\/file/)
   expect(status).toBe(2)
 })
 
-test('the editor gets all other findings', async () => {
-  const editor = await converse(files)
+test('the editor receives all other findings', async () => {
+  const editor = await startLspSession(files)
   const codes = [...editor.published.values()].flat().map(({ code }) => code)
   expect(codes).toContain('internal/rule-failed')
   expect(codes.filter(code => code !== 'internal/rule-failed').length).toBeGreaterThan(2)
@@ -82,24 +85,24 @@ test('the editor gets all other findings', async () => {
   await editor.end()
 })
 
-test('a reader that throws costs its file', async () => {
-  const words = ['check', '--format', 'concise', '--fail-on', 'never', '.']
-  const { output, complaint, status } = await runCommand(words, Object.entries(files))
+test('a parser that throws is reported for its file', async () => {
+  const argv = ['check', '--format', 'concise', '--fail-on', 'never', '.']
+  const { output, errorOutput, status } = await runCommand(argv, Object.entries(files))
   expect(output).toContain(
     'schema.cql:1:1: info internal/rule-failed The reader of schema.cql failed here (RangeError)',
   )
   expect(output).toContain('The reader of inventories failed here (RangeError)')
-  expect(output + complaint).not.toContain('hunter2')
+  expect(output + errorOutput).not.toContain('hunter2')
   expect(status).toBe(2)
 })
 
-test('a fix that throws while it is made costs itself, and is said once', async () => {
-  const words = ['check', '--fail-on', 'never', '.']
-  const { output, complaint } = await runCommand(words, Object.entries(files))
+test('a fix that throws is reported once, and its finding and other code actions remain', async () => {
+  const argv = ['check', '--fail-on', 'never', '.']
+  const { output, errorOutput } = await runCommand(argv, Object.entries(files))
   expect(output).toContain('This one cannot be fixed.')
-  expect(complaint.match(/internal\/fix-failed: no fixes of broken\/fix/g)).toHaveLength(1)
-  expect(output + complaint).not.toContain('hunter2')
-  const editor = await converse(files)
+  expect(errorOutput.match(/The fixes of these rules crashed: broken\/fix/g)).toHaveLength(1)
+  expect(output + errorOutput).not.toContain('hunter2')
+  const editor = await startLspSession(files)
   const textDocument = { uri: editor.uri('db1/cassandra.yaml') }
   const range = { start: { line: 0, character: 0 }, end: { line: 9, character: 0 } }
   const actions = await editor.request<unknown[]>('textDocument/codeAction', {
@@ -112,8 +115,8 @@ test('a fix that throws while it is made costs itself, and is said once', async 
   await editor.end()
 })
 
-test.each(['nodes', 'resilience'])('%s says that a reader of deployments failed', async command => {
-  const { complaint, status } = await runCommand([command], Object.entries(files))
-  expect(complaint).toContain('The reader of inventories failed')
+test.each(['nodes', 'resilience'])('%s reports that a deployment reader failed', async command => {
+  const { errorOutput, status } = await runCommand([command], Object.entries(files))
+  expect(errorOutput).toContain('The reader of inventories failed')
   expect(status).toBe(2)
 })

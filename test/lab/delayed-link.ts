@@ -1,4 +1,4 @@
-/** A link with a delay where the kernel has none to offer: a relay that holds everything on its way to one host. */
+/** A TCP relay that delays all traffic to one host. It simulates a slow link on kernels that cannot add a delay. */
 import { connect, createServer, type Server, type Socket } from 'node:net'
 
 export interface DelayedLink {
@@ -6,11 +6,16 @@ export interface DelayedLink {
 }
 
 /**
- * Listens on `address` and passes on to `target`, each piece so many milliseconds later and in its order; what comes
- * back is not held. Nodes open a connection for each direction, so that a question and its answer take the delay
- * once, whoever asks.
+ * Listens on `address` and forwards each chunk to `target`, in order, after the given delay. Traffic in the other
+ * direction is not delayed. Nodes open one connection per direction, so a request and its response are delayed exactly
+ * once, whichever node sends the request.
  */
-export function delayedLink(address: string, target: string, port: number, milliseconds: number): Promise<DelayedLink> {
+export function startDelayedLink(
+  address: string,
+  target: string,
+  port: number,
+  delayMillis: number,
+): Promise<DelayedLink> {
   const sockets = new Set<Socket>()
   const server: Server = createServer(incoming => {
     const outgoing = connect({ host: target, port, noDelay: true })
@@ -24,8 +29,8 @@ export function delayedLink(address: string, target: string, port: number, milli
         outgoing.destroy()
       })
     }
-    incoming.on('data', piece => setTimeout(() => outgoing.writable && outgoing.write(piece), milliseconds))
-    outgoing.on('data', piece => incoming.write(piece))
+    incoming.on('data', chunk => setTimeout(() => outgoing.writable && outgoing.write(chunk), delayMillis))
+    outgoing.on('data', chunk => incoming.write(chunk))
   })
   const close = () => {
     server.close()

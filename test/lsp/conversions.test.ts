@@ -1,17 +1,28 @@
-/** Addresses and paths, snippets for clients without snippets, and what is sent of what changed. */
+/**
+ * Tests LSP conversions: URIs and paths, snippets for clients without snippet support, and publishing only changed
+ * diagnostics.
+ */
 import { describe, expect, test } from 'vitest'
-import { createPublished } from '../../server/src/lsp/published.ts'
-import { withoutTabStops } from '../../server/src/lsp/to-lsp.ts'
-import { keyOfUri, pathOutsideRoots, pathUnderRoots, rootsOf, uriUnderRoots } from '../../server/src/lsp/uri-paths.ts'
+import { createDiagnosticsPublisher } from '../../server/src/lsp/diagnostics-publisher.ts'
+import { stripTabStops } from '../../server/src/lsp/to-lsp.ts'
+import {
+  canonicalizeUri,
+  createWorkspaceRoots,
+  pathToUri,
+  toStandalonePath,
+  uriToPath,
+} from '../../server/src/lsp/uri-paths.ts'
 
-describe('addresses', () => {
+describe('URIs', () => {
   test.each([
     ['file:///c%3A/a%20b/', 'file:///c:/a b'],
     ['file:///C:/a b', 'file:///c:/a b'],
     ['vscode-vfs://github/x/y', 'vscode-vfs://github/x/y'],
     ['file:///100%/x', 'file:///100%/x'],
-  ])('%s is %s', (uri, key) => {
-    expect(keyOfUri(uri)).toBe(key)
+    ['file:////server/share/a%20b', 'file:////server/share/a b'],
+    ['file:///c#/what?/x', 'file:///c#/what?/x'],
+  ])('normalizes %s to %s', (uri, key) => {
+    expect(canonicalizeUri(uri)).toBe(key)
   })
 
   test.each([
@@ -25,70 +36,72 @@ describe('addresses', () => {
       'file://SERVER/Share/conf/DC1/Cassandra.yaml',
       'file://server/share/conf/dc1/cassandra.yaml',
     ],
-  ])('on Windows a file has one path, whatever its capitals: %s', (folder, first, second) => {
-    const roots = rootsOf([{ uri: folder, name: 'conf' }])
-    expect(pathUnderRoots(roots, first)).toBe('DC1/Cassandra.yaml')
-    expect(pathUnderRoots(roots, second)).toBe('DC1/Cassandra.yaml')
-    expect(pathUnderRoots(rootsOf([{ uri: 'file:///w', name: 'w' }]), 'file:///W/x')).toBeUndefined()
+  ])('maps a Windows file to one path regardless of case: %s', (folder, first, second) => {
+    const roots = createWorkspaceRoots([{ uri: folder, name: 'conf' }])
+    expect(uriToPath(roots, first)).toBe('DC1/Cassandra.yaml')
+    expect(uriToPath(roots, second)).toBe('DC1/Cassandra.yaml')
+    expect(uriToPath(createWorkspaceRoots([{ uri: 'file:///w', name: 'w' }]), 'file:///W/x')).toBeUndefined()
   })
 
-  test('one folder gives the paths of the command line, several are told apart', () => {
-    const one = rootsOf([{ uri: 'file:///w/a', name: 'a' }])
-    expect(pathUnderRoots(one, 'file:///w/a/dc%201/x.cql')).toBe('dc 1/x.cql')
-    expect(pathUnderRoots(one, 'file:///w/ab/x.cql')).toBeUndefined()
-    const two = rootsOf([
+  test("uses the CLI's paths for one folder, and unique prefixes for several", () => {
+    const singleRoot = createWorkspaceRoots([{ uri: 'file:///w/a', name: 'a' }])
+    expect(uriToPath(singleRoot, 'file:///w/a/dc%201/x.cql')).toBe('dc 1/x.cql')
+    expect(uriToPath(singleRoot, 'file:///w/ab/x.cql')).toBeUndefined()
+    const twoRoots = createWorkspaceRoots([
       { uri: 'file:///w/a', name: 'conf' },
       { uri: 'file:///w/b', name: 'conf' },
     ])
-    expect(pathUnderRoots(two, 'file:///w/a/x.cql')).toBe('conf/x.cql')
-    expect(pathUnderRoots(two, 'file:///w/b/x.cql')).toBe('conf-2/x.cql')
+    expect(uriToPath(twoRoots, 'file:///w/a/x.cql')).toBe('conf/x.cql')
+    expect(uriToPath(twoRoots, 'file:///w/b/x.cql')).toBe('conf-2/x.cql')
   })
 
-  test('of folders within folders the inner one counts', () => {
-    const roots = rootsOf([
+  test('uses the innermost of nested folders', () => {
+    const roots = createWorkspaceRoots([
       { uri: 'file:///w', name: 'w' },
       { uri: 'file:///w/in', name: 'in' },
     ])
-    expect(pathUnderRoots(roots, 'file:///w/in/x.cql')).toBe('in/x.cql')
+    expect(uriToPath(roots, 'file:///w/in/x.cql')).toBe('in/x.cql')
   })
 
-  test('a document that was never saved is named by its language', () => {
-    expect(pathOutsideRoots('untitled:Untitled-1', 'cql')).toBe('Untitled-1.cql')
-    expect(pathOutsideRoots('file:///etc/cassandra/cassandra.yaml')).toBe('etc/cassandra/cassandra.yaml')
+  test('derives the file extension of an untitled document from its language', () => {
+    expect(toStandalonePath('untitled:Untitled-1', 'cql')).toBe('Untitled-1.cql')
+    expect(toStandalonePath('file:///etc/cassandra/cassandra.yaml')).toBe('etc/cassandra/cassandra.yaml')
   })
 })
 
-test('a name that no address can hold is answered all the same', () => {
-  const [root] = rootsOf([{ uri: 'file:///work', name: 'work' }])
-  expect(uriUnderRoots([root!], 'tokens/\ud800.txt')).toBe('file:///work/tokens/%EF%BF%BD.txt')
+test('encodes a path with an unpaired surrogate without throwing', () => {
+  const [root] = createWorkspaceRoots([{ uri: 'file:///work', name: 'work' }])
+  expect(pathToUri([root!], 'tokens/\ud800.txt')).toBe('file:///work/tokens/%EF%BF%BD.txt')
 })
 
-test('tab stops vanish for clients without snippets, escapes are undone', () => {
-  expect(withoutTabStops("{'class': '$1', '${2:dc1}': ${3|3,5|}}$0")).toBe("{'class': '', 'dc1': 3}")
-  expect(withoutTabStops('a \\$ b \\} c \\\\')).toBe('a $ b } c \\')
+test('removes tab stops and escapes for clients without snippet support', () => {
+  expect(stripTabStops("{'class': '$1', '${2:dc1}': ${3|3,5|}}$0")).toBe("{'class': '', 'dc1': 3}")
+  expect(stripTabStops('a \\$ b \\} c \\\\')).toBe('a $ b } c \\')
 })
 
-test('only what changed is sent, and nothing stays where nothing is wrong', () => {
+test('publishes only changed diagnostics and clears those that are gone', () => {
   const sent: string[] = []
-  const published = createPublished((uri, list) => sent.push(`${uri} ${list.map(({ message }) => message)}`))
+  const published = createDiagnosticsPublisher((uri, diagnostics) =>
+    sent.push(`${uri} ${diagnostics.map(({ message }) => message)}`),
+  )
   const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } }
-  const say = (message: string) => [{ range, message }]
+  const createDiagnostics = (message: string) => [{ range, message }]
   published.update(
     new Map([
-      ['a', say('1')],
-      ['b', say('2')],
+      ['a', createDiagnostics('1')],
+      ['b', createDiagnostics('2')],
     ]),
   )
   published.update(
     new Map([
-      ['a', say('1')],
-      ['b', say('3')],
+      ['a', createDiagnostics('1')],
+      ['b', createDiagnostics('3')],
     ]),
   )
-  published.update(new Map([['b', say('3')]]))
+  published.update(new Map([['b', createDiagnostics('3')]]))
   published.update(
     new Map([
-      ['b', say('3')],
+      ['b', createDiagnostics('3')],
       ['c', []],
     ]),
   )

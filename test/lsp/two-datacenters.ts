@@ -1,23 +1,24 @@
 /**
- * A small cluster for conversations: two datacenters of three racks with a node each, a keyspace on both, nothing
- * wrong.
+ * Fixture for language server tests: a healthy cluster of two datacenters, each with three racks of one node, and a
+ * keyspace replicated to both.
  */
 
-export function twoDatacenters(): Record<string, string> {
+export function createTwoDcFiles(): Record<string, string> {
   const files: Record<string, string> = {
     'schema.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   }
   for (const datacenter of [1, 2]) {
     for (const rack of [1, 2, 3]) {
       const folder = `dc${datacenter}/db${datacenter}${rack}`
-      files[`${folder}/cassandra.yaml`] = yamlOf(datacenter, rack)
+      files[`${folder}/cassandra.yaml`] = createNodeYaml(datacenter, rack)
       files[`${folder}/cassandra-rackdc.properties`] = `dc=dc${datacenter}\nrack=r${rack}\n`
     }
   }
   return files
 }
 
-export function yamlOf(datacenter: number, rack: number): string {
+/** Creates the cassandra.yaml of the node in the given datacenter and rack. */
+export function createNodeYaml(datacenter: number, rack: number): string {
   return `cluster_name: prod
 num_tokens: 16
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner

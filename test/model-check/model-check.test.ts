@@ -1,16 +1,16 @@
 /**
- * The product answers as a model of its own that tries everything: a few drawn workspaces here, thousands with `npm run
- * fuzz:simulation`.
+ * Tests Foretell against an independent brute-force reference model on a few generated workspaces. `npm run
+ * fuzz:simulation` runs thousands.
  */
 import { expect, test } from 'vitest'
-import { inWords } from './clusters-in-words.ts'
-import { differencesOf } from './compare.ts'
-import { drawnQuestion } from './drawn-question.ts'
+import { describeCluster } from './describe-cluster.ts'
+import { findDifferences } from './find-differences.ts'
+import { generateTestCase } from './generate-test-case.ts'
 
 const seeds = Array.from({ length: 8 }, (_, i) => i + 1)
 
-test.each(seeds)('seed %i', seed => {
-  const { cluster, questions } = drawnQuestion(seed)
-  const differences = differencesOf(cluster, questions).map(({ kind, detail }) => `${kind}: ${detail}`)
-  expect(differences, inWords(cluster).join('\n')).toEqual([])
+test.each(seeds)('agrees with the reference model for seed %i', seed => {
+  const { cluster, queries } = generateTestCase(seed)
+  const differences = findDifferences(cluster, queries).map(({ kind, detail }) => `${kind}: ${detail}`)
+  expect(differences, describeCluster(cluster).join('\n')).toEqual([])
 })

@@ -1,6 +1,9 @@
-/** The npm package, packed and installed in an empty folder: its command, its library, its types, its size. */
+/**
+ * Tests the npm package after packing it and installing it in an empty folder: its CLI, library, type declarations and
+ * size.
+ */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -8,37 +11,53 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 const root = join(import.meta.dirname, '../..')
 let folder = ''
 
-function run(cwd: string, program: string, ...words: readonly string[]) {
-  const { status, stdout, stderr } = spawnSync(program, words, { cwd, encoding: 'utf8', timeout: 240_000 })
+function run(cwd: string, program: string, ...args: readonly string[]) {
+  const { status, stdout, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8', timeout: 240_000 })
   return { status, stdout, stderr }
 }
-const packed = () => join(folder, readdirSync(folder).find(name => name.endsWith('.tgz'))!)
-const installed = () => join(folder, 'node_modules/foretell')
+const getTarballPath = () => join(folder, readdirSync(folder).find(name => name.endsWith('.tgz'))!)
+const getInstallPath = () => join(folder, 'node_modules/foretell')
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'foretell-package-'))
   writeFileSync(join(folder, 'package.json'), '{"private":true,"type":"module"}')
   expect(run(root, process.execPath, 'tasks/declarations.mjs')).toMatchObject({ status: 0 })
-  // The bundles are there, and other tests run them.
+  // Skip the build scripts, because the bundles already exist and other tests are running them.
   const pack = run(root, 'npm', 'pack', '--ignore-scripts', '--pack-destination', folder)
   expect(pack).toMatchObject({ status: 0 })
-  const install = run(folder, 'npm', 'install', '--offline', '--no-audit', '--no-fund', '--ignore-scripts', packed())
+  const install = run(
+    folder,
+    'npm',
+    'install',
+    '--offline',
+    '--no-audit',
+    '--no-fund',
+    '--ignore-scripts',
+    getTarballPath(),
+  )
   expect(install).toMatchObject({ status: 0 })
 }, 300_000)
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('is below 3 MB, and brings no other package', () => {
-  expect(statSync(packed()).size).toBeLessThan(3_000_000)
+test('is smaller than 3 MB and has no dependencies', () => {
+  expect(statSync(getTarballPath()).size).toBeLessThan(3_000_000)
   expect(readdirSync(join(folder, 'node_modules')).filter(name => !name.startsWith('.'))).toEqual(['foretell'])
 })
 
-test('its command judges the samples that come with it', () => {
-  const sample = join(installed(), 'samples/single-seed')
+test('the installed CLI checks a bundled sample', () => {
+  const sample = join(getInstallPath(), 'samples/single-seed')
   const { status, stdout } = run(folder, 'npx', '--no', 'foretell', 'check', sample)
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('seeds/') })
 })
 
-test('the library answers as its page shows, and compiles against its types, strictly', () => {
+test('contains the rule pages that JSON output refers to', () => {
+  const { stdout } = run(folder, 'npx', '--no', 'foretell', 'rules', '--format', 'json')
+  const { rules } = JSON.parse(stdout) as { rules: readonly { docs: string }[] }
+  const pages = new Set(rules.map(({ docs }) => /docs\/rules\/[\w-]+\.md/.exec(docs)![0]))
+  expect([...pages].filter(page => !existsSync(join(getInstallPath(), page)))).toEqual([])
+})
+
+test('the example in docs/library.md compiles in strict mode and prints the expected output', () => {
   const page = readFileSync(join(root, 'docs/library.md'), 'utf8')
   writeFileSync(join(folder, 'stranger.ts'), page.split('```ts\n')[1]!.split('```')[0]!)
   const options = ['--strict', '--noUncheckedIndexedAccess', '--target', 'es2023', '--module', 'nodenext']
@@ -48,12 +67,12 @@ test('the library answers as its page shows, and compiles against its types, str
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
   expect(stdout).toMatch(/^error settings\/unknown-key db1\/cassandra\.yaml:4 .*concurrent_reads/m)
   expect(stdout).toMatch(/^db1 east$/m)
-  expect(stdout).toMatch(/^read LOCAL_QUORUM stops$/m)
+  expect(stdout).toMatch(/^read LOCAL_QUORUM fails$/m)
 })
 
-test('every file of the package is wanted: no source, no test', () => {
+test('contains only the files that package.json lists', () => {
   const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: readonly string[] }
-  const top = readdirSync(installed()).sort()
-  const named = files.map(file => file.split('/')[0]!)
-  expect(top).toEqual([...new Set([...named, 'LICENSE', 'README.md', 'package.json'])].sort())
+  const topLevelEntries = readdirSync(getInstallPath()).sort()
+  const declaredEntries = files.map(file => file.split('/')[0]!)
+  expect(topLevelEntries).toEqual([...new Set([...declaredEntries, 'LICENSE', 'README.md', 'package.json'])].sort())
 })

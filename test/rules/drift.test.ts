@@ -1,28 +1,33 @@
-/** Settings that differ between nodes: effective values, who is the odd one, and what is never compared. */
+/**
+ * Tests the drift rules, which compare settings between nodes: effective values, outlier detection, and settings that
+ * are never compared.
+ */
 import { describe, expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
-import { checkFix, findingsOf } from '../check.ts'
+import { checkFix, getFindings } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 
-const said = (text: string, group = 'drift') =>
-  findingsOf(group, text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
+const listMessages = (text: string, group = 'drift') =>
+  getFindings(group, text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
 type Settings = Readonly<Record<string, string | undefined>>
-const three = (one: Settings, two: Settings, odd: Settings, files = '') =>
-  exampleCluster('1x3', { 'dc1/db1': one, 'dc1/db2': two, 'dc1/db3': odd }, files)
+const threeNodes = (db1: Settings, db2: Settings, db3: Settings, files = '') =>
+  exampleCluster('1x3', { 'dc1/db1': db1, 'dc1/db2': db2, 'dc1/db3': db3 }, files)
 
-describe('in the cluster', () => {
-  test('a guardrail that one node lacks', () => {
-    const guard = { tables_fail_threshold: '150' }
-    expect(said(`#- cassandra: 5.0\n${three(guard, guard, {})}`)).toEqual([
-      'warning[drift/differs-in-cluster] tables_fail_threshold is -1 (the default) on db3, but 150 on db1 and db2. What a client may do depends on the node it talks to. Use one value.',
+describe('drift in a cluster', () => {
+  test('reports a guardrail that one node lacks', () => {
+    const guardrail = { tables_fail_threshold: '150' }
+    expect(listMessages(`#- cassandra: 5.0\n${threeNodes(guardrail, guardrail, {})}`)).toEqual([
+      'warning[drift/differs-in-cluster] tables_fail_threshold is -1 (the default) on node db3, but 150 on nodes db1 and db2. Requests will behave differently depending on the node that handles them. Use the same value on all nodes.',
     ])
   })
-  test('the default, written out, is the same', () => {
+  test('treats an explicit default as equal to an omitted setting', () => {
     expect(
-      said(`#- cassandra: 5.0\n${three({ tables_fail_threshold: '-1', hinted_handoff_enabled: 'true' }, {}, {})}`),
+      listMessages(
+        `#- cassandra: 5.0\n${threeNodes({ tables_fail_threshold: '-1', hinted_handoff_enabled: 'true' }, {}, {})}`,
+      ),
     ).toEqual([])
     expect(
-      said(
-        three(
+      listMessages(
+        threeNodes(
           { authenticator: 'AllowAllAuthenticator' },
           {},
           { authenticator: 'org.apache.cassandra.auth.AllowAllAuthenticator' },
@@ -30,56 +35,56 @@ describe('in the cluster', () => {
       ),
     ).toEqual([])
   })
-  test('old and new names are one setting', () => {
+  test('treats the old and new name as the same setting', () => {
     expect(
-      said(
-        `#- cassandra: 4.1\n${three({ enable_materialized_views: 'true' }, { materialized_views_enabled: 'true' }, { materialized_views_enabled: 'true' })}`,
+      listMessages(
+        `#- cassandra: 4.1\n${threeNodes({ enable_materialized_views: 'true' }, { materialized_views_enabled: 'true' }, { materialized_views_enabled: 'true' })}`,
       ),
     ).toEqual([])
     expect(
-      said(
-        `#- cassandra: 4.1\n${three({ enable_materialized_views: 'false' }, { materialized_views_enabled: 'true' }, { materialized_views_enabled: 'true' })}`,
+      listMessages(
+        `#- cassandra: 4.1\n${threeNodes({ enable_materialized_views: 'false' }, { materialized_views_enabled: 'true' }, { materialized_views_enabled: 'true' })}`,
       ),
     ).toHaveLength(1)
   })
-  test('encryption for clients, never its passwords', () => {
-    const on = { client_encryption_options: '{ enabled: true, keystore_password: one }' }
-    const [found] = said(
-      `#- cassandra: 4.1\n${three(on, on, { client_encryption_options: '{ enabled: false, keystore_password: two }' })}`,
+  test('reports client encryption without showing its passwords', () => {
+    const encrypted = { client_encryption_options: '{ enabled: true, keystore_password: one }' }
+    const [message] = listMessages(
+      `#- cassandra: 4.1\n${threeNodes(encrypted, encrypted, { client_encryption_options: '{ enabled: false, keystore_password: two }' })}`,
       'drift/differs-in-cluster',
     )
-    expect(found).toContain('client_encryption_options.enabled is false on db3, but true on db1 and db2')
-    expect(found).not.toContain('two')
+    expect(message).toContain('client_encryption_options.enabled is false on node db3, but true on nodes db1 and db2')
+    expect(message).not.toContain('two')
   })
-  test('a fix writes the value of the others', () => {
-    const guard = { paxos_variant: 'v2' }
+  test('the fix sets the value of the other nodes', () => {
+    const paxosV2 = { paxos_variant: 'v2' }
     checkFix(
       'drift/differs-in-cluster',
-      `#- cassandra: 4.1\n${three(guard, guard, { paxos_variant: 'v1' })}`,
-      `#- cassandra: 4.1\n${three(guard, guard, guard)}`,
+      `#- cassandra: 4.1\n${threeNodes(paxosV2, paxosV2, { paxos_variant: 'v1' })}`,
+      `#- cassandra: 4.1\n${threeNodes(paxosV2, paxosV2, paxosV2)}`,
     )
   })
 })
 
-describe('in the datacenter', () => {
+describe('drift in a datacenter', () => {
   const phi = (value: string) => ({ phi_convict_threshold: value })
-  test('equal amounts in other units are equal', () => {
+  test('treats equal amounts in different units as equal', () => {
     expect(
-      said(
-        `#- cassandra: 4.1\n${three({ read_request_timeout: '10s' }, { read_request_timeout: '10000ms' }, { read_request_timeout_in_ms: '10000' })}`,
+      listMessages(
+        `#- cassandra: 4.1\n${threeNodes({ read_request_timeout: '10s' }, { read_request_timeout: '10000ms' }, { read_request_timeout_in_ms: '10000' })}`,
       ),
     ).toEqual([])
   })
-  test('without a majority nobody is odd', () => {
-    expect(said(three(phi('8'), phi('10'), phi('12')))).toEqual([])
+  test('reports nothing without a majority', () => {
+    expect(listMessages(threeNodes(phi('8'), phi('10'), phi('12')))).toEqual([])
   })
-  test('two nodes are too few', () => {
-    expect(said(exampleCluster('1x2', { 'dc1/db1': phi('12'), 'dc1/db2': phi('8') }))).toEqual([])
+  test('reports nothing for two nodes', () => {
+    expect(listMessages(exampleCluster('1x2', { 'dc1/db1': phi('12'), 'dc1/db2': phi('8') }))).toEqual([])
   })
-  test('addresses, tokens and folders are never compared', () => {
+  test('never compares addresses, tokens or directories', () => {
     expect(
-      said(
-        three(
+      listMessages(
+        threeNodes(
           { num_tokens: '8', commitlog_directory: '/a' },
           { commitlog_directory: '/b' },
           { saved_caches_directory: '/c' },
@@ -87,29 +92,36 @@ describe('in the datacenter', () => {
       ),
     ).toEqual([])
   })
-  test('a file with a refused line does not mean its defaults', () => {
+  test('does not assume defaults for a file with a rejected line', () => {
     const period = { commitlog_sync_period: '5s' }
-    const odd = { commitlog_sync_period: undefined, commitlog_sync_perido: '5s' }
-    expect(said(`#- cassandra: 4.1\n${three(period, period, odd)}`)).toEqual([])
+    const misspelled = { commitlog_sync_period: undefined, commitlog_sync_perido: '5s' }
+    expect(listMessages(`#- cassandra: 4.1\n${threeNodes(period, period, misspelled)}`)).toEqual([])
   })
-  test('what the machine decides is not known, so it differs from nothing', () => {
-    expect(said(three({ concurrent_compactors: '4' }, { concurrent_compactors: '4' }, {}))).toEqual([])
+  test('does not compare a default that depends on the machine', () => {
+    expect(listMessages(threeNodes({ concurrent_compactors: '4' }, { concurrent_compactors: '4' }, {}))).toEqual([])
   })
-  test('a placeholder is no value', () => {
-    expect(said(three(phi('12'), phi('12'), phi('"{{ phi }}"')))).toEqual([])
+  test('does not compare a placeholder', () => {
+    expect(listMessages(threeNodes(phi('12'), phi('12'), phi('"{{ phi }}"')))).toEqual([])
   })
-  test('the heap of one node', () => {
+  test('reports a node with a different heap size', () => {
     const heap = (node: string, size: string) => `#- dc1/${node}/jvm-server.options\n-Xms${size}\n-Xmx${size}\n`
-    const found = said(
-      `#- cassandra: 4.1\n${three({}, {}, {}, `${heap('db1', '8G')}${heap('db2', '8G')}${heap('db3', '4G')}`)}`,
+    const messages = listMessages(
+      `#- cassandra: 4.1\n${threeNodes({}, {}, {}, `${heap('db1', '8G')}${heap('db2', '8G')}${heap('db3', '4G')}`)}`,
     )
-    expect(found).toEqual([
-      'info[drift/differs-in-datacenter] heap of db3 is 4 GiB, but 8 GiB on db1 and db2 of dc1. Use one value.',
+    expect(messages).toEqual([
+      'info[drift/differs-in-datacenter] The heap size is 4 GiB on node db3, but 8 GiB on nodes db1 and db2 in datacenter dc1. Use the same value on all nodes of the datacenter.',
+    ])
+  })
+  test('names a JVM flag that one node lacks', () => {
+    const options = (node: string, flags: string) => `#- dc1/${node}/jvm-server.options\n-XX:+UseTLAB\n${flags}`
+    const files = options('db1', '-XX:+AlwaysPreTouch\n') + options('db2', '-XX:+AlwaysPreTouch\n') + options('db3', '')
+    expect(listMessages(`#- cassandra: 4.1\n${threeNodes({}, {}, {}, files)}`)).toEqual([
+      expect.stringContaining('The JVM runs without -XX:+AlwaysPreTouch on node db3, but with -XX:+AlwaysPreTouch on'),
     ])
   })
 })
 
-describe('a file that the others have', () => {
+describe('a file that only one node lacks', () => {
   const withoutRackdc = (extra = '') => `#- cluster: 1x3\n#- dc1/db4/cassandra.yaml
 cluster_name: prod
 num_tokens: 16
@@ -120,14 +132,17 @@ seed_provider:
     parameters:
       - seeds: "10.20.1.11,10.20.1.12"
 ${extra}`
-  test('one node without', () => {
-    expect(said(withoutRackdc(), 'drift/file-missing')).toEqual([
-      'warning[drift/file-missing] db4 has no cassandra-rackdc.properties here, and the 3 other nodes have one. Add the file of that host, or say in foretell.yaml where it stands.',
+  test('is reported', () => {
+    expect(listMessages(withoutRackdc(), 'drift/file-missing')).toEqual([
+      'warning[drift/file-missing] Node db4 has no cassandra-rackdc.properties, but the other 3 nodes have one. Add the file, or declare the datacenter and rack of the node in foretell.yaml.',
     ])
   })
-  test('foretell.yaml says it', () => {
+  test('is not reported if foretell.yaml provides its values', () => {
     expect(
-      said(withoutRackdc('#- foretell.yaml\nnodes: { db4: { datacenter: dc1, rack: r4 } }\n'), 'drift/file-missing'),
+      listMessages(
+        withoutRackdc('#- foretell.yaml\nnodes: { db4: { datacenter: dc1, rack: r4 } }\n'),
+        'drift/file-missing',
+      ),
     ).toEqual([])
   })
 })

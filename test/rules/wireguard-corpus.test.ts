@@ -1,29 +1,58 @@
 /**
- * What is said of 63 real WireGuard files and the meshes of real trees: each error was read by hand and is true;
- * nothing is said of meshes that work.
+ * Tests the findings for unrelated WireGuard files in one folder, and for the meshes in whole repositories. Each
+ * expected error is a real problem, and working meshes have no findings. The expected values for the corpus are
+ * model-labelled.
  */
 import { describe, expect, test } from 'vitest'
-import { placeByPlace } from '../../server/src/core/findings/finding.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
-import { compareByPlace } from '../../server/src/core/workspace/finding-order.ts'
+import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
+import { compareByLocation } from '../../server/src/core/workspace/finding-order.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { corpusFolders, readCorpus } from '../read-corpus.ts'
+import { describeCorpus, describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { fixtures } from '../read-corpus.ts'
 
-function findingsOfFiles(files: readonly SourceFile[]) {
+function getWireGuardFindings(files: readonly SourceFile[]) {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: files })
-  const findings = workspace.snapshot().findings.flatMap(placeByPlace)
+  const findings = workspace.snapshot().findings.flatMap(expandOccurrences)
   return findings
     .filter(({ rule }) => /^(?:wireguard|mesh|mtu|reach)\//.test(rule))
-    .sort((a, b) => compareByPlace(a, b))
+    .sort((a, b) => compareByLocation(a, b))
 }
-const shown = (finding: ReturnType<typeof findingsOfFiles>[number]) => `${finding.span.file.path} ${finding.rule}`
+const formatFinding = (finding: ReturnType<typeof getWireGuardFindings>[number]) =>
+  `${finding.span.file.path} ${finding.rule}`
 
-describe('63 files in one folder', () => {
-  const findings = findingsOfFiles(readCorpus('wireguard'))
+describe('unrelated files in one folder (fixtures)', () => {
+  const findings = getWireGuardFindings(fixtures.read('wireguard'))
 
-  test('errors: a key left empty, a peer that is the host itself, one prefix for two peers', () => {
-    expect(findings.filter(({ severity }) => severity === 'error').map(shown)).toEqual([
+  test('reports errors for an empty key, a peer that is the host itself, and a prefix shared by two peers', () => {
+    expect(findings.filter(({ severity }) => severity === 'error').map(formatFinding)).toEqual([
+      'empty-key.conf wireguard/unfilled-values',
+      'own-key-as-peer.conf wireguard/peer-is-self',
+      'placeholders.conf wireguard/unfilled-values',
+      'shared-prefix.conf wireguard/stolen-prefix',
+    ])
+  })
+
+  test('reports warnings for misread values and for files that are rewritten on shutdown', () => {
+    expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
+      'endpoint-without-brackets.conf wireguard/misread-value',
+      'host-bits.conf wireguard/misread-value',
+      'network-as-address.conf wireguard/misread-value',
+      'save-config.conf wireguard/rewritten-at-down',
+    ])
+  })
+
+  test('reports nothing about meshes, MTUs or reachability', () => {
+    expect(findings.filter(({ rule }) => !rule.startsWith('wireguard/')).map(formatFinding)).toEqual([])
+  })
+})
+
+describeCorpus('unrelated files in one folder', corpus => {
+  const findings = getWireGuardFindings(corpus.read('wireguard'))
+
+  test('reports errors for an empty key, a peer that is the host itself, and a prefix shared by two peers', () => {
+    expect(findings.filter(({ severity }) => severity === 'error').map(formatFinding)).toEqual([
       'Hibios__WireGuardNode__wg0.conf wireguard/peer-is-self',
       'T20A026__SEC-350-01-ENS__wg0.conf wireguard/peer-is-self',
       ...['as4242422020', 'int-de-fra1', 'int-fr-par1', 'int-fr-rns1', 'int-nl-ams1', 'int-nl-ams2'].map(
@@ -33,8 +62,8 @@ describe('63 files in one folder', () => {
     ])
   })
 
-  test('warnings: values read as something else, files rewritten at down', () => {
-    expect(findings.filter(({ severity }) => severity === 'warning').map(shown)).toEqual([
+  test('reports warnings for misread values and for files that are rewritten on shutdown', () => {
+    expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
       'DanWin__mail-hosting__etc_clearnet_proxy__wireguard__wg0.conf wireguard/rewritten-at-down',
       'JoelHutton__setup__wg0.conf wireguard/misread-value',
       'Steccas__wireguard-bridge__wg0.conf wireguard/misread-value',
@@ -46,25 +75,30 @@ describe('63 files in one folder', () => {
     ])
   })
 
-  test('nothing of meshes, MTUs and ways', () => {
-    expect(findings.filter(({ rule }) => !rule.startsWith('wireguard/')).map(shown)).toEqual([])
+  test('reports nothing about meshes, MTUs or reachability', () => {
+    expect(findings.filter(({ rule }) => !rule.startsWith('wireguard/')).map(formatFinding)).toEqual([])
   })
 })
 
 /**
- * erebe: fd00:cafe::254/123 has host bits. hcartiaux: PrivateKey was left empty in every file. hyangrunning: both
- * clients have 10.0.0.0/24.
+ * The expected errors and warnings by repository. In erebe, fd00:cafe::254/123 has host bits. In hcartiaux, PrivateKey
+ * is empty in every file. In hyangrunning, both clients have 10.0.0.0/24.
  */
 const expected: Readonly<Record<string, readonly string[]>> = {
+  'wireguard-keys-removed': ['wireguard/unfilled-values'],
+  'wireguard-shared-prefix': ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
+  'wireguard-templates': ['wireguard/misread-value'],
   'erebe__personal-server': ['wireguard/misread-value'],
   'hcartiaux__dn42-as4242420263': ['wireguard/unfilled-values'],
   hyangrunning__wg: ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
 }
 
-test.each(corpusFolders('multi-node'))('%s', tree => {
-  const serious = findingsOfFiles(readCorpus(`multi-node/${tree}`)).filter(
-    ({ severity }) => severity === 'error' || severity === 'warning',
-  )
-  const rules = new Set(serious.map(({ rule }) => rule))
-  expect([...rules].sort()).toEqual(expected[tree] ?? [])
+describeFixturesAndCorpus('repositories', collection => {
+  test.each(collection.readRepositories())('$name', ({ name, files }) => {
+    const problems = getWireGuardFindings(files).filter(
+      ({ severity }) => severity === 'error' || severity === 'warning',
+    )
+    const rules = new Set(problems.map(({ rule }) => rule))
+    expect([...rules].sort()).toEqual(expected[name] ?? [])
+  })
 })

@@ -1,41 +1,40 @@
-/** `foretell calculate`: the arithmetic on typed-in numbers; no workspace is read. */
-import { calculate as answerOf, calculationNames } from '../core/features/calculations/calculate.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { oneOf, readArguments } from './arguments.ts'
-import { type Host, isUnopened } from './host.ts'
-import { harmless, labelled, layoutFor } from './paint.ts'
-import { UsageError } from './usage.ts'
+/** `foretell calculate`: runs a calculation on inputs that the user provides. No workspace is read. */
 
-export async function calculate(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, { input: { type: 'string' }, format: { type: 'string' } })
-  const format = oneOf('--format', values.format, ['pretty', 'json'], 'pretty')
-  const [name, ...further] = positionals
-  if (name === undefined || further.length > 0)
-    throw new UsageError(`calculate takes one of ${calculationNames.join(', ')}`)
-  if (values.input === undefined)
-    throw new UsageError('calculate needs --input FILE, or --input - to read what is piped')
-  const calculated = answerOf(name, await textOf(values.input, host))
-  if (typeof calculated === 'string') throw new UsageError(calculated)
-  const { answers, steps, assuming } = calculated
+import { runCalculation } from '../core/calculator/run-calculation.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { createTerminalLayout, formatLabeledLines, replaceControlCharacters } from './terminal-text.ts'
+import { requireOk, UsageError } from './usage.ts'
+
+export async function runCalculateCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('calculate', argv)
+  const { format } = values
+  const calculation = requireOk(runCalculation(positionals[0]!, await readInput(values.input, host)))
+  const { values: answers, steps, assumptions } = calculation
   if (format === 'json') {
-    host.write(`${jsonForPrograms(answers)}\n`)
+    host.write(`${stringifyCiSafeJson(answers)}\n`)
     return 0
   }
-  const { paint, width } = layoutFor(host.terminal)
-  const labels = Math.max('assuming'.length, ...steps.map(({ what }) => what.length)) + 2
+  const { paint, width } = createTerminalLayout(host.terminal)
+  const labelWidth = Math.max('Assumption'.length, ...steps.map(({ label }) => label.length)) + 2
   const lines = [
-    ...steps.flatMap(({ what, says }) =>
-      labelled(harmless(what), harmless(says), { width, labels, paint: paint.bold }),
+    ...steps.flatMap(({ label, text }) =>
+      formatLabeledLines(replaceControlCharacters(label), replaceControlCharacters(text), {
+        width,
+        labelWidth,
+        paint: paint.bold,
+      }),
     ),
-    ...assuming.flatMap(text => labelled('assuming', text, { width, labels, paint: paint.faint })),
+    ...assumptions.flatMap(text => formatLabeledLines('Assumption', text, { width, labelWidth, paint: paint.faint })),
   ]
   host.write(`${lines.join('\n')}\n`)
   return 0
 }
 
-async function textOf(input: string, host: Host): Promise<string> {
-  if (input === '-') return host.standardInput()
+async function readInput(input: string, host: CliHost): Promise<string> {
+  if (input === '-') return host.readStdin()
   const file = host.readFile('.', input)
-  if (isUnopened(file)) throw new UsageError(`${input}: ${file.why}`)
-  return file.text
+  if (!file.ok) throw new UsageError(`Cannot read ${input}: ${file.error.reason}`)
+  return file.value.text
 }

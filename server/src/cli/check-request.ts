@@ -1,110 +1,87 @@
-/** What the words behind `foretell check` ask for, and which of them exclude each other. */
-import { ruleTitles } from '../core/features/pages/rule-page.ts'
+/** Parses the options of `foretell check` and rejects invalid combinations. */
+import { getRuleGroup } from '../core/help/documentation-url.ts'
+import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
-import { UsageError, unknownName } from './usage.ts'
-
-export const formats = ['pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'] as const
-export const thresholds = ['error', 'warning', 'info', 'hint', 'never'] as const
+import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
+import { severityThresholds } from './command-table.ts'
+import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
 export interface CheckRequest {
   readonly paths: readonly string[]
   readonly cassandra: string | undefined
   readonly config: string | undefined
   readonly cluster: string | undefined
-  readonly format: (typeof formats)[number]
-  readonly failOn: (typeof thresholds)[number]
+  readonly format: CliCommandOptions<'check'>['format']
+  readonly failOn: CliCommandOptions<'check'>['fail-on']
   readonly fix: boolean
-  /** What fixes would write is shown, and nothing is written. */
+  /** Prints the fixes as a patch instead of writing them. */
   readonly diff: boolean
-  /** What the text on standard input is called; undefined when none is read. */
+  /** The file name of the text on standard input. Undefined if standard input is not read. */
   readonly stdinFilename: string | undefined
   readonly isolated: boolean
   readonly baseline: string | undefined
   readonly updateBaseline: boolean
-  /** Rules and groups; empty: all. */
+  /** Rule ids and groups. An empty list selects all rules. */
   readonly select: readonly string[]
   readonly ignore: readonly string[]
-  /** Findings and nothing else. */
+  /** Prints the findings without the summary. */
   readonly quiet: boolean
   readonly outputFile: string | undefined
   readonly allowEmpty: boolean
 }
 
-export function readRequest(words: readonly string[]): CheckRequest {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    format: { type: 'string' },
-    'fail-on': { type: 'string' },
-    fix: { type: 'boolean' },
-    diff: { type: 'boolean' },
-    baseline: { type: 'string' },
-    'update-baseline': { type: 'boolean' },
-    stdin: { type: 'boolean' },
-    'stdin-filename': { type: 'string' },
-    isolated: { type: 'boolean' },
-    select: { type: 'string', multiple: true },
-    ignore: { type: 'string', multiple: true },
-    quiet: { type: 'boolean', short: 'q' },
-    'output-file': { type: 'string' },
-    'allow-empty': { type: 'boolean' },
-  })
-  const { stdin = false, isolated = false, fix = false, diff = false } = values
-  const stdinFilename = values['stdin-filename']
-  const refuse = (wrong: boolean, reason: string) => {
-    if (wrong) throw new UsageError(reason)
-  }
-  refuse(stdin && stdinFilename === undefined, '--stdin needs --stdin-filename NAME: the name says what the text is')
-  refuse(!stdin && stdinFilename !== undefined, '--stdin-filename goes with --stdin')
-  refuse(stdin && fix, '--fix cannot write to standard input')
-  refuse(diff && !fix, '--diff goes with --fix: it prints what would be written')
-  refuse(
-    isolated && values.cluster !== undefined,
-    '--cluster does not go with --isolated: a file alone is in no cluster',
-  )
+export function parseCheckRequest(argv: readonly string[]): CheckRequest {
+  const { values, positionals } = parseCliArguments('check', argv)
+  const { stdin, isolated, fix, diff, 'stdin-filename': stdinFilename } = values
+  if (stdin && stdinFilename === undefined)
+    throw new UsageError('Option --stdin requires --stdin-filename NAME, which determines the type of the file.')
+  if (!stdin && stdinFilename !== undefined) throw new UsageError('Option --stdin-filename requires --stdin.')
+  if (stdin && fix) throw new UsageError('Option --fix cannot be used with --stdin.')
+  if (diff && !fix) throw new UsageError('Option --diff requires --fix.')
+  if (isolated && values.cluster !== undefined)
+    throw new UsageError('Option --cluster cannot be used with --isolated, because an isolated file has no cluster.')
   return {
     paths: positionals,
     cassandra: values.cassandra,
     config: values.config,
     cluster: values.cluster,
-    format: oneOf('--format', values.format, formats, 'pretty'),
-    failOn: oneOf('--fail-on', values['fail-on'], thresholds, 'error'),
+    format: values.format,
+    failOn: values['fail-on'],
     fix,
     diff,
     stdinFilename,
     isolated,
     baseline: values.baseline,
-    updateBaseline: values['update-baseline'] === true,
-    select: rulesNamed(values.select),
-    ignore: rulesNamed(values.ignore),
-    quiet: values.quiet === true,
+    updateBaseline: values['update-baseline'],
+    select: parseRuleSelectors(values.select),
+    ignore: parseRuleSelectors(values.ignore),
+    quiet: values.quiet,
     outputFile: values['output-file'],
-    allowEmpty: values['allow-empty'] === true,
+    allowEmpty: values['allow-empty'],
   }
 }
 
-/** `seeds,mtu/above-underlay`: rules, and groups with or without `/*`. */
-function rulesNamed(lists: readonly string[] = []): readonly string[] {
-  const ids = ruleTitles().map(({ id }) => id)
-  const known = new Set([...ids, ...ids.map(groupOf)])
+/** Parses lists such as `seeds,mtu/above-underlay` into rule ids and groups. A group may end in `/*`. */
+function parseRuleSelectors(lists: readonly string[]): readonly string[] {
+  const ids = listRuleTitles().map(({ id }) => id)
+  const validSelectors = new Set([...ids, ...ids.map(getRuleGroup)])
   return lists
     .flatMap(list => list.split(','))
-    .map(word => word.trim().replace(/\/\*$/, ''))
-    .filter(word => word !== '')
-    .map(word => {
-      if (!known.has(word)) throw unknownName(word.includes('/') ? 'rule' : 'group of rules', word, known)
-      return word
+    .map(selector => selector.trim().replace(/\/\*$/, ''))
+    .filter(selector => selector !== '')
+    .map(selector => {
+      if (!validSelectors.has(selector))
+        throw createUnknownNameUsageError(selector.includes('/') ? 'rule' : 'rule group', selector, validSelectors)
+      return selector
     })
 }
 
-const groupOf = (id: string) => id.slice(0, id.indexOf('/'))
-
-/** Whether a rule is one of those that are named, or in one of the groups. */
-export function isNamed(rule: string, names: readonly string[]): boolean {
-  return names.includes(rule) || names.includes(groupOf(rule))
+/** Returns whether a rule is among the selectors, by its id or by its group. */
+export function matchesRuleSelector(rule: string, selectors: readonly string[]): boolean {
+  return selectors.includes(rule) || selectors.includes(getRuleGroup(rule))
 }
 
-/** Whether a severity is at or above the threshold. */
-export function isSerious(severity: Severity, failOn: CheckRequest['failOn']): boolean {
-  return failOn !== 'never' && thresholds.indexOf(severity) <= thresholds.indexOf(failOn)
+/** Returns whether a severity is at or above the `--fail-on` threshold. */
+export function meetsSeverityThreshold(severity: Severity, failOn: CheckRequest['failOn']): boolean {
+  return failOn !== 'never' && severityThresholds.indexOf(severity) <= severityThresholds.indexOf(failOn)
 }

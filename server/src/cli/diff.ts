@@ -1,89 +1,87 @@
-/** `foretell diff`: what an edit does to running clusters, for a person, a review or a program. */
-import { changeMarkdown } from '../core/features/reports/change-markdown.ts'
-import { type ChangeReport, changeReport } from '../core/features/reports/change-report.ts'
-import { isUnnoticed, verdictOf } from '../core/features/reports/change-rows.ts'
-import { jsonForPrograms, textWithoutCommands } from '../core/text/names-as-data.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
-import { isSerious, thresholds } from './check-request.ts'
-import { type Host, isUnopened } from './host.ts'
+/**
+ * `foretell diff`: shows how an edit affects running clusters, formatted for a terminal, a code review or a program.
+ */
+
+import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-review/change-groups.ts'
+import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
+import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
+import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
+import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
+import { meetsSeverityThreshold } from './check-request.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
-import { harmless, layoutFor } from './paint.ts'
 import { printChanges } from './print-changes.ts'
-import { changesAsJson, type ShownChanges } from './print-changes-json.ts'
-import { printGithub } from './print-for-review.ts'
+import { changeReportToJson, type DiffOutputContext } from './print-changes-json.ts'
+import { printGithub } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
+import { createTerminalLayout, replaceControlCharacters } from './terminal-text.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
 
-const formats = ['pretty', 'json', 'markdown', 'sarif', 'github'] as const
-
-export async function diff(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    base: { type: 'string' },
-    format: { type: 'string' },
-    'fail-on': { type: 'string' },
-    'output-file': { type: 'string' },
-  })
-  const format = oneOf('--format', values.format, formats, 'pretty')
-  const failOn = oneOf('--fail-on', values['fail-on'], thresholds, 'error')
-  const { base } = values
-  if (base === undefined) throw new UsageError('diff needs --base: a folder, or a branch, tag or commit')
-  if (positionals.length > 1) throw new UsageError('diff takes one folder')
-  const { report, shownPath, missing, incomplete } = comparedWith(base, positionals[0], values, host)
-  // Nothing is no comment on a pull request; a person is told where programs do not read.
-  const isSilent = isUnnoticed(report) && (format === 'pretty' || format === 'markdown')
-  if (isSilent) host.complain(`${verdictOf(report)}\n`)
-  const text = isSilent ? '' : printed({ report, base, missing, format }, shownPath, host)
-  const unwritten = writeReport(text, values['output-file'], host)
-  if (incomplete || unwritten) return 2
-  return report.added.some(({ severity }) => isSerious(severity, failOn)) ? 1 : 0
+export async function runDiffCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('diff', argv)
+  const { base, format, 'fail-on': failOn } = values
+  const { report, formatPath, missing, incomplete } = compareDirectoryWithBase(base, positionals[0], values, host)
+  // Empty output means no pull request comment, so the summary goes to standard error, which programs do not read.
+  const isSilent = isEmptyChangeReport(report) && (format === 'pretty' || format === 'markdown')
+  if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
+  const text = isSilent ? '' : printInFormat({ report, base, missing, format }, formatPath, host)
+  // The github format consists of workflow commands, and escapes the text inside them.
+  const safeText = format === 'github' ? text : escapeCiCommands(text)
+  const writeFailed = writeReport(safeText, values['output-file'], host)
+  if (incomplete || writeFailed) return 2
+  return report.added.some(({ severity }) => meetsSeverityThreshold(severity, failOn)) ? 1 : 0
 }
 
-/** What the edits of a folder since `base` do. Throws a UsageError where one of the two cannot be opened. */
-export function comparedWith(
+/** Compares a directory with `base`. Throws a UsageError if either side cannot be opened. */
+export function compareDirectoryWithBase(
   base: string,
-  folder: string | undefined,
+  directory: string | undefined,
   { cassandra, config }: { readonly cassandra?: string | undefined; readonly config?: string | undefined },
-  host: Host,
+  host: CliHost,
 ) {
-  const hosts = host.compare(base, folder ?? '.')
-  if (isUnopened(hosts)) throw new UsageError(`--base ${hosts.path}: ${hosts.why}`)
+  const comparison = host.openComparison(base, directory ?? '.')
+  if (!comparison.ok) throw new UsageError(`--base ${comparison.error.path}: ${comparison.error.reason}`)
+  const hosts = comparison.value
   const request = { paths: ['.'], cassandra, config }
   const before = loadWorkspace(request, hosts.before)
-  const after = loadWorkspace({ ...request, since: before }, hosts.after)
+  const after = loadWorkspace({ ...request, previous: before }, hosts.after)
   return {
     base,
-    report: changeReport(before.snapshot, after.snapshot, host.today()),
-    shownPath: (path: string) => hosts.after.shownPath(after.root, path),
+    report: buildChangeReport(before.snapshot, after.snapshot, host.today()),
+    formatPath: (path: string) => hosts.after.formatPath(after.root, path),
     missing: hosts.missing,
     incomplete: before.incomplete || after.incomplete,
   }
 }
 
-interface Printed extends Pick<ShownChanges, 'base' | 'missing'> {
+interface DiffOutput extends Pick<DiffOutputContext, 'base' | 'missing'> {
   readonly report: ChangeReport
-  readonly format: (typeof formats)[number]
+  readonly format: CliCommandOptions<'diff'>['format']
 }
 
-function printed({ report, base, missing, format }: Printed, shownPath: (path: string) => string, host: Host): string {
+function printInFormat(
+  { report, base, missing, format }: DiffOutput,
+  formatPath: (path: string) => string,
+  host: CliHost,
+): string {
   const findings = report.added
   switch (format) {
     case 'json':
-      return `${jsonForPrograms(changesAsJson(report, { base, missing, shownPath }))}\n`
+      return `${stringifyCiSafeJson(changeReportToJson(report, { base, missing, formatPath }))}\n`
     case 'markdown':
-      return textWithoutCommands(harmless(changeMarkdown(report, shownPath)))
+      return replaceControlCharacters(renderChangeMarkdown(report, formatPath))
     case 'sarif':
       return printSarif({
         findings,
         suppressed: [],
         version: host.version,
         isComplete: missing.length === 0,
-        shownPath,
+        formatPath,
       })
     case 'github':
-      return printGithub(findings, shownPath)
+      return printGithub(findings, formatPath)
     case 'pretty':
-      return printChanges(report, shownPath, layoutFor(host.terminal))
+      return printChanges(report, formatPath, createTerminalLayout(host.terminal))
   }
 }

@@ -1,33 +1,75 @@
-/** `foretell explain RULE`: a rule's page. */
-import { ruleNamed, rulePage, ruleTitles } from '../core/features/pages/rule-page.ts'
-import { readArguments } from './arguments.ts'
-import type { Host } from './host.ts'
-import { UsageError, unknownName } from './usage.ts'
+/** `foretell explain RULE`: prints the documentation of a rule, or finds the rules for an error message. */
+import { type ErrorMatch, findRulesByError } from '../core/help/error-search.ts'
+import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
+import { buildReportListBlock, type ReportBlock, renderMarkdown } from '../core/reports/document.ts'
+import { findClosestName } from '../core/strings/closest-name.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { renderTerminalDocument } from './print-document.ts'
+import { printRulePage } from './print-rule-page.ts'
+import { createTerminalLayout } from './terminal-text.ts'
+import { UsageError } from './usage.ts'
 
-export async function explain(words: readonly string[], host: Host): Promise<number> {
-  const { positionals } = readArguments(words, {})
-  const [id, second] = positionals
-  if (id === undefined || second !== undefined)
-    throw new UsageError('explain takes one rule: foretell explain seeds/too-few')
-  const rule = ruleNamed(id)
-  if (!rule) throw unknownRule(id)
-  host.write(`${rulePage(rule)}\n`)
+export async function runExplainCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('explain', argv)
+  const [query] = positionals
+  if (query === undefined) throw new UsageError('Missing rule. Example: foretell explain seeds/too-few')
+  const isMarkdown = values.format === 'markdown'
+  const layout = createTerminalLayout(host.terminal)
+  const rule = findRuleById(query)
+  if (rule) {
+    host.write(
+      isMarkdown ? `${renderRulePage(rule)}\n` : printRulePage(buildRulePage(rule, { shortExample: true }), layout),
+    )
+    return 0
+  }
+  const errorMatches = findRulesByError(query)
+  if (errorMatches.length === 0) throw createUnknownRuleError(query)
+  const document = buildSearchDocument(query, errorMatches)
+  host.write(isMarkdown ? renderMarkdown(document) : renderTerminalDocument(document, layout))
   return 0
 }
 
-/** The rules that hold the word, in their names or else in their titles; without any, the nearest name. */
-function unknownRule(word: string): UsageError {
-  const all = ruleTitles()
-  const holds = (text: string) => text.toLowerCase().includes(word.toLowerCase())
-  const byName = all.filter(({ id }) => holds(id))
-  const found = byName.length > 0 ? byName : all.filter(({ title }) => holds(title))
-  if (found.length === 0)
-    return unknownName(
-      'rule',
-      word,
-      all.map(({ id }) => id),
-    )
-  const width = Math.max(...found.map(({ id }) => id.length))
-  const lines = found.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
-  return new UsageError(`there is no rule "${word}"; these have the word:\n${lines.join('\n')}`)
+function buildSearchDocument(query: string, errorMatches: readonly ErrorMatch[]): readonly ReportBlock[] {
+  const otherMatches = findRulesByName(query).filter(({ id }) => !errorMatches.some(match => match.id === id))
+  return [
+    ...buildReportListBlock(
+      'Rules with a matching error message',
+      errorMatches.map(({ id, title, message }) => `${id}: ${title} ("${message}")`),
+    ),
+    ...buildReportListBlock(
+      'Rules with a matching id or title',
+      otherMatches.map(({ id, title }) => `${id}: ${title}`),
+    ),
+    {
+      kind: 'footnote',
+      text: 'Run `foretell check` to see which rules report your files, or `foretell explain RULE` for details.',
+    },
+  ]
+}
+
+/** Lists the rules whose id contains the text or, if there are none, the rules whose title contains it. */
+function findRulesByName(query: string): ReturnType<typeof listRuleTitles> {
+  const rules = listRuleTitles()
+  const containsQuery = (text: string) => text.toLowerCase().includes(query.toLowerCase())
+  const idMatches = rules.filter(({ id }) => containsQuery(id))
+  return idMatches.length > 0 ? idMatches : rules.filter(({ title }) => containsQuery(title))
+}
+
+/** Creates an error that lists the rules with a matching id or title, or else suggests the closest id. */
+function createUnknownRuleError(query: string): UsageError {
+  const matches = findRulesByName(query)
+  if (matches.length > 0) {
+    const width = Math.max(...matches.map(({ id }) => id.length))
+    const lines = matches.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
+    return new UsageError(`Unknown rule "${query}". These rules contain that text:\n${lines.join('\n')}`)
+  }
+  const ids = listRuleTitles().map(({ id }) => id)
+  const closestId = findClosestName(query, ids)
+  // The query is not repeated in the last case, because a pasted log line may be long or contain a secret.
+  return new UsageError(
+    closestId === undefined
+      ? 'No rule id, title or error message matches that text. Run "foretell rules" to list all rules.'
+      : `Unknown rule "${query}". Did you mean "${closestId}"?`,
+  )
 }

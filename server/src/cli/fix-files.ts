@@ -1,80 +1,87 @@
-/** `--fix`: safe fixes of the findings that are wanted, written into the files that are named and into no others. */
-import { safeFixesOf } from '../core/features/quick-fix.ts'
-import { type Finding, placeByPlace } from '../core/findings/finding.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
-import { applyEdits } from '../core/text/text-edit.ts'
+/** Implements `--fix`: applies the safe fixes of the selected findings, and edits only files in the given paths. */
+import { collectSafeFixEdits } from '../core/editor/quick-fix.ts'
+import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import { applyEdits } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import type { Host } from './host.ts'
+import type { CliHost } from './host.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'
 
-/** A file as it was read, and as it would be. */
-export interface FileChange {
+/** A file before and after fixes. */
+export interface FixedFileChange {
   readonly before: SourceFile
   readonly after: SourceFile
 }
 
-export interface Repair {
+export interface FixResult {
   readonly snapshot: Snapshot
-  /** Findings that went away. */
-  readonly fixed: number
-  /** Files that could not be written: said already. */
-  readonly unwritten: number
-  readonly changes: readonly FileChange[]
+  /** The number of findings that were resolved. */
+  readonly fixCount: number
+  /** The number of files that could not be written. These errors have already been printed. */
+  readonly failedWrites: number
+  readonly changes: readonly FixedFileChange[]
 }
 
-/** Further rounds than these only undo one another. */
-const mostRounds = 20
+/** Fixes that need more passes than this are only undoing each other. */
+const maxPasses = 20
 
-/** Fixes again and again, as one may uncover another. Without `write` it is only worked out. */
+/**
+ * Applies safe fixes in repeated passes, because one fix may reveal another. If `write` is false, only computes the
+ * changes.
+ */
 export function applySafeFixes(
   workspace: LoadedWorkspace,
-  isWanted: (finding: Finding) => boolean,
-  host: Host,
+  isSelected: (finding: Finding) => boolean,
+  host: CliHost,
   write: boolean,
-): Repair {
+): FixResult {
   let { snapshot } = workspace
-  let fixed = 0
+  let fixCount = 0
   const originals = new Map(workspace.files.map(file => [file.path, file]))
   const changed = new Map<string, SourceFile>()
-  for (let round = 0; round < mostRounds; round++) {
-    const rewritten = rewrittenFiles(snapshot.findings.filter(isWanted), workspace)
+  for (let pass = 0; pass < maxPasses; pass++) {
+    const rewritten = computeFixedFiles(snapshot.findings.filter(isSelected), workspace)
     if (rewritten.length === 0) break
-    const before = placesIn(snapshot)
+    const countBefore = countOccurrences(snapshot)
     for (const file of rewritten) changed.set(file.path, file)
-    snapshot = workspace.withFiles(rewritten)
-    fixed += Math.max(1, before - placesIn(snapshot))
+    snapshot = workspace.updateFiles(rewritten)
+    fixCount += Math.max(1, countBefore - countOccurrences(snapshot))
   }
   const changes = [...changed.values()].flatMap(after => {
     const before = originals.get(after.path)
     return before && before.text !== after.text ? [{ before, after }] : []
   })
-  return { snapshot, fixed, unwritten: write ? writeAll(changes, workspace, host) : 0, changes }
+  return { snapshot, fixCount, failedWrites: write ? writeChanges(changes, workspace, host) : 0, changes }
 }
 
-const placesIn = ({ findings }: Snapshot) => findings.reduce((sum, { places }) => sum + places.length, 0)
+const countOccurrences = ({ findings }: Snapshot) =>
+  findings.reduce((sum, { occurrences }) => sum + occurrences.length, 0)
 
-function rewrittenFiles(findings: readonly Finding[], { isNamed }: LoadedWorkspace): readonly SourceFile[] {
-  // A file with bytes that are no UTF-8 is not written back: they would be lost.
-  const mayEdit = ({ path, text }: SourceFile) => isNamed(path) && !text.includes('\ufffd')
-  const mendable = findings.flatMap(placeByPlace).map(finding => ({
+function computeFixedFiles(findings: readonly Finding[], { isRequested }: LoadedWorkspace): readonly SourceFile[] {
+  // A file with invalid UTF-8 is not rewritten, because the invalid bytes would be lost.
+  const canEdit = ({ path, text }: SourceFile) => isRequested(path) && !text.includes('\ufffd')
+  const fixable = findings.flatMap(expandOccurrences).map(finding => ({
     ...finding,
-    fixes: () => finding.fixes().filter(({ edits }) => edits.every(({ at }) => mayEdit(at.file))),
+    fixes: () => finding.fixes().filter(({ edits }) => edits.every(({ span }) => canEdit(span.file))),
   }))
-  const edits = safeFixesOf(mendable)
-  const files = [...new Set(edits.map(edit => edit.at.file))]
+  const edits = collectSafeFixEdits(fixable)
+  const files = [...new Set(edits.map(edit => edit.span.file))]
   return files
     .map(file => ({ path: file.path, text: applyEdits(file, edits) }))
     .filter((file, i) => file.text !== files[i]!.text)
 }
 
-/** What cannot be written is said, and the rest is written; how many could not. */
-function writeAll(changes: readonly FileChange[], { root }: LoadedWorkspace, host: Host): number {
-  let unwritten = 0
+/**
+ * Writes the changed files, and continues after printing an error. Returns the number of files that could not be
+ * written.
+ */
+function writeChanges(changes: readonly FixedFileChange[], { root }: LoadedWorkspace, host: CliHost): number {
+  let failedWrites = 0
   for (const { before, after } of changes) {
-    const failed = host.writeFile(root, after.path, after.text, before.text)
-    if (!failed) continue
-    unwritten++
-    host.complain(`foretell: ${host.shownPath(root, after.path)} is not fixed: ${failed.why}\n`)
+    const writeError = host.writeFile(root, after.path, after.text, before.text)
+    if (!writeError) continue
+    failedWrites++
+    host.writeStderr(`foretell: Cannot fix ${host.formatPath(root, after.path)}: ${writeError.reason}\n`)
   }
-  return unwritten
+  return failedWrites
 }

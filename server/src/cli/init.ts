@@ -1,23 +1,25 @@
-/** `foretell init [PATH]`: a foretell.yaml from what was recognised, to be completed by hand. */
-import { initialForetellYaml } from '../core/features/pages/initial-foretell-yaml.ts'
-import { readArguments } from './arguments.ts'
-import { type Host, isUnopened } from './host.ts'
+/** `foretell init [PATH]`: generates a foretell.yaml from the clusters that were found, for the user to complete. */
+import { pluralize } from '../core/format/text-format.ts'
+import { generateInitialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { UsageError } from './usage.ts'
 
-export async function init(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, { write: { type: 'boolean' }, cassandra: { type: 'string' } })
-  if (positionals.length > 1) throw new UsageError('init takes one folder')
+export async function runInitCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('init', argv)
   const { snapshot } = loadWorkspace({ paths: positionals, cassandra: values.cassandra, config: undefined }, host)
-  const text = initialForetellYaml(snapshot)
+  const text = generateInitialForetellYaml(snapshot)
   if (!values.write) {
     host.write(text)
     return 0
   }
-  const folder = positionals[0] ?? ''
-  if (!isUnopened(host.readFile(folder, 'foretell.yaml'))) throw new UsageError('there is a foretell.yaml already')
-  const failed = host.writeFile(folder, 'foretell.yaml', text)
-  if (failed) throw new UsageError(`${failed.path}: ${failed.why}`)
-  host.write(`foretell.yaml is written: ${snapshot.nodes.length} nodes, ${snapshot.keyspaces.length} keyspaces.\n`)
+  const directory = positionals[0] ?? ''
+  if (host.readFile(directory, 'foretell.yaml').ok)
+    throw new UsageError('foretell.yaml already exists. Run without --write to print a new one.')
+  const writeError = host.writeFile(directory, 'foretell.yaml', text)
+  if (writeError) throw new UsageError(`Cannot write ${writeError.path}: ${writeError.reason}`)
+  const counts = `${pluralize(snapshot.nodes.length, 'node')} and ${pluralize(snapshot.keyspaces.length, 'keyspace')}`
+  host.write(`Wrote foretell.yaml for ${counts}.\n`)
   return 0
 }

@@ -1,218 +1,248 @@
-/** Files, options and foretell.yaml → a snapshot: what every command that reads a workspace begins with. */
-import type { Release } from '../core/catalog/release.ts'
-import type { Cluster } from '../core/model/cluster/cluster.ts'
-import type { Declared } from '../core/model/declared/declared.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { baseName, folderOf, isInFolder, type SourceFile } from '../core/text/source-file.ts'
-import { declaredBy, isExcludedBy } from '../core/workspace/declared-file.ts'
-import { failedDeployments } from '../core/workspace/failed-rule.ts'
-import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { type Change, createWorkspace, type Workspace, type WorkspaceOptions } from '../core/workspace/workspace.ts'
-import { releaseOption } from './arguments.ts'
-import { type FilesRead, type Host, isUnopened, type Unopened } from './host.ts'
-import { UsageError, unknownName } from './usage.ts'
+/** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
-export interface WorkspaceRequest {
+import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
+import { err } from '../core/control-flow/result.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import type { Cluster } from '../core/model/cluster/cluster.ts'
+import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
+import { baseName, dirName, isInFolder, type SourceFile } from '../core/source/source-file.ts'
+import { listDeploymentErrorFindings } from '../core/workspace/internal-error-findings.ts'
+import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
+import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/workspace/workspace.ts'
+import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
+import { parseCassandraVersionOption } from './arguments.ts'
+import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
+import { createUnknownNameUsageError, UsageError } from './usage.ts'
+
+export interface WorkspaceLoadOptions {
   readonly paths: readonly string[]
   readonly cassandra: string | undefined
   readonly config: string | undefined
   readonly isolated?: boolean
-  /** Everything around the paths is read and judged, too. */
-  readonly withSurroundings?: boolean
-  /** Stands over the file of the same path. */
+  /** Also reads and analyzes the workspace that contains each path. */
+  readonly includeWorkspace?: boolean
+  /** Overrides the file with the same path. */
   readonly overlay?: SourceFile
-  /** `--baseline`: known findings are not shown. */
-  readonly withoutBaseline?: boolean
-  /** An earlier revision: what is the same in it is not read and judged again. */
-  readonly since?: LoadedWorkspace
+  /** Skips the baseline that foretell.yaml names, as when `--baseline` is given. */
+  readonly skipBaseline?: boolean
+  /** An earlier revision. Results are reused for the files that have not changed since then. */
+  readonly previous?: LoadedWorkspace
 }
 
 export interface LoadedWorkspace {
   readonly workspace: Workspace
   readonly snapshot: Snapshot
-  /** Folder that paths are relative to, itself relative to the working directory; empty when it is that. */
+  /** The directory that paths are relative to, itself relative to the working directory. Empty if they are the same. */
   readonly root: string
   readonly options: WorkspaceOptions
   readonly files: readonly SourceFile[]
-  /** Besides what the snapshot left out: what was not even read, and why. */
-  readonly skipped: readonly Unopened[]
-  /** Whether a path, relative to the root, is one of those that were named or lies below one. */
-  isNamed(path: string): boolean
-  /** Something that was named could not be opened or read: said already, and the exit status is 2. */
+  /** Paths that were not read at all, with the reasons. The snapshot separately lists the files that it left out. */
+  readonly skipped: readonly FileAccessError[]
+  /** Returns whether a path, relative to the root, is one of the requested paths or is below one. */
+  isRequested(path: string): boolean
+  /** A requested path could not be opened or read. The error has already been printed, and the exit status is 2. */
   readonly incomplete: boolean
-  /** The snapshot after some files got another text. */
-  withFiles(changed: readonly SourceFile[]): Snapshot
+  /** Replaces the text of some files and returns the new snapshot. */
+  updateFiles(changed: readonly SourceFile[]): Snapshot
 }
 
-/** Reads and judges a workspace. Throws UsageError for what was named and cannot be opened. */
-export function loadWorkspace(request: WorkspaceRequest, host: Host): LoadedWorkspace {
-  const release: Release | undefined = releaseOption(request.cassandra)
+/** Reads and analyzes a workspace. Throws a UsageError if the requested paths cannot be opened. */
+export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspace {
+  const version: CassandraVersion | undefined = parseCassandraVersionOption(request.cassandra)
   const isolated = request.isolated === true
-  const named = request.paths.length === 0 ? [request.overlay?.path ?? '.'] : request.paths
-  const paths = isolated && request.overlay ? request.paths : pathsToRead(named, request, host)
-  const config = configOf(request, paths, host)
-  const { root, declared } = config
-  const read = host.readPaths(root, paths, path => declared !== undefined && isExcludedBy(declared, path, config.base))
-  const scope = named.map(path => host.pathFrom(root, path))
-  const isNamed = (path: string) => scope.some(one => isInFolder(path, one))
-  const incomplete = complainOfUnread(read, request, isNamed, host)
-  const files = filesOf(read, config, request, host)
+  const requestedPaths = request.paths.length === 0 ? [request.overlay?.path ?? '.'] : request.paths
+  const paths = isolated && request.overlay ? request.paths : listPathsToRead(requestedPaths, request, host)
+  const resolved = resolveConfig(request, paths, host)
+  const { root, config } = resolved
+  const readResult = host.readPaths(
+    root,
+    paths,
+    path => config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory),
+  )
+  const scope = requestedPaths.map(path => host.toRootRelativePath(root, path))
+  const isRequested = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
+  const incomplete = reportReadErrors(readResult, request, isRequested, host)
+  const files = collectFiles(readResult, resolved, request, host)
   const options: WorkspaceOptions = {
     today: host.today(),
     isolated,
-    ...(release ? { statedRelease: release } : {}),
-    ...(config.stated ? { foretellFile: config.stated } : {}),
-    ...(read.named.size > 0 ? { neverExcluded: read.named } : {}),
+    ...(version ? { versionOverride: version } : {}),
+    ...(resolved.explicitFile ? { configFile: resolved.explicitFile } : {}),
+    ...(readResult.explicitFiles.size > 0 ? { neverExcluded: readResult.explicitFiles } : {}),
   }
-  const workspace = request.since?.workspace ?? createWorkspace(options)
-  workspace.apply({ ...changeSince(request.since, files), options })
+  const workspace = request.previous?.workspace ?? createWorkspace(options)
+  workspace.apply({ ...computeChange(request.previous, files), options })
   const snapshot = workspace.snapshot()
-  // Most commands show no findings, and would speak of what is left as if it were all.
-  const failed = failedDeployments(snapshot.deployments)
-  for (const { message } of failed) host.complain(`foretell: ${message}\n`)
+  // Most commands print no findings, so without this error they would present a partial model as complete.
+  const deploymentErrors = listDeploymentErrorFindings(snapshot.deployments)
+  for (const { message } of deploymentErrors) host.writeStderr(`foretell: ${message}\n`)
   return {
     workspace,
     snapshot,
     root,
     options,
     files,
-    skipped: [...read.skipped, ...read.unreadable],
-    isNamed,
-    incomplete: incomplete || failed.length > 0,
-    withFiles(changed) {
+    skipped: [...readResult.skipped, ...readResult.unreadable],
+    isRequested,
+    incomplete: incomplete || deploymentErrors.length > 0,
+    updateFiles(changed) {
       workspace.apply({ set: changed })
       return workspace.snapshot()
     },
   }
 }
 
-/** Files that are the same as before stay the same objects. */
-function changeSince(since: LoadedWorkspace | undefined, files: readonly SourceFile[]): Change {
-  const earlier = new Map(since?.files.map(file => [file.path, file]))
+/** Computes the change from an earlier revision. Unchanged files keep their object identity. */
+function computeChange(previous: LoadedWorkspace | undefined, files: readonly SourceFile[]): WorkspaceChange {
+  const previousFiles = new Map(previous?.files.map(file => [file.path, file]))
   const set = files.map(file => {
-    const was = earlier.get(file.path)
-    earlier.delete(file.path)
-    const isSame = was?.text === file.text && was.unread === file.unread && was.malformedAt === file.malformedAt
-    return isSame ? was : file
+    const previousFile = previousFiles.get(file.path)
+    previousFiles.delete(file.path)
+    const isSame =
+      previousFile?.text === file.text &&
+      previousFile.readError === file.readError &&
+      previousFile.invalidUtf8Offset === file.invalidUtf8Offset
+    return isSame ? previousFile : file
   })
-  return { set, remove: [...earlier.keys()] }
+  return { set, remove: [...previousFiles.keys()] }
 }
 
-/** The foretell.yaml that counts. */
-interface Config {
-  /** As in LoadedWorkspace. */
+/** The foretell.yaml that is in effect. */
+interface ResolvedConfig {
+  /** The same as in `LoadedWorkspace`. */
   readonly root: string
-  /** Named by `--config`: it stands over one that is found. */
-  readonly stated: SourceFile | undefined
-  /** In or above the first path that has one. */
-  readonly found: SourceFile | undefined
-  readonly declared: Declared | undefined
-  /** The folder that the paths in it are relative to. */
-  readonly base: string
+  /** The file given by `--config`, which overrides a discovered one. */
+  readonly explicitFile: SourceFile | undefined
+  /** The file in or above the first path that has one. */
+  readonly discoveredFile: SourceFile | undefined
+  readonly config: ProjectConfig | undefined
+  /** The directory that paths in the file are relative to. */
+  readonly baseDirectory: string
 }
 
-function configOf(request: WorkspaceRequest, paths: readonly string[], host: Host): Config {
-  const stated = request.config === undefined ? undefined : openConfig(request.config, host)
-  const above =
-    stated || request.isolated
+function resolveConfig(request: WorkspaceLoadOptions, paths: readonly string[], host: CliHost): ResolvedConfig {
+  const explicitFile = request.config === undefined ? undefined : readConfigFile(request.config, host)
+  const nearest =
+    explicitFile || request.isolated
       ? undefined
-      : paths.map(path => host.findForetellFileAbove(path)).find(found => found !== undefined)
-  // A foretell.yaml above the working directory speaks of paths from its own folder on; all else is relative to the
-  // working directory.
-  const root = above && /^\.\.(?:\/\.\.)*$/.test(above.root) ? above.root : ''
-  const path = above && host.pathFrom(root, above.root === '' ? above.name : `${above.root}/${above.name}`)
-  const read = path === undefined ? undefined : host.readFile(root, path)
-  const found = read && !isUnopened(read) ? read : undefined
-  const counting = stated ?? found
-  return { root, stated, found, declared: counting && declaredBy(counting), base: found ? folderOf(found.path) : '' }
-}
-
-/** The workspaces around what is named, and files that are named themselves, whatever their names. */
-function pathsToRead(named: readonly string[], request: WorkspaceRequest, host: Host): readonly string[] {
-  if (!request.withSurroundings) return named
-  const around = named.map(path => host.workspaceAround(path) || '.')
-  return [...new Set([...around, ...request.paths])]
+      : paths.map(path => host.findForetellFileAbove(path)).find(location => location !== undefined)
+  // If foretell.yaml is above the working directory, paths are relative to the directory of that file. Otherwise they
+  // are relative to the working directory.
+  const root = nearest && /^\.\.(?:\/\.\.)*$/.test(nearest.root) ? nearest.root : ''
+  const path =
+    nearest && host.toRootRelativePath(root, nearest.root === '' ? nearest.name : `${nearest.root}/${nearest.name}`)
+  const result = path === undefined ? undefined : host.readFile(root, path)
+  const discoveredFile = result?.ok ? result.value : undefined
+  const effectiveFile = explicitFile ?? discoveredFile
+  return {
+    root,
+    explicitFile,
+    discoveredFile,
+    config: effectiveFile && loadProjectConfig(effectiveFile),
+    baseDirectory: discoveredFile ? dirName(discoveredFile.path) : '',
+  }
 }
 
 /**
- * What cannot be opened is said, and hides nothing of the rest; where nothing of what was named can be opened there is
- * no rest. Whether something that was named is missing.
+ * Returns the workspaces that contain the requested paths, plus the paths themselves, so that a named file is read
+ * whatever its name.
  */
-function complainOfUnread(
-  { unopened, unreadable }: FilesRead,
-  { paths }: WorkspaceRequest,
-  isNamed: (path: string) => boolean,
-  host: Host,
-): boolean {
-  const named = unopened.filter(({ path }) => paths.includes(path))
-  if (named.length > 0 && named.length === new Set(paths).size)
-    throw new UsageError(named.map(({ path, why }) => `${path}: ${why}`).join('\n'))
-  for (const { path, why } of unopened) host.complain(`foretell: ${path}: ${why}\n`)
-  for (const { path, why } of unreadable) host.complain(`foretell: ${path} is not read: ${why}\n`)
-  return unopened.some(({ path }) => paths.includes(path) || isNamed(path))
+function listPathsToRead(
+  requestedPaths: readonly string[],
+  request: WorkspaceLoadOptions,
+  host: CliHost,
+): readonly string[] {
+  if (!request.includeWorkspace) return requestedPaths
+  const workspaceRoots = requestedPaths.map(path => host.resolveWorkspaceRoot(path) || '.')
+  return [...new Set([...workspaceRoots, ...request.paths])]
 }
 
-/** What was read, foretell.yaml, the text that stands over a file, and the files that foretell.yaml names. */
-function filesOf(
-  read: FilesRead,
-  { root, found, stated }: Config,
-  request: WorkspaceRequest,
-  host: Host,
+/**
+ * Prints an error for each path that could not be read, so that the rest can still be analyzed. Throws a UsageError if
+ * none of the requested paths can be opened. Returns whether anything that was requested is missing.
+ */
+function reportReadErrors(
+  { openErrors, unreadable }: ReadPathsResult,
+  { paths }: WorkspaceLoadOptions,
+  isRequested: (path: string) => boolean,
+  host: CliHost,
+): boolean {
+  const requestedErrors = openErrors.filter(({ path }) => paths.includes(path))
+  if (requestedErrors.length > 0 && requestedErrors.length === new Set(paths).size)
+    throw new UsageError(requestedErrors.map(({ path, reason }) => `Cannot read ${path}: ${reason}`).join('\n'))
+  for (const { path, reason } of openErrors) host.writeStderr(`foretell: Cannot read ${path}: ${reason}\n`)
+  for (const { path, reason } of unreadable) host.writeStderr(`foretell: Skipped ${path}: ${reason}\n`)
+  return openErrors.some(({ path }) => paths.includes(path) || isRequested(path))
+}
+
+/** Collects the files that were read, foretell.yaml, the overlay, and the files that foretell.yaml references. */
+function collectFiles(
+  readResult: ReadPathsResult,
+  { root, discoveredFile, explicitFile }: ResolvedConfig,
+  request: WorkspaceLoadOptions,
+  host: CliHost,
 ): readonly SourceFile[] {
-  const files = new Map(read.files.map(file => [file.path, file]))
-  // As the same object it is parsed once.
-  if (found) files.set(found.path, found)
+  const files = new Map(readResult.files.map(file => [file.path, file]))
+  // Reusing the same object means that the file is parsed only once.
+  if (discoveredFile) files.set(discoveredFile.path, discoveredFile)
   if (request.overlay) {
-    const path = host.pathFrom(root, request.overlay.path)
+    const path = host.toRootRelativePath(root, request.overlay.path)
     files.set(path, { path, text: request.overlay.text })
   }
-  // Each foretell.yaml names files for its own folder; one that is given by `--config` stands for all of them.
-  const own = request.isolated ? [] : [...files.values()].filter(isForetellFile)
-  const speaking = stated ? [stated] : own
-  for (const one of speaking)
-    for (const file of namedFilesOf(one, root, request, host)) if (!files.has(file.path)) files.set(file.path, file)
+  // Each foretell.yaml references files for its own directory. A file given by `--config` replaces all of them.
+  const discoveredConfigs = request.isolated ? [] : [...files.values()].filter(isForetellFile)
+  const configFiles = explicitFile ? [explicitFile] : discoveredConfigs
+  for (const configFile of configFiles)
+    for (const file of readReferencedFiles(configFile, root, request, host))
+      if (!files.has(file.path)) files.set(file.path, file)
   return [...files.values()]
 }
 
 const isForetellFile = ({ path }: SourceFile) => baseName(path) === 'foretell.yaml'
 
-/** The files that a foretell.yaml names; one that is not taken has no text, and says why. */
-function namedFilesOf(
-  one: SourceFile,
+/**
+ * Reads the files that a foretell.yaml references. A file that is rejected or unreadable has no text and records the
+ * reason.
+ */
+function readReferencedFiles(
+  configFile: SourceFile,
   root: string,
-  { withoutBaseline }: WorkspaceRequest,
-  host: Host,
+  { skipBaseline }: WorkspaceLoadOptions,
+  host: CliHost,
 ): readonly SourceFile[] {
-  const wanted = declaredBy(one).files.filter(({ use }) => use !== 'baseline' || !withoutBaseline)
-  return wanted.map(({ path }) => {
-    const refused = host.whyNotTaken(root, folderOf(one.path), path)
-    const read = refused === undefined ? host.readFile(root, path) : { path, why: refused }
-    return isUnopened(read) ? { path, text: '', unread: read.why } : read
+  const references = loadProjectConfig(configFile).files.filter(
+    ({ purpose }) => purpose !== 'baseline' || !skipBaseline,
+  )
+  return references.map(({ path }) => {
+    const rejection = host.validateConfiguredPath(root, dirName(configFile.path), path)
+    const result = rejection === undefined ? host.readFile(root, path) : err({ path, reason: rejection })
+    return result.ok ? result.value : { path, text: '', readError: result.error.reason }
   })
 }
 
-function openConfig(path: string, host: Host): SourceFile {
-  const read = host.readFile('', path)
-  if (isUnopened(read)) throw new UsageError(`--config ${path}: ${read.why}`)
-  return read
+function readConfigFile(path: string, host: CliHost): SourceFile {
+  const result = host.readFile('', path)
+  if (!result.ok) throw new UsageError(`Cannot read --config ${path}: ${result.error.reason}`)
+  return result.value
 }
 
-/** JSON of a report in which `file` is a path of the workspace: shown relative to the working directory. */
-export function jsonWithShownPaths(report: unknown, shownPath: (path: string) => string): string {
-  return jsonForPrograms(report, (key, value) =>
-    key === 'file' && typeof value === 'string' ? shownPath(value) : value,
+/** Serializes a report as JSON, and makes each `file` path relative to the working directory. */
+export function printReportJson(report: unknown, formatPath: (path: string) => string): string {
+  return stringifyCiSafeJson(report, (key, value) =>
+    key === 'file' && typeof value === 'string' ? formatPath(value) : value,
   )
 }
 
-/** The clusters that `--cluster` leaves: all without it. */
-export function clustersNamed(snapshot: Snapshot, name: string | undefined): readonly Cluster[] {
+/** Returns the clusters that `--cluster` selects, or all clusters if the option is omitted. */
+export function selectClusters(snapshot: Snapshot, name: string | undefined): readonly Cluster[] {
   if (name === undefined) return snapshot.clusters
-  const chosen = snapshot.clusters.filter(cluster => cluster.name === name)
-  if (chosen.length === 0)
-    throw unknownName(
+  const matches = snapshot.clusters.filter(cluster => cluster.name === name)
+  if (matches.length === 0)
+    throw createUnknownNameUsageError(
       'cluster',
       name,
       snapshot.clusters.map(cluster => cluster.name),
     )
-  return chosen
+  return matches
 }

@@ -1,85 +1,93 @@
-/** The command line: which command is asked for, and what its exit status is. */
-import { textWithoutCommands } from '../core/text/names-as-data.ts'
-import { readArguments } from './arguments.ts'
-import { calculate } from './calculate.ts'
-import { check } from './check.ts'
-import { completion } from './completion.ts'
-import { diff } from './diff.ts'
-import { explain } from './explain.ts'
-import type { Host } from './host.ts'
-import { init } from './init.ts'
-import { nodes } from './nodes.ts'
-import { harmless } from './paint.ts'
-import { plan } from './plan.ts'
-import { replicas } from './replicas.ts'
-import { report } from './report.ts'
-import { resilience } from './resilience.ts'
-import { rules } from './rules.ts'
-import { schema } from './schema.ts'
-import { simulate } from './simulate.ts'
-import { tokens } from './tokens.ts'
-import { type Command, commands, isCommand, overview, pageOf, UsageError, unknownName } from './usage.ts'
+/** Dispatches a command line to its command and returns the exit status. */
+import { escapeCiCommands } from '../core/format/escape.ts'
+import { parseCliArguments } from './arguments.ts'
+import { runCalculateCommand } from './calculate.ts'
+import { runCheckCommand } from './check.ts'
+import { type CliCommandName, cliCommands, isCliCommandName } from './command-table.ts'
+import { runCompletionCommand } from './completion.ts'
+import { runDiffCommand } from './diff.ts'
+import { runExplainCommand } from './explain.ts'
+import { formatCliHelpOverview, formatCommandHelp } from './help.ts'
+import type { CliHost } from './host.ts'
+import { runInitCommand } from './init.ts'
+import { runNodesCommand } from './nodes.ts'
+import { runPlanCommand } from './plan.ts'
+import { runReplicasCommand } from './replicas.ts'
+import { runReportCommand } from './report.ts'
+import { runResilienceCommand } from './resilience.ts'
+import { runRulesCommand } from './rules.ts'
+import { runSchemaCommand } from './schema.ts'
+import { runSimulateCommand } from './simulate.ts'
+import { replaceControlCharacters } from './terminal-text.ts'
+import { runTokensCommand } from './tokens.ts'
+import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
-const runners: { readonly [C in Command]: (words: readonly string[], host: Host) => Promise<number> } = {
-  check,
-  nodes,
-  simulate,
-  resilience,
-  replicas,
-  plan,
-  tokens,
-  diff,
-  calculate,
-  report,
-  explain,
-  rules,
-  schema,
-  init,
-  completion,
-  lsp: async (_, host) => {
-    await host.startLanguageServer()
-    return 0
-  },
-  mcp: async (words, host) => {
-    const { positionals } = readArguments(words, {})
-    if (positionals.length > 1) throw new UsageError('mcp takes one folder')
-    const [folder = '.'] = positionals
-    if (host.readPaths('', [folder], () => true).unopened.length > 0) throw new UsageError(`${folder} cannot be opened`)
-    await host.startToolServer(folder)
-    return 0
-  },
-}
+const commandHandlers: { readonly [C in CliCommandName]: (argv: readonly string[], host: CliHost) => Promise<number> } =
+  {
+    check: runCheckCommand,
+    nodes: runNodesCommand,
+    simulate: runSimulateCommand,
+    resilience: runResilienceCommand,
+    replicas: runReplicasCommand,
+    plan: runPlanCommand,
+    tokens: runTokensCommand,
+    diff: runDiffCommand,
+    calculate: runCalculateCommand,
+    report: runReportCommand,
+    explain: runExplainCommand,
+    rules: runRulesCommand,
+    schema: runSchemaCommand,
+    init: runInitCommand,
+    completion: runCompletionCommand,
+    // Editors append arguments of their own, such as --clientProcessId, so these are not validated.
+    lsp: async (_, host) => {
+      await host.startLanguageServer()
+      return 0
+    },
+    mcp: async (argv, host) => {
+      const [directory = '.'] = parseCliArguments('mcp', argv).positionals
+      if (host.readPaths('', [directory], () => true).openErrors.length > 0)
+        throw new UsageError(`Cannot open the directory ${directory}.`)
+      await host.startMcpServer(directory)
+      return 0
+    },
+  }
 
 /**
- * Runs one command. Exit status 2: wrong usage, an unknown name, or a path that cannot be opened, with the reason on
- * standard error.
+ * Runs one command. Returns exit status 2 and prints the reason to standard error for invalid usage, an unknown name,
+ * or a path that cannot be opened.
  */
-export async function run(words: readonly string[], machine: Host): Promise<number> {
-  const host: Host = { ...machine, complain: text => machine.complain(harmless(textWithoutCommands(text))) }
-  const [first, ...rest] = words
+export async function runCommandLine(argv: readonly string[], baseHost: CliHost): Promise<number> {
+  const host: CliHost = {
+    ...baseHost,
+    writeStderr: text => baseHost.writeStderr(replaceControlCharacters(escapeCiCommands(text))),
+  }
+  const [first, ...rest] = argv
   try {
     if (first === undefined || first === '--help' || first === '-h' || first === 'help') {
-      host.write(`${rest[0] !== undefined && isCommand(rest[0]) ? pageOf(rest[0]) : overview}\n`)
+      host.write(
+        `${rest[0] !== undefined && isCliCommandName(rest[0]) ? formatCommandHelp(rest[0]) : formatCliHelpOverview()}\n`,
+      )
       return first === undefined ? 2 : 0
     }
     if (first === '--version' || first === '-V') {
       host.write(`foretell ${host.version}\n`)
       return 0
     }
-    if (!isCommand(first))
+    if (!isCliCommandName(first))
       throw first.startsWith('-')
-        ? new UsageError(`there is no option ${first}; foretell --help lists the commands`)
-        : unknownName('command', first, commands)
+        ? new UsageError(`Unknown option "${first}". Run "foretell --help" to list the commands.`)
+        : createUnknownNameUsageError('command', first, cliCommands)
     if (rest.includes('--help') || rest.includes('-h')) {
-      host.write(`${pageOf(first)}\n`)
+      host.write(`${formatCommandHelp(first)}\n`)
       return 0
     }
-    // Only `check` writes commands for a runner, and sees to its own text.
-    const write = (text: string) => machine.write(textWithoutCommands(text))
-    return await runners[first](rest, first === 'check' ? host : { ...host, write })
+    // Only `check` and `diff` emit workflow commands for a CI runner, and they escape their own output.
+    const write = (text: string) => baseHost.write(escapeCiCommands(text))
+    return await commandHandlers[first](rest, first === 'check' || first === 'diff' ? host : { ...host, write })
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    host.complain(`foretell: ${error.message}\n`)
+    host.writeStderr(`foretell: ${error.message}\n`)
     return 2
   }
 }

@@ -1,50 +1,54 @@
 /** `foretell nodes`: the clusters, nodes and keyspaces that were found, and where each value comes from. */
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { linesAccepting, topKeys } from '../core/catalog/settings-catalogue.ts'
-import { buildNodesDocument } from '../core/features/reports/nodes-document.ts'
-import { nodesReport, withShownPaths } from '../core/features/reports/nodes-report.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
-import type { Host } from './host.ts'
-import { clustersNamed, loadWorkspace } from './load-workspace.ts'
-import { layoutFor } from './paint.ts'
-import { printDocument } from './print-document.ts'
-import { UsageError, unknownName } from './usage.ts'
 
-export async function nodes(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    settings: { type: 'string', multiple: true },
-    verbose: { type: 'boolean' },
-    format: { type: 'string' },
-  })
-  const format = oneOf('--format', values.format, ['pretty', 'json'], 'pretty')
-  if (positionals.length > 1) throw new UsageError('nodes takes one folder')
-  const settings = settingsNamed(values.settings ?? [])
+import { listSeriesWithSetting, listTopLevelSettings } from '../core/catalog/settings-catalog.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import { buildNodesDocument } from '../core/reports/nodes-document.ts'
+import { buildNodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { loadWorkspace, selectClusters } from './load-workspace.ts'
+import { renderTerminalDocument } from './print-document.ts'
+import { createTerminalLayout } from './terminal-text.ts'
+import { createUnknownNameUsageError } from './usage.ts'
+
+export async function runNodesCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('nodes', argv)
+  const { format } = values
+  const settings = parseSettingNames(values.settings)
   const { snapshot, skipped, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const found = nodesReport(snapshot, clustersNamed(snapshot, values.cluster), settings)
-  const unread = skipped.map(({ path, why }) => ({ file: path, why }))
-  const report = withShownPaths({ ...found, skipped: [...found.skipped, ...unread] }, path =>
-    host.shownPath(root, path),
+  const baseReport = buildNodesReport(snapshot, selectClusters(snapshot, values.cluster), settings)
+  const unreadFiles = skipped.map(({ path, reason }) => ({ file: path, why: reason }))
+  const report = prepareNodesReportForOutput(
+    { ...baseReport, skipped: [...baseReport.skipped, ...unreadFiles] },
+    path => host.formatPath(root, path),
   )
-  if (format === 'json') host.write(`${jsonForPrograms(report)}\n`)
+  if (format === 'json') host.write(`${stringifyCiSafeJson(report)}\n`)
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
-    const document = buildNodesDocument(report, { verbose: values.verbose === true, wireguardFileCount })
-    host.write(printDocument(document, layoutFor(host.terminal)))
+    const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount })
+    host.write(renderTerminalDocument(document, createTerminalLayout(host.terminal)))
   }
   return incomplete ? 2 : 0
 }
 
-/** Names of any release; of nested ones the first part is looked at. */
-function settingsNamed(lists: readonly string[]): readonly string[] {
+/**
+ * Parses the `--settings` lists. A setting of any version is accepted, and only the first part of a nested name is
+ * validated.
+ */
+function parseSettingNames(lists: readonly string[]): readonly string[] {
   const names = lists.flatMap(list => list.split(',')).flatMap(name => name.trim() || [])
   for (const name of names) {
-    const top = name.split('.')[0]!
-    if (linesAccepting(top).length === 0) throw unknownName('setting', top, new Set(releaseLines.flatMap(topKeys)))
+    const topLevelName = name.split('.')[0]!
+    if (listSeriesWithSetting(topLevelName).length === 0)
+      throw createUnknownNameUsageError(
+        'setting',
+        topLevelName,
+        new Set(allVersionSeries.flatMap(listTopLevelSettings)),
+      )
   }
   return names
 }

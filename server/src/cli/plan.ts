@@ -1,50 +1,39 @@
-/** `foretell plan`: a procedure for this very cluster, each step simulated. */
-import { allProcedures } from '../core/features/plans/all-procedures.ts'
-import { planMarkdown } from '../core/features/plans/plan-markdown.ts'
-import { planPage } from '../core/features/plans/plan-page.ts'
-import { planReport } from '../core/features/plans/plan-report.ts'
-import { planRequestOf } from '../core/features/plans/plan-request.ts'
-import { planOf } from '../core/features/plans/write-plan.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
-import type { Host } from './host.ts'
-import { clustersNamed, jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
-import { layoutFor } from './paint.ts'
-import { printPlan } from './print-plan.ts'
-import { UsageError, unknownName } from './usage.ts'
+/** `foretell plan`: generates the steps of a procedure for the user's cluster, and simulates each step. */
 
-export async function plan(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    to: { type: 'string' },
-    dc: { type: 'string' },
-    node: { type: 'string' },
-    keyspace: { type: 'string' },
-    new: { type: 'string', multiple: true },
-    format: { type: 'string' },
-  })
-  const format = oneOf('--format', values.format, ['pretty', 'markdown', 'json'], 'pretty')
-  const [name, ...paths] = positionals
-  const names = allProcedures.map(each => each.name)
-  if (name === undefined) throw new UsageError(`plan needs to know what: ${names.join(', ')}`)
-  const kind = allProcedures.find(each => each.name === name)
-  if (!kind) throw unknownName('procedure', name, names)
-  if (paths.length > 1) throw new UsageError('plan takes one folder')
+import { allProcedures } from '../core/plans/all-procedures.ts'
+import { generatePlan } from '../core/plans/generate-plan.ts'
+import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
+import { buildPlanPage } from '../core/plans/plan-page.ts'
+import { buildPlanReport } from '../core/plans/plan-report.ts'
+import { toPlanRequest } from '../core/plans/plan-request.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { loadWorkspace, printReportJson, selectClusters } from './load-workspace.ts'
+import { printPlan } from './print-plan.ts'
+import { createTerminalLayout } from './terminal-text.ts'
+import { createUnknownNameUsageError, requireOk, UsageError } from './usage.ts'
+
+export async function runPlanCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('plan', argv)
+  const { format } = values
+  const [name = '', ...paths] = positionals
+  const names = allProcedures.map(candidate => candidate.name)
+  const procedure = allProcedures.find(candidate => candidate.name === name)
+  if (!procedure) throw createUnknownNameUsageError('procedure', name, names)
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const [cluster, ...others] = clustersNamed(snapshot, values.cluster)
-  if (!cluster) throw new UsageError('no cluster is described here')
-  if (others.length > 0)
-    throw new UsageError(
-      `there are several clusters: --cluster ${[cluster, ...others].map(each => each.name).join(' or ')}`,
-    )
-  const request = planRequestOf(values)
-  if (typeof request === 'string') throw new UsageError(request)
-  const answer = planOf(kind, request, { snapshot, cluster })
-  if ('problem' in answer) throw new UsageError(answer.problem)
-  if (format === 'json') host.write(`${jsonWithShownPaths(planReport(answer), path => host.shownPath(root, path))}\n`)
-  else if (format === 'markdown') host.write(planMarkdown(planPage(answer)))
-  else host.write(printPlan(planPage(answer), layoutFor(host.terminal)))
+  const [cluster, ...otherClusters] = selectClusters(snapshot, values.cluster)
+  if (!cluster) throw new UsageError('No cluster was found in these files.')
+  if (otherClusters.length > 0) {
+    const clusterNames = [cluster, ...otherClusters].map(match => match.name).join(', ')
+    throw new UsageError(`The files describe several clusters. Choose one with --cluster: ${clusterNames}`)
+  }
+  const request = requireOk(toPlanRequest(values))
+  const plan = requireOk(generatePlan(procedure, request, { snapshot, cluster }))
+  if (format === 'json') host.write(`${printReportJson(buildPlanReport(plan), path => host.formatPath(root, path))}\n`)
+  else if (format === 'markdown') host.write(renderPlanMarkdown(buildPlanPage(plan)))
+  else host.write(printPlan(buildPlanPage(plan), createTerminalLayout(host.terminal)))
   return incomplete ? 2 : 0
 }

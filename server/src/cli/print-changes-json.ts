@@ -1,48 +1,49 @@
-/** What an edit does as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
-import type { Change } from '../core/changes/change.ts'
-import type { ChangeReport } from '../core/features/reports/change-report.ts'
-import { rangeOf } from '../core/text/range-from-one.ts'
-import type { Unopened } from './host.ts'
-import { findingAsJson } from './print-json.ts'
+/** JSON output of `foretell diff`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
-export interface ShownChanges {
-  /** As it was asked for. */
+import type { ChangeReport } from '../core/change-review/change-report.ts'
+import type { RevisionChange } from '../core/changes/change.ts'
+import { toOneBasedRange } from '../core/source/one-based-range.ts'
+import type { FileAccessError } from './host.ts'
+import { findingToJson } from './print-json.ts'
+
+export interface DiffOutputContext {
+  /** The base as the user specified it. */
   readonly base: string
   /** Files of the base that cannot be read. */
-  readonly missing: readonly Unopened[]
-  shownPath(path: string): string
+  readonly missing: readonly FileAccessError[]
+  formatPath(path: string): string
 }
 
-export function changesAsJson(report: ChangeReport, { base, missing, shownPath }: ShownChanges) {
-  const findings = (of: ChangeReport['added']) => of.map(finding => findingAsJson(finding, shownPath))
+export function changeReportToJson(report: ChangeReport, { base, missing, formatPath }: DiffOutputContext) {
+  const toJson = (findings: ChangeReport['added']) => findings.map(finding => findingToJson(finding, formatPath))
   return {
     version: 1,
     base,
-    changes: report.changes.map(change => changeAsJson(change, shownPath)),
-    findings: { new: findings(report.added), fixed: findings(report.fixed) },
+    changes: report.changes.map(change => changeToJson(change, formatPath)),
+    findings: { new: toJson(report.added), fixed: toJson(report.fixed) },
     resilience: report.resilience.flatMap(({ isExact, ...row }) => (isExact ? [row] : [])),
     moved: report.moved,
-    procedures: report.procedures.map(({ name, title, why, isOutOfOrder, steps }) => ({
+    procedures: report.procedures.map(({ name, title, explanation, isOutOfOrder, steps }) => ({
       name,
       title,
-      why,
+      why: explanation,
       isOutOfOrder,
-      steps: steps.map(({ do: title, state, files, holds, survives }) => ({
+      steps: steps.map(({ title, state, files, preconditions, tolerance }) => ({
         do: title,
         state,
-        files: files.map(shownPath),
-        holds,
-        // Of other steps `foretell plan` tells it.
+        files: files.map(formatPath),
+        holds: preconditions,
+        // Set only for completed steps. `foretell plan` reports it for the others.
         // biome-ignore lint/suspicious/noThenProperty: the stable JSON has this name, and nobody awaits it.
-        then: survives,
+        then: tolerance,
       })),
     })),
-    unknown: [...report.unknown, ...missing.map(({ path, why }) => ({ fact: path, why }))],
+    unknown: [...report.unknown, ...missing.map(({ path, reason }) => ({ fact: path, why: reason }))],
   }
 }
 
-function changeAsJson(change: Change, shownPath: ShownChanges['shownPath']) {
-  const { kind, nodes, key, before = null, after = null, takesEffect, command, override, at, side } = change
+function changeToJson(change: RevisionChange, formatPath: DiffOutputContext['formatPath']) {
+  const { kind, nodes, key, before = null, after = null, takesEffect, command, override, span, side } = change
   return {
     kind,
     nodes: nodes.map(({ name }) => name),
@@ -52,8 +53,8 @@ function changeAsJson(change: Change, shownPath: ShownChanges['shownPath']) {
     takesEffect,
     ...(command === undefined ? {} : { command }),
     ...(override === undefined ? {} : { override }),
-    file: shownPath(at.file.path),
-    range: rangeOf(at),
+    file: formatPath(span.file.path),
+    range: toOneBasedRange(span),
     ...(side === 'before' ? { side: 'base' } : {}),
   }
 }

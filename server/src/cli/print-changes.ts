@@ -1,60 +1,86 @@
-/** What an edit does, for a person at a terminal: the verdict, then a row for each cause, the worst first. */
-import type { ChangeReport } from '../core/features/reports/change-report.ts'
+/** Terminal output of `foretell diff`: a summary, then one row per cause, most severe first. */
+
 import {
   type ChangeGroup,
-  type ChangeRow,
-  changeGroups,
-  streamingText,
-  verdictOf,
-} from '../core/features/reports/change-rows.ts'
-import { toleranceLines, toleranceText } from '../core/features/reports/resilience-change-table.ts'
-import { positionAt } from '../core/text/line-index.ts'
-import type { Span } from '../core/text/span.ts'
-import { count } from '../core/text/words.ts'
-import { harmless, type Layout, labelled, wrap } from './paint.ts'
+  type ChangeReportRow,
+  describeStreamedAmount,
+  groupChanges,
+  summarizeChangeReport,
+} from '../core/change-review/change-groups.ts'
+import type { ChangeReport } from '../core/change-review/change-report.ts'
+import { code } from '../core/format/message-template.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
+import type { Span } from '../core/source/span.ts'
+import { formatLabeledLines, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
-export function printChanges(report: ChangeReport, shownPath: (path: string) => string, layout: Layout): string {
+export function printChanges(
+  report: ChangeReport,
+  formatPath: (path: string) => string,
+  layout: TerminalLayout,
+): string {
   const { paint } = layout
-  const place = (at: Span) => harmless(`${shownPath(at.file.path)}:${positionAt(at.file, at.start).line + 1}`)
+  const formatLocation = (span: Span) =>
+    replaceControlCharacters(`${formatPath(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}`)
   const lines = [
-    paint.bold(harmless(verdictOf(report))),
-    ...changeGroups(report).flatMap(group => ['', ...groupLines(group, place, layout)]),
-    ...endOf(report, layout),
+    paint.bold(replaceControlCharacters(summarizeChangeReport(report))),
+    ...groupChanges(report).flatMap(group => ['', ...printGroup(group, formatLocation, layout)]),
+    ...printFooter(report, layout),
   ]
   return `${lines.join('\n')}\n`
 }
 
-type Place = (at: Span) => string
+type LocationFormatter = (span: Span) => string
 
-function groupLines({ title, rows }: ChangeGroup, place: Place, layout: Layout): string[] {
-  return [layout.paint.bold(title), ...rows.flatMap(row => rowLines(row, place, layout))]
+function printGroup({ title, rows }: ChangeGroup, formatLocation: LocationFormatter, layout: TerminalLayout): string[] {
+  return [layout.paint.bold(title), ...rows.flatMap(row => printRow(row, formatLocation, layout))]
 }
 
-function rowLines({ finding, text, at }: ChangeRow, place: Place, { paint, width }: Layout): string[] {
-  const words = wrap(harmless(text), width - 4).map(line => `    ${line}`)
-  if (!finding) return [`  ${paint.faint(place(at))}`, ...words]
-  const { severity, rule, places } = finding
-  const colour = { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
-  const more = places.length > 1 ? ` and ${count(places.length - 1, 'more place')}` : ''
-  return [`  ${colour(severity)} ${rule}  ${paint.faint(place(at) + more)}`, ...words]
+function printRow(
+  { finding, text, span }: ChangeReportRow,
+  formatLocation: LocationFormatter,
+  { paint, width }: TerminalLayout,
+): string[] {
+  const textLines = wordWrap(replaceControlCharacters(text), width - 4).map(line => `    ${line}`)
+  if (!finding) return [`  ${paint.faint(formatLocation(span))}`, ...textLines]
+  const { severity, rule, occurrences } = finding
+  const color = { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
+  const moreLocations = occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more location')}` : ''
+  return [`  ${color(severity)} ${rule}  ${paint.faint(formatLocation(span) + moreLocations)}`, ...textLines]
 }
 
-function endOf({ fixed, moved, resilience, procedures }: ChangeReport, { paint, width }: Layout): string[] {
-  const column = { width, labels: 9, paint: paint.faint }
-  const told = toleranceLines(resilience)
+function printFooter(
+  { fixed, moved, resilience, procedures }: ChangeReport,
+  { paint, width }: TerminalLayout,
+): string[] {
+  const column = { width, labelWidth: 11, paint: paint.faint }
+  const toleranceChanges = summarizeToleranceChanges(resilience)
   const lines = [
-    ...procedures.flatMap(({ title, why }) => labelled('step', harmless(`${title}. ${why}`), column)),
-    ...told
-      .slice(0, mostTolerances)
-      .flatMap(line => labelled(line.isLoss ? 'loses' : 'gains', harmless(toleranceText(line)), column)),
-    ...(told.length > mostTolerances ? labelled('', `… and ${told.length - mostTolerances} more`, column) : []),
-    ...moved.flatMap(one => {
-      const amount = streamingText(one)
-      return amount === undefined ? [] : labelled('streams', harmless(`${one.keyspace}: ${amount}`), column)
+    ...procedures.flatMap(({ title, explanation }) =>
+      formatLabeledLines('Procedure', replaceControlCharacters(`${title}. ${explanation}`), column),
+    ),
+    ...toleranceChanges
+      .slice(0, maxToleranceLines)
+      .flatMap(line =>
+        formatLabeledLines(
+          line.isRegression ? 'Worse' : 'Better',
+          replaceControlCharacters(describeToleranceChange(line)),
+          column,
+        ),
+      ),
+    ...(toleranceChanges.length > maxToleranceLines
+      ? formatLabeledLines('', `… and ${toleranceChanges.length - maxToleranceLines} more`, column)
+      : []),
+    ...moved.flatMap(movement => {
+      const amount = describeStreamedAmount(movement)
+      if (amount === undefined) return []
+      const text = `Keyspace ${code(movement.keyspace)} has to stream ${amount}.`
+      return formatLabeledLines('Streaming', replaceControlCharacters(text), column)
     }),
-    ...(fixed.length > 0 ? labelled('mends', count(fixed.length, 'finding'), column) : []),
+    ...(fixed.length > 0 ? formatLabeledLines('Fixed', pluralize(fixed.length, 'finding'), column) : []),
   ]
   return lines.length === 0 ? [] : ['', ...lines]
 }
 
-const mostTolerances = 12
+const maxToleranceLines = 12

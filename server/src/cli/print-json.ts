@@ -1,42 +1,44 @@
-/** Findings as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
-import { docsOf } from '../core/features/pages/documentation-address.ts'
-import type { Finding } from '../core/findings/finding.ts'
-import type { Fix } from '../core/rules/rule.ts'
-import { withoutSecrets } from '../core/text/hidden-secret.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { rangeOf } from '../core/text/range-from-one.ts'
-import type { Span } from '../core/text/span.ts'
-import { count } from '../core/text/words.ts'
+/** JSON output of `foretell check`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
-export interface Summary {
-  /** Judged, and how many of them were named. */
+import type { Finding } from '../core/findings/finding.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
+import type { Fix } from '../core/rules/rule.ts'
+import { toOneBasedRange } from '../core/source/one-based-range.ts'
+import { redactLine } from '../core/source/redact-secrets.ts'
+import type { Span } from '../core/source/span.ts'
+
+export interface CheckSummary {
+  /** The number of files that were analyzed. */
   readonly files: number
-  readonly named: number
+  /** The number of analyzed files that are in the requested paths. */
+  readonly requestedFiles: number
   readonly nodes: number
   readonly clusters: number
 }
 
-type ShownPath = (path: string) => string
+type PathFormatter = (path: string) => string
 
-export function printJson(
+export function printJsonFindings(
   findings: readonly Finding[],
-  summary: Summary,
+  summary: CheckSummary,
   version: string,
-  shownPath: ShownPath,
+  formatPath: PathFormatter,
 ): string {
-  return `${jsonForPrograms(checkReport(findings, summary, version, shownPath))}\n`
+  return `${stringifyCiSafeJson(buildCheckReport(findings, summary, version, formatPath))}\n`
 }
 
-export type CheckReport = ReturnType<typeof checkReport>
+export type CheckReport = ReturnType<typeof buildCheckReport>
 
-/** What `foretell check --format json` prints, as an object. */
-export function checkReport(
+/** Builds the object that `foretell check --format json` prints. */
+export function buildCheckReport(
   findings: readonly Finding[],
-  { files, nodes, clusters }: Omit<Summary, 'named'>,
+  { files, nodes, clusters }: Omit<CheckSummary, 'requestedFiles'>,
   version: string,
-  shownPath: ShownPath,
+  formatPath: PathFormatter,
 ) {
-  const countOf = (severity: string) => findings.filter(finding => finding.severity === severity).length
+  const countSeverity = (severity: string) => findings.filter(finding => finding.severity === severity).length
   return {
     version: 1 as const,
     tool: { name: 'foretell', version },
@@ -44,49 +46,61 @@ export function checkReport(
       files,
       nodes,
       clusters,
-      errors: countOf('error'),
-      warnings: countOf('warning'),
-      infos: countOf('info'),
-      hints: countOf('hint'),
+      errors: countSeverity('error'),
+      warnings: countSeverity('warning'),
+      infos: countSeverity('info'),
+      hints: countSeverity('hint'),
     },
-    findings: findings.map(finding => findingAsJson(finding, shownPath)),
+    findings: findings.map(finding => findingToJson(finding, formatPath)),
   }
 }
 
-export function findingAsJson(finding: Finding, shownPath: ShownPath) {
-  const placeIn = (span: Span) => ({ file: shownPath(span.file.path), range: rangeOf(span) })
+export function findingToJson(finding: Finding, formatPath: PathFormatter) {
+  const toLocation = (span: Span) => ({ file: formatPath(span.file.path), range: toOneBasedRange(span) })
   return {
     rule: finding.rule,
     severity: finding.severity,
     effect: finding.effect,
     certainty: finding.certainty,
     message: finding.message,
-    ...placeIn(finding.span),
-    ...(finding.places.length > 1 ? { places: finding.places.slice(1).map(({ span }) => placeIn(span)) } : {}),
-    related: finding.related.map(({ at, message }) => ({
-      ...placeIn(at),
+    ...toLocation(finding.span),
+    ...(finding.occurrences.length > 1
+      ? { places: finding.occurrences.slice(1).map(({ span }) => toLocation(span)) }
+      : {}),
+    related: finding.related.map(({ span, message }) => ({
+      ...toLocation(span),
       message,
     })),
-    docs: docsOf(finding.rule),
+    docs: getRuleDocsLocation(finding.rule),
     id: finding.id,
     about: finding.names(),
-    fixes: fixesToShow(finding).map(({ title, safe, edits }) => ({
+    fixes: listPrintableFixes(finding).map(({ title, safe, edits }) => ({
       title,
       safe,
-      edits: edits.map(({ at, newText }) => ({ ...placeIn(at), newText })),
+      edits: edits.map(({ span, newText }) => ({ ...toLocation(span), newText })),
     })),
   }
 }
 
-/** Programs get the text of a fix; one that would write a secret again is applied by `--fix` and the editor alone. */
-export function fixesToShow(finding: Finding): readonly Fix[] {
-  const isOpen = (line: string) => /^\s*PublicKey\s*=/.test(line) || withoutSecrets(line) === line
-  return finding.fixes().filter(({ edits }) => edits.every(({ newText }) => newText.split('\n').every(isOpen)))
+/**
+ * Returns the fixes whose text may be printed. A fix that would repeat a secret is available only through `--fix` and
+ * the editor.
+ */
+export function listPrintableFixes(finding: Finding): readonly Fix[] {
+  const hasNoSecret = (line: string) => /^\s*PublicKey\s*=/.test(line) || redactLine(line) === line
+  return finding.fixes().filter(({ edits }) => edits.every(({ newText }) => newText.split('\n').every(hasNoSecret)))
 }
 
-/** `3 files, judged with 14 files, 6 nodes, 1 cluster`: what is shown may be a part of what was judged. */
-export function judgedWords({ files, named, nodes, clusters }: Summary): string {
-  const judged = [count(files, 'file'), nodes > 0 && count(nodes, 'node'), clusters > 0 && count(clusters, 'cluster')]
-  const words = judged.filter(Boolean).join(', ')
-  return named === files ? words : `${count(named, 'file')}, judged with ${words}`
+/**
+ * Describes what was analyzed, and how many files were requested if they are only a part of it. For example: `3 files
+ * (workspace: 14 files, 6 nodes, 1 cluster)`.
+ */
+export function describeCheckScope({ files, requestedFiles, nodes, clusters }: CheckSummary): string {
+  const counts = [
+    pluralize(files, 'file'),
+    nodes > 0 && pluralize(nodes, 'node'),
+    clusters > 0 && pluralize(clusters, 'cluster'),
+  ]
+  const totals = counts.filter(Boolean).join(', ')
+  return requestedFiles === files ? totals : `${pluralize(requestedFiles, 'file')} (workspace: ${totals})`
 }

@@ -1,28 +1,31 @@
 /** `foretell resilience`: the failures that each keyspace tolerates, and the nodes that can be restarted together. */
-import { renderMarkdown } from '../core/features/reports/document.ts'
-import { buildResilienceDocument } from '../core/features/reports/resilience-document.ts'
-import { resilienceReport } from '../core/features/reports/resilience-report.ts'
-import { oneOf, readArguments, scenarioOptions, scenarioRequest } from './arguments.ts'
-import type { Host } from './host.ts'
-import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
-import { layoutFor } from './paint.ts'
-import { printDocument } from './print-document.ts'
-import { UsageError } from './usage.ts'
 
-export async function resilience(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, scenarioOptions)
-  const format = oneOf('--format', values.format, ['pretty', 'json', 'markdown'], 'pretty')
-  if (positionals.length > 1) throw new UsageError('resilience takes one folder')
+import { renderMarkdown } from '../core/reports/document.ts'
+import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
+import { buildResilienceReport } from '../core/reports/resilience-report.ts'
+import { parseCliArguments, toScenarioRequest } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { loadWorkspace, printReportJson } from './load-workspace.ts'
+import { renderTerminalDocument } from './print-document.ts'
+import { createTerminalLayout } from './terminal-text.ts'
+import { requireOk } from './usage.ts'
+
+export async function runResilienceCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values, positionals } = parseCliArguments('resilience', argv)
+  const { format } = values
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const { report, pages, problem } = resilienceReport(snapshot, scenarioRequest(values))
-  if (problem !== undefined) throw new UsageError(problem)
-  if (format === 'json') host.write(`${jsonWithShownPaths(report, path => host.shownPath(root, path))}\n`)
+  const { report, pages } = requireOk(buildResilienceReport(snapshot, toScenarioRequest(values)))
+  if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)
   else {
-    const document = buildResilienceDocument(pages, values.verbose === true)
-    host.write(format === 'markdown' ? renderMarkdown(document) : printDocument(document, layoutFor(host.terminal)))
+    const document = buildResilienceDocument(pages, values.verbose)
+    host.write(
+      format === 'markdown'
+        ? renderMarkdown(document)
+        : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
+    )
   }
   return incomplete ? 2 : 0
 }

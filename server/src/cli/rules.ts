@@ -1,50 +1,58 @@
-/** `foretell rules`: all rules, for people and for programs. */
+/** `foretell rules`: lists all rules as text, Markdown or JSON. */
 
-import { docsOf } from '../core/features/pages/documentation-address.ts'
-import { type RuleEntry, ruleEntries } from '../core/features/pages/rule-list.ts'
-import { count } from '../core/text/words.ts'
-import { oneOf, readArguments } from './arguments.ts'
-import type { Host } from './host.ts'
-import { paintFor } from './paint.ts'
-import { UsageError } from './usage.ts'
+import { escapeMarkdownText } from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { getRuleDocsLocation, getRuleDocsUrl, getRuleGroup } from '../core/help/documentation-url.ts'
+import { listRuleEntries, type RuleListEntry } from '../core/help/rule-list.ts'
+import { certaintyLabels } from '../core/help/rule-page.ts'
+import { renderMarkdownTable } from '../core/reports/document.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
+import { createPainter } from './terminal-text.ts'
 
-export async function rules(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, { format: { type: 'string' } })
-  if (positionals.length > 0) throw new UsageError('rules takes no path; foretell explain RULE prints one')
-  const entries = ruleEntries()
-  switch (oneOf('--format', values.format, ['pretty', 'json', 'markdown'], 'pretty')) {
+export async function runRulesCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { values } = parseCliArguments('rules', argv)
+  const entries = listRuleEntries()
+  switch (values.format) {
     case 'json':
-      host.write(json(entries))
+      host.write(printRulesJson(entries))
       break
     case 'markdown':
-      host.write(`| rule | severity | certainty | what |\n|---|---|---|---|\n${entries.map(markdownRow).join('')}`)
+      host.write(printRulesMarkdown(entries))
       break
     case 'pretty':
-      host.write(pretty(entries, host))
+      host.write(printRuleList(entries, host))
       break
   }
   return 0
 }
 
-function json(entries: readonly RuleEntry[]): string {
-  const rules = entries.map(entry => ({ ...entry, docs: docsOf(entry.id) }))
+function printRulesJson(entries: readonly RuleListEntry[]): string {
+  const rules = entries.map(entry => ({ ...entry, docs: getRuleDocsLocation(entry.id) }))
   return `${JSON.stringify({ version: 1, rules }, undefined, 2)}\n`
 }
 
-function markdownRow({ id, severities, certainty, title }: RuleEntry): string {
-  return `| [${id}](${docsOf(id)}) | ${severities.join(', ')} | ${certainty} | ${title.replaceAll('|', '\\|')} |\n`
+const explainHint = 'Run `foretell explain RULE` to read about a rule.'
+
+function printRulesMarkdown(entries: readonly RuleListEntry[]): string {
+  const rows = entries.map(({ id, severities, certainty, title }) => {
+    const url = getRuleDocsUrl(id)
+    const rule = url === undefined ? id : `[${id}](${url})`
+    return [rule, severities.join(', '), certaintyLabels[certainty], escapeMarkdownText(title)]
+  })
+  return `${renderMarkdownTable(['Rule', 'Severity', 'Basis', 'Title'], rows)}\n\n${explainHint}\n`
 }
 
-function pretty(entries: readonly RuleEntry[], host: Host): string {
-  const paint = paintFor(host.terminal.colours)
+function printRuleList(entries: readonly RuleListEntry[], host: CliHost): string {
+  const paint = createPainter(host.terminal.colors)
   const width = Math.max(...entries.map(({ id }) => id.length))
   const lines: string[] = []
-  let group = ''
+  let previousGroup = ''
   for (const { id, severities, title } of entries) {
-    const own = id.slice(0, id.indexOf('/'))
-    if (own !== group && group !== '') lines.push('')
-    group = own
+    const group = getRuleGroup(id)
+    if (group !== previousGroup && previousGroup !== '') lines.push('')
+    previousGroup = group
     lines.push(`${id.padEnd(width)}  ${paint.faint(severities.join('/').padEnd(7))}  ${title}`)
   }
-  return `${lines.join('\n')}\n\n${count(entries.length, 'rule')}; foretell explain RULE says more.\n`
+  return `${lines.join('\n')}\n\n${pluralize(entries.length, 'rule')}. ${explainHint}\n`
 }

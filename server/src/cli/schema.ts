@@ -1,22 +1,21 @@
-/** `foretell schema [LINE]`: JSON Schemas for editors and other tools. */
-import { isReleaseLine } from '../core/catalog/release.ts'
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { settingsSchema } from '../core/features/cassandra-yaml/schema.ts'
-import { foretellSchema } from '../core/features/pages/foretell-schema.ts'
-import { readArguments } from './arguments.ts'
-import type { Host } from './host.ts'
+/** `foretell schema [VERSION]`: JSON Schemas for editors and other tools. */
+import { isVersionSeries } from '../core/catalog/cassandra-version.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { buildSettingsSchema } from '../core/editor/cassandra-yaml/json-schema.ts'
+import { getForetellSchema } from '../core/help/foretell-schema.ts'
+import { parseCliArguments } from './arguments.ts'
+import type { CliHost } from './host.ts'
 import { UsageError } from './usage.ts'
 
-export async function schema(words: readonly string[], host: Host): Promise<number> {
-  const { positionals } = readArguments(words, {})
-  const [line, second] = positionals
-  if (second !== undefined) throw new UsageError('schema takes one release line')
-  if (line === undefined || line === 'foretell.yaml') {
-    host.write(`${JSON.stringify(foretellSchema(), undefined, 2)}\n`)
+export async function runSchemaCommand(argv: readonly string[], host: CliHost): Promise<number> {
+  const { positionals } = parseCliArguments('schema', argv)
+  const [series] = positionals
+  if (series === undefined || series === 'foretell.yaml') {
+    host.write(`${JSON.stringify(getForetellSchema(), undefined, 2)}\n`)
     return 0
   }
-  if (!isReleaseLine(line))
-    throw new UsageError(`schema takes ${releaseLines.join(', ')}, or nothing for foretell.yaml, not "${line}"`)
-  host.write(`${JSON.stringify(settingsSchema(line), undefined, 2)}\n`)
+  if (!isVersionSeries(series))
+    throw new UsageError(`Unknown Cassandra version "${series}". Choose from: ${allVersionSeries.join(', ')}`)
+  host.write(`${JSON.stringify(buildSettingsSchema(series), undefined, 2)}\n`)
   return 0
 }

@@ -1,13 +1,13 @@
-/** Where a report goes: to standard output, or into the file that the operator names. */
-import type { Host } from './host.ts'
+/** Writes a report to standard output, or to the file given by `--output-file`. */
+import type { CliHost } from './host.ts'
 
-/** Whether it could not be written; that is said. */
-export function writeReport(text: string, outputFile: string | undefined, host: Host): boolean {
+/** Writes the report. If the file cannot be written, prints an error and returns true. */
+export function writeReport(text: string, outputFile: string | undefined, host: CliHost): boolean {
   if (outputFile === undefined) {
     host.write(text)
     return false
   }
-  const failed = host.writeFile('', outputFile, text)
-  if (failed) host.complain(`foretell: --output-file ${outputFile}: ${failed.why}\n`)
-  return failed !== undefined
+  const writeError = host.writeFile('', outputFile, text)
+  if (writeError) host.writeStderr(`foretell: Cannot write --output-file ${outputFile}: ${writeError.reason}\n`)
+  return writeError !== undefined
 }

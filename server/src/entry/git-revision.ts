@@ -1,45 +1,53 @@
 /**
- * Files of a Git revision that an operator names, from the repository's objects: the working tree is not touched, and
- * nothing runs that a repository could bring: no hook, no filter, no textconv, no fetch.
+ * Reads the files of a Git revision from the repository's objects.
+ *
+ * The working tree is not touched, and nothing that a repository could configure is run: no hooks, filters, textconv or
+ * fetches.
  */
+
 import { spawnSync } from 'node:child_process'
 import { dirname } from 'node:path'
-import type { SourceFile } from '../core/text/source-file.ts'
-import { biggestFile, textOfBytes } from './file-text.ts'
+import type { FileAccessError } from '../cli/host.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import { decodeFileText, maxFileSize } from './file-text.ts'
 
 export interface GitRevision {
-  /** The folder of the repository, absolute. */
+  /** The absolute path of the repository. */
   readonly root: string
-  /** Objects of plain files, by path from the root with `/`. Links and submodules are left out. */
+  /**
+   * The object ids of regular files, by path from the root with `/` separators. Symbolic links and submodules are
+   * omitted.
+   */
   readonly objects: ReadonlyMap<string, string>
-  /** Texts of files, in the order asked for; a reason where there is none. */
-  readonly read: (paths: readonly string[]) => readonly (SourceFile | { readonly path: string; readonly why: string })[]
+  /** Reads files in the given order. A file whose contents are unavailable gives an error. */
+  readonly read: (paths: readonly string[]) => readonly Result<SourceFile, FileAccessError>[]
 }
 
-/** A text says why there is no such revision. */
-export function gitRevision(folder: string, name: string): GitRevision | string {
-  const root = git(folder, ['rev-parse', '--show-toplevel'])
-  if (root === 'no git') return 'no such folder, and git cannot be started to look for a revision'
-  if (!root) return 'no such folder, and no Git repository is here'
+export function openGitRevision(folder: string, name: string): Result<GitRevision> {
+  const root = runGit(folder, ['rev-parse', '--show-toplevel'])
+  if (root === 'no git')
+    return err('it is not a folder, and git could not be started to look for a revision with that name')
+  if (!root) return err('it is not a folder, and the workspace is not in a Git repository')
   const commit = name.startsWith('-')
     ? undefined
-    : git(folder, ['rev-parse', '--verify', '--quiet', `${name}^{commit}`])
+    : runGit(folder, ['rev-parse', '--verify', '--quiet', `${name}^{commit}`])
   if (!commit || commit === 'no git')
-    return 'no such folder or revision; a shallow clone has its own commits only: fetch the other ones first'
-  const tree = git(folder, ['ls-tree', '-r', '-z', '--full-tree', lineOf(commit)])
-  if (!tree || tree === 'no git') return 'its files cannot be listed'
-  const objects = objectsIn(tree.toString('utf8'))
-  return { root: lineOf(root), objects, read: paths => readObjects(folder, objects, paths) }
+    return err('no such folder or Git revision. If this is a shallow clone, fetch the revision first')
+  const tree = runGit(folder, ['ls-tree', '-r', '-z', '--full-tree', toTrimmedText(commit)])
+  if (!tree || tree === 'no git') return err('git could not list the files of this revision')
+  const objects = parseTreeListing(tree.toString('utf8'))
+  return ok({ root: toTrimmedText(root), objects, read: paths => readObjects(folder, objects, paths) })
 }
 
-const lineOf = (output: Buffer) => output.toString('utf8').trim()
+const toTrimmedText = (output: Buffer) => output.toString('utf8').trim()
 
-/** `100644 blob ID<tab>PATH`; anything but a plain file is left out. */
-function objectsIn(listing: string): ReadonlyMap<string, string> {
+/** Parses rows of the form `100644 blob ID<tab>PATH`, keeping only regular files. */
+function parseTreeListing(listing: string): ReadonlyMap<string, string> {
   return new Map(
     listing.split('\0').flatMap(row => {
-      const found = /^100\d{3} blob ([0-9a-f]+)\t([\s\S]+)$/.exec(row)
-      return found ? [[found[2]!, found[1]!] as const] : []
+      const match = /^100\d{3} blob ([0-9a-f]+)\t([\s\S]+)$/.exec(row)
+      return match ? [[match[2]!, match[1]!] as const] : []
     }),
   )
 }
@@ -49,46 +57,50 @@ function readObjects(
   objects: ReadonlyMap<string, string>,
   paths: readonly string[],
 ): ReturnType<GitRevision['read']> {
-  const wanted = new Set(paths.flatMap(path => objects.get(path) ?? []))
-  const checked = git(folder, ['cat-file', '--batch-check'], [...wanted].join('\n'))
-  const small = rowsOf(checked).filter(row => Number(/ blob (\d+)$/.exec(row)?.[1] ?? Number.NaN) <= biggestFile)
-  const ids = small.map(row => row.slice(0, row.indexOf(' ')))
-  const texts = ids.length === 0 ? new Map() : bytesById(git(folder, ['cat-file', '--batch'], ids.join('\n')))
+  const requestedIds = new Set(paths.flatMap(path => objects.get(path) ?? []))
+  const sizeListing = runGit(folder, ['cat-file', '--batch-check'], [...requestedIds].join('\n'))
+  const rowsWithinLimit = splitRows(sizeListing).filter(
+    row => Number(/ blob (\d+)$/.exec(row)?.[1] ?? Number.NaN) <= maxFileSize,
+  )
+  const ids = rowsWithinLimit.map(row => row.slice(0, row.indexOf(' ')))
+  const blobs = ids.length === 0 ? new Map() : parseBatchOutput(runGit(folder, ['cat-file', '--batch'], ids.join('\n')))
   return paths.map(path => {
-    const bytes = texts.get(objects.get(path) ?? '')
-    return bytes ? { path, ...textOfBytes(bytes, path) } : { path, why: 'its text is not in this clone' }
+    const bytes = blobs.get(objects.get(path) ?? '')
+    return bytes
+      ? ok({ path, ...decodeFileText(bytes, path) })
+      : err({ path, reason: 'its content at the base revision is not available in this clone' })
   })
 }
 
-const rowsOf = (output: Buffer | 'no git' | undefined) =>
+const splitRows = (output: Buffer | 'no git' | undefined) =>
   output && output !== 'no git' ? output.toString('latin1').split('\n') : []
 
-/** `ID blob SIZE<newline>BYTES<newline>`, again and again. */
-function bytesById(output: Buffer | 'no git' | undefined): ReadonlyMap<string, Buffer> {
-  const found = new Map<string, Buffer>()
-  if (!output || output === 'no git') return found
-  for (let at = 0; at < output.length; ) {
-    const end = output.indexOf(0x0a, at)
+/** Parses repeated records of the form `ID blob SIZE<newline>BYTES<newline>`. */
+function parseBatchOutput(output: Buffer | 'no git' | undefined): ReadonlyMap<string, Buffer> {
+  const blobs = new Map<string, Buffer>()
+  if (!output || output === 'no git') return blobs
+  for (let offset = 0; offset < output.length; ) {
+    const end = output.indexOf(0x0a, offset)
     if (end < 0) break
-    const [id = '', kind, size] = output.toString('latin1', at, end).split(' ')
+    const [id = '', kind, size] = output.toString('latin1', offset, end).split(' ')
     if (kind === 'missing') {
-      at = end + 1
+      offset = end + 1
       continue
     }
-    const from = end + 1
-    found.set(id, output.subarray(from, from + Number(size)))
-    at = from + Number(size) + 1
+    const contentStart = end + 1
+    blobs.set(id, output.subarray(contentStart, contentStart + Number(size)))
+    offset = contentStart + Number(size) + 1
   }
-  return found
+  return blobs
 }
 
-/** What git prints; undefined where it fails. */
-function git(folder: string, words: readonly string[], input = ''): Buffer | 'no git' | undefined {
-  const { status, stdout, error } = spawnSync('git', ['-C', folder, ...words], {
+/** Runs git and returns its standard output, or undefined if it fails. */
+function runGit(folder: string, args: readonly string[], input = ''): Buffer | 'no git' | undefined {
+  const { status, stdout, error } = spawnSync('git', ['-C', folder, ...args], {
     input,
-    // Windows looks for a program in the working directory first, which may be a stranger's repository.
+    // Windows looks for a program in the working directory first, which may be an untrusted repository.
     cwd: dirname(process.execPath),
-    env: environment(),
+    env: buildGitEnvironment(),
     maxBuffer: 2 ** 31 - 1,
     stdio: ['pipe', 'pipe', 'ignore'],
   })
@@ -96,8 +108,11 @@ function git(folder: string, words: readonly string[], input = ''): Buffer | 'no
   return status === 0 ? stdout : undefined
 }
 
-/** Without what a hook that runs this has set for its own repository, and without any way to the network. */
-function environment(): NodeJS.ProcessEnv {
+/**
+ * Builds the environment for git. It disables all network access, and drops the variables that a calling Git hook has
+ * set for its own repository.
+ */
+function buildGitEnvironment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_') || name.startsWith('GIT_CONFIG'))
   return {
     ...Object.fromEntries(kept),

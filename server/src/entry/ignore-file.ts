@@ -1,10 +1,16 @@
-/** .gitignore as git reads it: the last pattern that matches decides. Linear in pattern times path. */
+/**
+ * Parser and matcher for .gitignore files. As in git, the last matching pattern decides. Matching time is proportional
+ * to the pattern length times the path length.
+ */
 
-import { withoutEnding } from '../core/text/text-ends.ts'
-import { matchesWildcards } from '../core/text/wildcards.ts'
+import { trimEndChars } from '../core/strings/trim.ts'
+import { matchesWildcards } from '../core/strings/wildcards.ts'
 
 export interface IgnoreFile {
-  /** The folder it lies in, with `/`, absolute or relative like the paths it is asked about. */
+  /**
+   * The folder that contains the file, with `/` separators. It is absolute or relative, like the paths that are
+   * matched.
+   */
   readonly folder: string
   readonly patterns: readonly IgnorePattern[]
 }
@@ -12,14 +18,14 @@ export interface IgnoreFile {
 interface IgnorePattern {
   readonly negated: boolean
   readonly foldersOnly: boolean
-  /** Segments; `**` stands for any number of them. */
+  /** The path segments. `**` matches any number of segments. */
   readonly segments: readonly string[]
 }
 
 export function parseIgnoreFile(folder: string, text: string): IgnoreFile {
   const patterns: IgnorePattern[] = []
   for (const line of text.split(/\r?\n/)) {
-    let pattern = /\\\s$/.test(line) ? line : withoutEnding(line, ' \t')
+    let pattern = /\\\s$/.test(line) ? line : trimEndChars(line, ' \t')
     if (pattern === '' || pattern.startsWith('#')) continue
     const negated = pattern.startsWith('!')
     if (negated) pattern = pattern.slice(1)
@@ -33,7 +39,7 @@ export function parseIgnoreFile(folder: string, text: string): IgnoreFile {
   return { folder, patterns }
 }
 
-/** Whether a path is ignored by the files that lie above it, outermost first. */
+/** Checks whether a path is ignored. `ignoreFiles` are the files in its parent folders, outermost first. */
 export function isIgnored(path: string, isFolder: boolean, ignoreFiles: readonly IgnoreFile[]): boolean {
   for (let i = ignoreFiles.length - 1; i >= 0; i--) {
     const { folder, patterns } = ignoreFiles[i]!
@@ -43,56 +49,56 @@ export function isIgnored(path: string, isFolder: boolean, ignoreFiles: readonly
     for (let p = patterns.length - 1; p >= 0; p--) {
       const pattern = patterns[p]!
       if (pattern.foldersOnly && !isFolder) continue
-      if (segmentsMatch(pattern.segments, segments)) return !pattern.negated
+      if (matchesSegments(pattern.segments, segments)) return !pattern.negated
     }
   }
   return false
 }
 
-function segmentsMatch(pattern: readonly string[], path: readonly string[]): boolean {
-  let p = 0
-  let s = 0
-  let star = -1
-  let retry = 0
-  while (s < path.length) {
-    if (pattern[p] === '**') {
-      if (p === pattern.length - 1) return true
-      star = p++
-      retry = s
-    } else if (p < pattern.length && wordMatches(pattern[p]!, path[s]!)) {
-      p++
-      s++
-    } else if (star >= 0) {
-      p = star + 1
-      s = ++retry
+function matchesSegments(pattern: readonly string[], path: readonly string[]): boolean {
+  let patternIndex = 0
+  let pathIndex = 0
+  let starIndex = -1
+  let retryIndex = 0
+  while (pathIndex < path.length) {
+    if (pattern[patternIndex] === '**') {
+      if (patternIndex === pattern.length - 1) return true
+      starIndex = patternIndex++
+      retryIndex = pathIndex
+    } else if (patternIndex < pattern.length && matchesSegment(pattern[patternIndex]!, path[pathIndex]!)) {
+      patternIndex++
+      pathIndex++
+    } else if (starIndex >= 0) {
+      patternIndex = starIndex + 1
+      pathIndex = ++retryIndex
     } else return false
   }
-  while (pattern[p] === '**' && p < pattern.length - 1) p++
-  return p === pattern.length
+  while (pattern[patternIndex] === '**' && patternIndex < pattern.length - 1) patternIndex++
+  return patternIndex === pattern.length
 }
 
-/** `*`, `?`, `[…]` and `\` within one segment. */
-function wordMatches(pattern: string, word: string): boolean {
-  return matchesWildcards(pattern, word, (at, character) => matchOne(pattern, at, character))
+/** Matches one segment against a pattern with `*`, `?`, `[…]` and `\`. */
+function matchesSegment(pattern: string, segment: string): boolean {
+  return matchesWildcards(pattern, segment, (offset, character) => matchCharacter(pattern, offset, character))
 }
 
-/** How many characters of the pattern match this one; 0 when they do not. */
-function matchOne(pattern: string, at: number, character: string): number {
-  const sign = pattern[at]!
-  if (sign === '?') return 1
-  if (sign === '\\') return pattern[at + 1] === character ? 2 : 0
-  if (sign !== '[') return sign === character ? 1 : 0
-  const close = pattern.indexOf(']', at + 2)
-  if (close < 0) return sign === character ? 1 : 0
-  let members = pattern.slice(at + 1, close)
+/** Returns the number of pattern characters at `offset` that match the character, or 0 if they do not match. */
+function matchCharacter(pattern: string, offset: number, character: string): number {
+  const token = pattern[offset]!
+  if (token === '?') return 1
+  if (token === '\\') return pattern[offset + 1] === character ? 2 : 0
+  if (token !== '[') return token === character ? 1 : 0
+  const close = pattern.indexOf(']', offset + 2)
+  if (close < 0) return token === character ? 1 : 0
+  let members = pattern.slice(offset + 1, close)
   const negated = members.startsWith('!') || members.startsWith('^')
   if (negated) members = members.slice(1)
-  let within = false
+  let isMember = false
   for (let i = 0; i < members.length; i++) {
     if (members[i + 1] === '-' && i + 2 < members.length) {
-      within ||= members[i]! <= character && character <= members[i + 2]!
+      isMember ||= members[i]! <= character && character <= members[i + 2]!
       i += 2
-    } else within ||= members[i] === character
+    } else isMember ||= members[i] === character
   }
-  return within !== negated ? close - at + 1 : 0
+  return isMember !== negated ? close - offset + 1 : 0
 }

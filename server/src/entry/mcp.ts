@@ -1,9 +1,15 @@
-/** Tools for agents over standard input and output. The command line answers them: this file has the protocol only. */
+/**
+ * Entry point of the MCP server, which offers tools to agents over standard input and output. This bundle has only the
+ * protocol, and the command line handles the tool calls.
+ */
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
-import { type Answer, toolServer } from '../mcp/serve-tools.ts'
+import { type CliCommandResult, createMcpServer } from '../mcp/mcp-server.ts'
 
-/** Serves until the client leaves; `ask` runs the words of a command line. */
-export async function serveTools(version: string, ask: (words: readonly string[]) => Promise<Answer>): Promise<void> {
-  await toolServer(version, ask).connect(new StdioServerTransport())
-  await new Promise(done => process.stdin.once('close', done))
+/** Serves requests until the client disconnects. `runCommand` runs a CLI command with the given arguments. */
+export async function serveTools(
+  version: string,
+  runCommand: (argv: readonly string[]) => Promise<CliCommandResult>,
+): Promise<void> {
+  await createMcpServer(version, runCommand).connect(new StdioServerTransport())
+  await new Promise(resolve => process.stdin.once('close', resolve))
 }

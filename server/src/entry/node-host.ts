@@ -1,60 +1,65 @@
-/** The command line's host on Node: the disk, seen from a working directory, and today's date. */
+/** The command line's host on Node: file access relative to a working directory, and the current date. */
+
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { Host } from '../cli/host.ts'
+import type { CliHost } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
+import { err, ok } from '../core/control-flow/result.ts'
 import {
   findForetellFileAbove,
   isFolder,
-  readPaths,
-  readText,
+  readFilesAtPaths,
+  readSourceFile,
   relativePath,
-  whyNotTaken,
-  workspaceAround,
+  resolveWorkspaceRoot,
+  validateProjectConfigPath,
 } from './disk-files.ts'
-import { replaceFile } from './replace-file.ts'
-import { compareWithRevision } from './revision-host.ts'
+import { replaceDiskFile } from './replace-file.ts'
+import { createGitComparisonHosts } from './revision-host.ts'
 import { today } from './today.ts'
 
-/** What is not the disk: where a process reads from and writes to. */
-export type Surroundings = Pick<
-  Host,
-  'write' | 'complain' | 'terminal' | 'standardInput' | 'startLanguageServer' | 'startToolServer'
+/**
+ * The parts of a host that belong to the process rather than the file system: its standard streams and the servers that
+ * use them.
+ */
+export type ProcessIo = Pick<
+  CliHost,
+  'write' | 'writeStderr' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'
 >
 
-export function hostIn(workingFolder: string, surroundings: Surroundings): Host {
+export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHost {
   return {
-    ...surroundings,
-    compare: (base, path) => {
-      const now = resolve(workingFolder, path)
-      const after = hostIn(now, surroundings)
-      const folder = resolve(workingFolder, base)
-      if (isFolder(folder)) return { before: hostIn(folder, surroundings), after, missing: [] }
-      const compared = compareWithRevision(base, now, after)
-      return typeof compared === 'string' ? { path: base, why: compared } : compared
+    ...io,
+    openComparison: (base, path) => {
+      const currentFolder = resolve(workingFolder, path)
+      const after = createNodeJsCliHost(currentFolder, io)
+      const baseFolder = resolve(workingFolder, base)
+      if (isFolder(baseFolder)) return ok({ before: createNodeJsCliHost(baseFolder, io), after, missing: [] })
+      const compared = createGitComparisonHosts(base, currentFolder, after)
+      return compared.ok ? compared : err({ path: base, reason: compared.error })
     },
     version: toolVersion,
     today,
-    pageParts: () => {
-      const part = (name: string) => readFileSync(join(import.meta.dirname, 'panel', name), 'utf8')
-      return { style: part('what-if.css'), script: part('what-if.js') }
+    readPageAssets: () => {
+      const readAsset = (name: string) => readFileSync(join(import.meta.dirname, 'panel', name), 'utf8')
+      return { style: readAsset('what-if.css'), script: readAsset('what-if.js') }
     },
-    readPaths: (root, paths, exclude) => readPaths(workingFolder, resolve(workingFolder, root), paths, exclude),
-    readFile: (root, path) => readText(resolve(workingFolder, root, path), path),
-    writeFile: (root, path, text, before) => {
-      const why = replaceFile(resolve(workingFolder, root, path), text, before)
-      return why === undefined ? undefined : { path, why }
+    readPaths: (root, paths, exclude) => readFilesAtPaths(workingFolder, resolve(workingFolder, root), paths, exclude),
+    readFile: (root, path) => readSourceFile(resolve(workingFolder, root, path), path),
+    writeFile: (root, path, text, expectedText) => {
+      const reason = replaceDiskFile(resolve(workingFolder, root, path), text, expectedText)
+      return reason === undefined ? undefined : { path, reason }
     },
-    whyNotTaken: (root, folder, path) =>
-      whyNotTaken(resolve(workingFolder, root, folder), resolve(workingFolder, root, path)),
-    workspaceAround: path => relativePath(workingFolder, workspaceAround(workingFolder, path)),
+    validateConfiguredPath: (root, baseFolder, path) =>
+      validateProjectConfigPath(resolve(workingFolder, root, baseFolder), resolve(workingFolder, root, path)),
+    resolveWorkspaceRoot: path => relativePath(workingFolder, resolveWorkspaceRoot(workingFolder, path)),
     findForetellFileAbove: path => {
-      const found = findForetellFileAbove(workingFolder, path)
-      return found === undefined
+      const configPath = findForetellFileAbove(workingFolder, path)
+      return configPath === undefined
         ? undefined
-        : { root: relativePath(workingFolder, dirname(found)), name: basename(found) }
+        : { root: relativePath(workingFolder, dirname(configPath)), name: basename(configPath) }
     },
-    pathFrom: (root, path) => relativePath(resolve(workingFolder, root), resolve(workingFolder, path)),
-    shownPath: (root, path) => relativePath(workingFolder, resolve(workingFolder, root, path)),
+    toRootRelativePath: (root, path) => relativePath(resolve(workingFolder, root), resolve(workingFolder, path)),
+    formatPath: (root, path) => relativePath(workingFolder, resolve(workingFolder, root, path)),
   }
 }

@@ -1,59 +1,60 @@
 /**
- * The language server on Node, over standard input and output (`--stdio`) or the pipe of the process that started it.
+ * Entry point of the language server on Node. It communicates over standard input and output (`--stdio`) or over a pipe
+ * to its parent process.
  */
 
-import { lstatSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { existsSync, lstatSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { type Connection, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
-import { isRead } from '../core/syntax/file-kind.ts'
-import { once } from '../core/text/memo.ts'
-import type { FileText, Host, RevisionFiles } from '../lsp/host.ts'
-import { serve } from '../lsp/serve.ts'
-import { dropCancelled } from '../lsp/undispatched.ts'
-import { clientFiles } from './client-files.ts'
-import { listFiles, reasonOf, whyNotTaken } from './disk-files.ts'
-import { readBytes, textOfBytes } from './file-text.ts'
-import { framedInput } from './framed-input.ts'
-import { filesAtRevision } from './revision-host.ts'
+import { lazy } from '../core/cache/memoize.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
+import { shouldReadFile } from '../core/syntax/file-kind.ts'
+import { dropCancelledRequests } from '../lsp/cancellation.ts'
+import type { FileText, LanguageServerHost, RevisionFiles } from '../lsp/host.ts'
+import { serveLsp } from '../lsp/serve.ts'
+import { createClientFileAccess } from './client-files.ts'
+import { describeFileError, listFiles, validateProjectConfigPath } from './disk-files.ts'
+import { decodeFileText, readBytes } from './file-text.ts'
+import { validateLspFraming } from './framed-input.ts'
+import { readFilesAtRevision } from './revision-host.ts'
 import { today } from './today.ts'
-import { giveMemoryBack } from './unused-memory.ts'
 
-const onDisk: Pick<Host, 'listFiles' | 'readFile' | 'readNamed'> = {
-  async listFiles(folder, at = folder) {
+const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
+  async listFiles(folder, scope = folder) {
     try {
-      return listFiles(fileURLToPath(folder), fileURLToPath(at)).map(path => pathToFileURL(path).href)
+      return listFiles(fileURLToPath(folder), fileURLToPath(scope)).map(path => pathToFileURL(path).href)
     } catch {
       return []
     }
   },
   async readFile(uri) {
-    const read = readPlainFile(uri)
-    return read.unread === undefined ? read : undefined
+    const file = readRegularFile(uri)
+    return file.readError === undefined ? file : undefined
   },
-  async readNamed(uri, folder) {
-    const refused = whyNotTaken(fileURLToPath(folder), fileURLToPath(uri))
-    return refused === undefined ? readPlainFile(uri) : { text: '', unread: refused }
+  async readReferencedFile(uri, folder) {
+    const error = validateProjectConfigPath(fileURLToPath(folder), fileURLToPath(uri))
+    return error === undefined ? readRegularFile(uri) : { text: '', readError: error }
   },
 }
 
-function readPlainFile(uri: string): FileText {
+function readRegularFile(uri: string): FileText {
   try {
     const path = fileURLToPath(uri)
-    if (!lstatSync(path).isFile()) return { text: '', unread: 'it is no plain file' }
-    return textOfBytes(readBytes(path), path)
+    if (!lstatSync(path).isFile()) return { text: '', readError: 'it is not a regular file' }
+    return decodeFileText(readBytes(path), path)
   } catch (error) {
-    return { text: '', unread: reasonOf(error) }
+    return { text: '', readError: describeFileError(error) }
   }
 }
 
-/** For pages that are shown; only the user can read it. */
-const pageFolder = once(() => mkdtempSync(join(tmpdir(), 'foretell-')))
+/** The temporary folder for the pages that the editor opens. Only the current user can read it. */
+const getPageFolder = lazy(() => mkdtempSync(join(tmpdir(), 'foretell-')))
 
-async function keepPage(name: string, text: string): Promise<string | undefined> {
+async function savePage(name: string, text: string): Promise<string | undefined> {
   try {
-    const path = join(pageFolder(), name)
+    const path = join(getPageFolder(), name)
     writeFileSync(path, text)
     return pathToFileURL(path).href
   } catch {
@@ -61,43 +62,49 @@ async function keepPage(name: string, text: string): Promise<string | undefined>
   }
 }
 
-async function filesAt(folder: string, revision: string): Promise<RevisionFiles | string> {
+/** The server bundle is in the `dist` folder of the package. */
+function findPackageFile(path: string): string | undefined {
+  const absolutePath = join(import.meta.dirname, '..', path)
+  return existsSync(absolutePath) ? pathToFileURL(absolutePath).href : undefined
+}
+
+async function readRevision(folder: string, revision: string): Promise<Result<RevisionFiles>> {
   try {
-    const found = filesAtRevision(revision, fileURLToPath(folder))
-    return typeof found === 'string'
-      ? found
-      : found.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text }))
+    const result = readFilesAtRevision(revision, fileURLToPath(folder))
+    if (!result.ok) return result
+    return ok(result.value.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text })))
   } catch {
-    return 'it lies on no disk'
+    return err('the workspace is not on a local disk')
   }
 }
 
-// Without a word about the transport: what editors expect of a server that is started plainly.
+// Without a transport argument the server uses standard input and output, as editors expect.
 const otherTransports = ['--node-ipc', '--socket', '--pipe']
-const isPlain = !process.argv.some(argument => otherTransports.some(transport => argument.startsWith(transport)))
+const usesStdio = !process.argv.some(argument => otherTransports.some(transport => argument.startsWith(transport)))
 
 function connect(): Connection {
-  if (!isPlain) return createConnection(ProposedFeatures.all, dropCancelled)
-  const input = framedInput(process.stdin)
+  if (!usesStdio) return createConnection(ProposedFeatures.all, dropCancelledRequests)
+  const input = validateLspFraming(process.stdin)
   input.on('error', error => process.stderr.write(`foretell: ${error.message}\n`))
-  return createConnection(ProposedFeatures.all, input, process.stdout, dropCancelled)
+  return createConnection(ProposedFeatures.all, input, process.stdout, dropCancelledRequests)
 }
 
-serve(connect(), (connection, client) => {
-  const throughClient = client.clientFiles ? clientFiles(connection) : undefined
-  const filesOf = (uri: string) => (uri.startsWith('file:') || !throughClient ? onDisk : throughClient)
+serveLsp(connect(), (connection, client) => {
+  const clientFileAccess = client.clientFiles ? createClientFileAccess(connection) : undefined
+  const getFileAccess = (uri: string) =>
+    uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess
   return {
-    mayMatter: isRead,
-    listFiles: (folder, at) => filesOf(folder).listFiles(folder, at),
-    readFile: uri => filesOf(uri).readFile(uri),
-    readNamed: (uri, folder) => filesOf(uri).readNamed(uri, folder),
-    after: (milliseconds, run) => {
+    isRelevantPath: shouldReadFile,
+    listFiles: (folder, scope) => getFileAccess(folder).listFiles(folder, scope),
+    readFile: uri => getFileAccess(uri).readFile(uri),
+    readReferencedFile: (uri, folder) => getFileAccess(uri).readReferencedFile(uri, folder),
+    schedule: (milliseconds, run) => {
       const timer = setTimeout(run, milliseconds)
       return () => clearTimeout(timer)
     },
-    filesAt,
-    keepPage,
-    rest: giveMemoryBack,
+    readRevision,
+    savePage,
+    findPackageFile,
     today,
   }
 })

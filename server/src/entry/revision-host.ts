@@ -1,131 +1,159 @@
 /**
- * A Git revision as the command line's host sees a disk: the same folders, with the files that they had. What git
- * ignores is in no revision, and counts as it is now.
+ * A command line host that presents a Git revision as a file system, with the same folders and the files that they had.
+ *
+ * Files that git ignores are in no revision, so their current contents are used.
  */
-import { join, resolve } from 'node:path'
-import type { ComparedHosts, Host, Unopened } from '../cli/host.ts'
-import { isIdle, isRead, isSchemaCandidate } from '../core/syntax/file-kind.ts'
-import { isInFolder, type SourceFile, whyNotThere } from '../core/text/source-file.ts'
-import { ignoredIn, isPassedOver, listFiles, readText, relativePath } from './disk-files.ts'
-import { type GitRevision, gitRevision } from './git-revision.ts'
-import { fileMentionsSchema } from './schema-scan.ts'
 
-/** What a revision has below a folder, and what git ignores there now. */
-interface RevisionBelow {
+import { join, resolve } from 'node:path'
+import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
+import { fileNotFoundError, isInFolder, type SourceFile } from '../core/source/source-file.ts'
+import { isIrrelevantFile, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
+import { createIgnoreMatcher, isSkippedByWalk, listFiles, readSourceFile, relativePath } from './disk-files.ts'
+import { type GitRevision, openGitRevision } from './git-revision.ts'
+import { fileMentionsCqlSchema } from './schema-scan.ts'
+
+type FileResult = Result<SourceFile, FileAccessError>
+
+/** The files of a revision below a folder, and the files that git currently ignores there. */
+interface RevisionContents {
   readonly revision: GitRevision
-  /** By path from the repository's root. */
-  readonly texts: ReadonlyMap<string, SourceFile | Unopened>
+  /** By path from the repository root. */
+  readonly texts: ReadonlyMap<string, FileResult>
   readonly ignored: ReadonlyMap<string, SourceFile>
 }
 
-function readRevision(name: string, folder: string): RevisionBelow | string {
-  const revision = gitRevision(folder, name)
-  if (typeof revision === 'string') return revision
-  const top = relativePath(revision.root, folder)
-  const ignoredPart = ignoredIn(revision.root)
-  const wanted = [...revision.objects.keys()].filter(
-    path => isInFolder(path, top) && isRead(path) && !isPassedOver(path, ignoredPart),
+function loadRevision(name: string, folder: string): Result<RevisionContents> {
+  const opened = openGitRevision(folder, name)
+  if (!opened.ok) return opened
+  const revision = opened.value
+  const folderInRepository = relativePath(revision.root, folder)
+  const findIgnoredPart = createIgnoreMatcher(revision.root)
+  const paths = [...revision.objects.keys()].filter(
+    path => isInFolder(path, folderInRepository) && shouldReadFile(path) && !isSkippedByWalk(path, findIgnoredPart),
   )
   const texts = [
-    ...revision.read(wanted.filter(path => !isSchemaCandidate(path))),
-    ...readSchemaCandidates(revision, wanted.filter(isSchemaCandidate)),
+    ...revision.read(paths.filter(path => !isSchemaCandidate(path))),
+    ...readSchemaCandidates(revision, paths.filter(isSchemaCandidate)),
   ]
-  return {
+  return ok({
     revision,
-    texts: new Map(texts.map(read => [read.path, read])),
-    ignored: ignoredFiles(folder, revision, ignoredPart),
-  }
+    texts: new Map(texts.map(result => [result.ok ? result.value.path : result.error.path, result])),
+    ignored: readIgnoredFiles(folder, revision, findIgnoredPart),
+  })
 }
 
 const candidatesPerBatch = 2000
 
-/** In batches, so that the source code of a large repository is never in memory at once. */
-function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]): Generator<SourceFile | Unopened> {
+/** Reads in batches, so that the source code of a large repository is never in memory all at once. */
+function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]): Generator<FileResult> {
   for (let start = 0; start < paths.length; start += candidatesPerBatch)
-    for (const read of revision.read(paths.slice(start, start + candidatesPerBatch))) {
+    for (const result of revision.read(paths.slice(start, start + candidatesPerBatch))) {
       // A file that a partial clone lacks matters only if it has a schema now.
-      if ('why' in read ? fileMentionsSchema(join(revision.root, read.path)) : !isIdle(read)) yield read
+      if (result.ok ? !isIrrelevantFile(result.value) : fileMentionsCqlSchema(join(revision.root, result.error.path)))
+        yield result
     }
 }
 
-/** Files by absolute path; a text says why there are none. */
-export function filesAtRevision(name: string, folder: string): readonly SourceFile[] | string {
-  const found = readRevision(name, folder)
-  if (typeof found === 'string') return found
-  return [...found.texts.values(), ...found.ignored.values()].map(read => {
-    const path = join(found.revision.root, read.path)
-    return 'why' in read ? { path, text: '', unread: read.why } : { ...read, path }
-  })
-}
-
-/** `now` sees the folder as it is. A text says why there is no such revision. */
-export function compareWithRevision(name: string, folder: string, now: Host): ComparedHosts | string {
-  const found = readRevision(name, folder)
-  if (typeof found === 'string') return found
-  const { revision, texts, ignored } = found
-  const inRepository = (path: string) => relativePath(revision.root, resolve(folder, path))
-  const missing = [...texts.values()].flatMap(read =>
-    'why' in read ? [{ path: relativePath(folder, join(revision.root, read.path)), why: read.why }] : [],
+/** Reads the files below a folder at a revision. The returned files have absolute paths. */
+export function readFilesAtRevision(name: string, folder: string): Result<readonly SourceFile[]> {
+  const loaded = loadRevision(name, folder)
+  if (!loaded.ok) return loaded
+  const { revision, texts, ignored } = loaded.value
+  const files = [...texts].map(([path, result]) =>
+    result.ok ? result.value : { path, text: '', readError: result.error.reason },
   )
-  const gone = new Set(missing.map(({ path }) => path))
-  const readOne = (path: string) => {
-    const known = texts.get(path) ?? ignored.get(path)
-    if (known) return known
-    return revision.objects.has(path) ? revision.read([path])[0]! : { path, why: whyNotThere }
+  return ok([...files, ...ignored.values()].map(file => ({ ...file, path: join(revision.root, file.path) })))
+}
+
+/**
+ * Creates the hosts for comparing a revision with the working tree. `currentHost` reads the folder in its current
+ * state.
+ */
+export function createGitComparisonHosts(
+  name: string,
+  folder: string,
+  currentHost: CliHost,
+): Result<ComparisonCliHosts> {
+  const loaded = loadRevision(name, folder)
+  if (!loaded.ok) return loaded
+  const { revision, texts, ignored } = loaded.value
+  const toRepositoryPath = (path: string) => relativePath(revision.root, resolve(folder, path))
+  const missing = [...texts].flatMap(([path, result]) =>
+    result.ok ? [] : [{ path: relativePath(folder, join(revision.root, path)), reason: result.error.reason }],
+  )
+  const missingPaths = new Set(missing.map(({ path }) => path))
+  const readAtRevision = (path: string): FileResult => {
+    const result = texts.get(path)
+    if (result) return result
+    const file = ignored.get(path)
+    if (file) return ok(file)
+    return revision.objects.has(path) ? revision.read([path])[0]! : err({ path, reason: fileNotFoundError })
   }
-  const foretellAbove = (path: string) => {
-    for (let at = inRepository(path); ; at = at.includes('/') ? at.slice(0, at.lastIndexOf('/')) : '') {
-      if (revision.objects.has(at === '' ? 'foretell.yaml' : `${at}/foretell.yaml`)) return join(revision.root, at)
-      if (at === '') return undefined
+  const findConfigFolder = (path: string) => {
+    for (
+      let current = toRepositoryPath(path);
+      ;
+      current = current.includes('/') ? current.slice(0, current.lastIndexOf('/')) : ''
+    ) {
+      if (revision.objects.has(current === '' ? 'foretell.yaml' : `${current}/foretell.yaml`))
+        return join(revision.root, current)
+      if (current === '') return undefined
     }
   }
-  const before: Host = {
-    ...now,
+  const before: CliHost = {
+    ...currentHost,
     readPaths: (root, _, exclude) => {
       const base = resolve(folder, root)
-      const named = (path: string) => relativePath(base, join(revision.root, path))
-      const files = [...texts.values(), ...ignored.values()].flatMap(read =>
-        'why' in read || isIdle(read) || exclude(named(read.path)) ? [] : [{ ...read, path: named(read.path) }],
+      const toBasePath = (path: string) => relativePath(base, join(revision.root, path))
+      const readable = [...texts.values()].flatMap(result => (result.ok ? [result.value] : []))
+      const files = [...readable, ...ignored.values()].flatMap(file =>
+        isIrrelevantFile(file) || exclude(toBasePath(file.path)) ? [] : [{ ...file, path: toBasePath(file.path) }],
       )
-      return { files, unopened: [], unreadable: [], skipped: [], named: new Set() }
+      return { files, openErrors: [], unreadable: [], skipped: [], explicitFiles: new Set() }
     },
-    readFile: (root, path) => ({ ...readOne(inRepository(join(root, path))), path }),
-    whyNotTaken: (root, around, path) =>
-      isInFolder(inRepository(join(root, path)), inRepository(join(root, around)))
+    readFile: (root, path) => {
+      const result = readAtRevision(toRepositoryPath(join(root, path)))
+      return result.ok ? ok({ ...result.value, path }) : err({ ...result.error, path })
+    },
+    validateConfiguredPath: (root, directory, path) =>
+      isInFolder(toRepositoryPath(join(root, path)), toRepositoryPath(join(root, directory)))
         ? undefined
-        : 'it lies outside of the workspace',
-    workspaceAround: path => relativePath(folder, foretellAbove(path) ?? folder),
+        : 'it is outside the workspace',
+    resolveWorkspaceRoot: path => relativePath(folder, findConfigFolder(path) ?? folder),
     findForetellFileAbove: path => {
-      const found = foretellAbove(path)
-      return found === undefined ? undefined : { root: relativePath(folder, found), name: 'foretell.yaml' }
+      const configFolder = findConfigFolder(path)
+      return configFolder === undefined
+        ? undefined
+        : { root: relativePath(folder, configFolder), name: 'foretell.yaml' }
     },
   }
-  const after: Host = {
-    ...now,
-    // Of what the revision does not tell nothing is said.
+  const after: CliHost = {
+    ...currentHost,
+    // Leave out the files whose contents at the revision are unavailable, so that nothing is reported about them.
     readPaths: (root, paths, exclude) => {
-      const read = now.readPaths(root, paths, exclude)
-      const isKnown = (path: string) => !gone.has(relativePath(folder, resolve(folder, root, path)))
-      return gone.size === 0 ? read : { ...read, files: read.files.filter(({ path }) => isKnown(path)) }
+      const result = currentHost.readPaths(root, paths, exclude)
+      const isKnown = (path: string) => !missingPaths.has(relativePath(folder, resolve(folder, root, path)))
+      return missingPaths.size === 0 ? result : { ...result, files: result.files.filter(({ path }) => isKnown(path)) }
     },
   }
-  return { before, after, missing }
+  return ok({ before, after, missing })
 }
 
-/** Files that the disk has, git ignores and the revision does not have, by path from the repository's root. */
-function ignoredFiles(
+/** Reads the files on disk that git ignores and that the revision lacks, by path from the repository root. */
+function readIgnoredFiles(
   folder: string,
   { root, objects }: GitRevision,
-  ignoredPart: ReturnType<typeof ignoredIn>,
+  findIgnoredPart: ReturnType<typeof createIgnoreMatcher>,
 ): ReadonlyMap<string, SourceFile> {
   const paths = listFiles(folder).flatMap(absolute => {
     const path = relativePath(root, absolute)
-    return !objects.has(path) && ignoredPart(path) !== undefined ? [{ path, absolute }] : []
+    return !objects.has(path) && findIgnoredPart(path) !== undefined ? [{ path, absolute }] : []
   })
   return new Map(
     paths.flatMap(({ path, absolute }) => {
-      const read = readText(absolute, path)
-      return 'why' in read ? [] : [[path, read] as const]
+      const result = readSourceFile(absolute, path)
+      return result.ok ? [[path, result.value] as const] : []
     }),
   )
 }

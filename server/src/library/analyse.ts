@@ -1,33 +1,43 @@
 /**
- * `import { analyse } from 'foretell'`: files in, findings and answers out, wherever JavaScript runs. It reads no disk
- * and opens no connection. Every answer is what the command line prints with `--format json`.
+ * Library entry point: `import { analyse } from 'foretell'`.
+ *
+ * Takes files and returns findings and reports, in any JavaScript runtime. It does not access the disk or the network.
+ * Every result is what the command line prints with `--format json`.
  */
-import { type CheckReport, checkReport } from '../cli/print-json.ts'
+
+import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
-import { parseRelease } from '../core/catalog/release.ts'
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { type FailureReport, type FailureRequest, failureReport } from '../core/features/reports/failure-report.ts'
-import { type NodesReport, nodesReport, withShownPaths } from '../core/features/reports/nodes-report.ts'
+import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import type { Result } from '../core/control-flow/result.ts'
+import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
+import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import {
+  buildResilienceReport,
   type ResilienceReport,
   type ResilienceRequest,
-  resilienceReport,
-} from '../core/features/reports/resilience-report.ts'
-import { judgedCounts } from '../core/workspace/snapshot.ts'
+} from '../core/reports/resilience-report.ts'
+import { countCheckedSubjects } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'
 
 /** One file of a workspace. */
 export interface File {
-  /** Relative to the workspace, with `/`. Folders and names tell what a file is and whose. */
+  /**
+   * Relative to the workspace, with `/` separators. The path determines the type of the file and the node that it
+   * belongs to.
+   */
   readonly path: string
   readonly text: string
 }
 
 export interface Options {
-  /** Judge for this release: a line such as `5.0`, or a patch level. Without it the files tell. */
+  /**
+   * The Cassandra version to assume: a series such as `5.0`, or a patch version. By default it is inferred from the
+   * files.
+   */
   readonly cassandra?: string
-  /** `YYYY-MM-DD`: suppressions expire by it. Today without it. */
+  /** The date, as `YYYY-MM-DD`, that determines which suppressions have expired. Defaults to the current date. */
   readonly today?: string
 }
 
@@ -35,35 +45,44 @@ export type { CheckReport, FailureReport, FailureRequest, NodesReport, Resilienc
 
 export interface Analysis {
   readonly check: CheckReport
-  /** What was recognised; with the values of these settings of cassandra.yaml, nested ones dotted. */
+  /**
+   * Lists the clusters, nodes and keyspaces that were found, with the values of the given cassandra.yaml settings. Use
+   * dots for nested settings.
+   */
   nodes(settings?: readonly string[]): NodesReport
-  /** What still works once something is lost. Throws a RangeError for a name that does not exist. */
+  /** Reports which requests succeed during a failure. Throws a RangeError for an unknown name. */
   simulate(request: FailureRequest): FailureReport
-  /** The smallest losses that break each keyspace. Throws a RangeError for a name that does not exist. */
+  /** Reports the smallest failures that make each keyspace unavailable. Throws a RangeError for an unknown name. */
   resilience(request?: ResilienceRequest): ResilienceReport
 }
 
-/** Judges files as one workspace. Throws a RangeError for a release that is not known; no text makes it throw. */
+/**
+ * Analyzes files as one workspace. Throws a RangeError for an unknown Cassandra version, but never because of a file's
+ * contents.
+ */
 export function analyse(files: Iterable<File>, options: Options = {}): Analysis {
-  const release = options.cassandra === undefined ? undefined : parseRelease(options.cassandra)
-  if (options.cassandra !== undefined && !release)
-    throw new RangeError(`cassandra: ${releaseLines.join(', ')} or a patch level of them, not "${options.cassandra}"`)
+  const version = options.cassandra === undefined ? undefined : parseCassandraVersion(options.cassandra)
+  if (options.cassandra !== undefined && !version)
+    throw new RangeError(
+      `Unknown Cassandra version "${options.cassandra}". ` +
+        `Expected one of ${allVersionSeries.join(', ')}, with an optional patch number.`,
+    )
   const workspace = createWorkspace({
     today: options.today ?? today(),
-    ...(release ? { statedRelease: release } : {}),
+    ...(version ? { versionOverride: version } : {}),
   })
   workspace.apply({ set: [...files] })
   const snapshot = workspace.snapshot()
   const { clusters, findings } = snapshot
   return {
-    check: checkReport(findings, judgedCounts(snapshot), toolVersion, path => path),
-    nodes: (settings = []) => withShownPaths(nodesReport(snapshot, clusters, settings), path => path),
-    simulate: request => reportOf(failureReport(snapshot, request)),
-    resilience: (request = {}) => reportOf(resilienceReport(snapshot, request)),
+    check: buildCheckReport(findings, countCheckedSubjects(snapshot), toolVersion, path => path),
+    nodes: (settings = []) => prepareNodesReportForOutput(buildNodesReport(snapshot, clusters, settings), path => path),
+    simulate: request => unwrapReport(buildFailureReport(snapshot, request)),
+    resilience: (request = {}) => unwrapReport(buildResilienceReport(snapshot, request)),
   }
 }
 
-function reportOf<R>(answer: { readonly report?: R; readonly problem?: string }): R {
-  if (answer.report === undefined) throw new RangeError(answer.problem)
-  return answer.report
+function unwrapReport<R>(result: Result<{ readonly report: R }>): R {
+  if (!result.ok) throw new RangeError(result.error)
+  return result.value.report
 }

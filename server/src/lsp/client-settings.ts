@@ -1,45 +1,51 @@
-/** The few settings that a user has in the editor. Foreign data: anything unexpected means the default. */
-import { parseRelease, type Release } from '../core/catalog/release.ts'
-import type { WorkspaceOptions } from '../core/workspace/workspace.ts'
+/** The user's editor settings. They are untrusted input, so an unexpected value falls back to the default. */
+import { type CassandraVersion, parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
+import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { isRecord } from './from-lsp.ts'
-import type { Root } from './uri-paths.ts'
+import type { WorkspaceRoot } from './uri-paths.ts'
 
-export interface ClientSettings {
-  /** `foretell.cassandraRelease`: missing when it is to be found from the files. */
-  readonly statedRelease?: Release
+export interface EditorSettings {
+  /** From `foretell.cassandraRelease`. Not set if the version should be inferred from the files. */
+  readonly versionOverride?: CassandraVersion
   readonly codeLenses: boolean
   readonly inlayHints: boolean
 }
 
-export interface SettingsByFolder {
-  readonly settings: ClientSettings
-  /** Of folders that have their own: by address. */
-  readonly folderSettings: ReadonlyMap<string, ClientSettings>
+export interface ClientSettingsByFolder {
+  readonly settings: EditorSettings
+  /** The settings of the workspace folders that have their own, by URI. */
+  readonly folderSettings: ReadonlyMap<string, EditorSettings>
 }
 
-export const defaultSettings: ClientSettings = { codeLenses: true, inlayHints: true }
+export const defaultEditorSettings: EditorSettings = { codeLenses: true, inlayHints: true }
 
-/** Reads the answer to `workspace/configuration` for the section `foretell`. */
-export function readSettings(section: unknown): ClientSettings {
-  if (!isRecord(section)) return defaultSettings
-  const release = typeof section.cassandraRelease === 'string' ? parseRelease(section.cassandraRelease) : undefined
+/** Parses the response to `workspace/configuration` for the section `foretell`. */
+export function parseEditorSettings(section: unknown): EditorSettings {
+  if (!isRecord(section)) return defaultEditorSettings
+  const version =
+    typeof section.cassandraRelease === 'string' ? parseCassandraVersion(section.cassandraRelease) : undefined
   return {
-    ...(release ? { statedRelease: release } : {}),
-    codeLenses: enabled(section.codeLenses),
-    inlayHints: enabled(section.inlayHints),
+    ...(version ? { versionOverride: version } : {}),
+    codeLenses: isEnabled(section.codeLenses),
+    inlayHints: isEnabled(section.inlayHints),
   }
 }
 
-function enabled(value: unknown): boolean {
+function isEnabled(value: unknown): boolean {
   return value !== false && !(isRecord(value) && value.enabled === false)
 }
 
-/** What the settings say of the release, for the paths of the workspace. */
-export function releaseOptions(said: SettingsByFolder & { readonly roots: readonly Root[] }): WorkspaceOptions {
-  const { statedRelease } = said.settings
-  const own = said.roots.flatMap(({ uri, prefix }) => {
-    const ofFolder = said.folderSettings.get(uri)
-    return ofFolder ? [[prefix, ofFolder.statedRelease] as const] : []
+/** Converts the version settings to workspace options, with an override for each folder that has its own settings. */
+export function toWorkspaceVersionOptions(
+  state: ClientSettingsByFolder & { readonly roots: readonly WorkspaceRoot[] },
+): WorkspaceOptions {
+  const { versionOverride } = state.settings
+  const folderOverrides = state.roots.flatMap(({ uri, prefix }) => {
+    const settings = state.folderSettings.get(uri)
+    return settings ? [[prefix, settings.versionOverride] as const] : []
   })
-  return { ...(statedRelease ? { statedRelease } : {}), ...(own.length > 0 ? { statedReleases: new Map(own) } : {}) }
+  return {
+    ...(versionOverride ? { versionOverride } : {}),
+    ...(folderOverrides.length > 0 ? { folderVersionOverrides: new Map(folderOverrides) } : {}),
+  }
 }

@@ -1,31 +1,34 @@
-/** Findings as the diagnostics of their files. */
-import type { Diagnostic } from 'vscode-languageserver'
-import { type Finding, type FindingHere, placeByPlace } from '../core/findings/finding.ts'
-import { compareByPlace } from '../core/workspace/finding-order.ts'
-import { toDiagnostic, type UriOf } from './to-lsp.ts'
+/** Converts findings to LSP diagnostics, grouped by file. */
 
-export function diagnosticsByUri(
+import type { Diagnostic } from 'vscode-languageserver'
+import { addToGroup } from '../core/collections/group-by.ts'
+import type { RuleUrlResolver } from '../core/editor/document-links.ts'
+import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
+import { compareByLocation } from '../core/workspace/finding-order.ts'
+import { toDiagnostic, type UriResolver } from './to-lsp.ts'
+
+export function groupDiagnosticsByUri(
   findings: readonly Finding[],
-  uriOf: UriOf,
-  docsOf: (rule: string) => string,
+  toUri: UriResolver,
+  getDocsUrl: RuleUrlResolver,
 ): ReadonlyMap<string, readonly Diagnostic[]> {
-  const byUri = new Map<string, FindingHere[]>()
-  for (const finding of findings.flatMap(placeByPlace)) {
-    const uri = uriOf(finding.span.file.path)
+  const byUri = new Map<string, FindingAtOccurrence[]>()
+  for (const finding of findings.flatMap(expandOccurrences)) {
+    const uri = toUri(finding.span.file.path)
     if (uri === undefined) continue
-    const there = byUri.get(uri)
-    if (there) there.push(finding)
-    else byUri.set(uri, [finding])
+    addToGroup(byUri, uri, finding)
   }
-  return new Map([...byUri].map(([uri, there]) => [uri, diagnosticsOf(there, uriOf, docsOf)]))
+  return new Map([...byUri].map(([uri, fileFindings]) => [uri, toDiagnostics(fileFindings, toUri, getDocsUrl)]))
 }
 
-/** Of one file, by place: in the same order whatever other files say. */
-export function diagnosticsOf(
-  findings: readonly FindingHere[],
-  uriOf: UriOf,
-  docsOf: (rule: string) => string,
+/**
+ * Converts the findings of one file. They are sorted by position, so that their order does not depend on other files.
+ */
+export function toDiagnostics(
+  findings: readonly FindingAtOccurrence[],
+  toUri: UriResolver,
+  getDocsUrl: RuleUrlResolver,
 ): readonly Diagnostic[] {
-  const inOrder = [...findings].sort((a, b) => compareByPlace(a, b))
-  return inOrder.map(finding => toDiagnostic(finding, uriOf, docsOf))
+  const sorted = [...findings].sort((a, b) => compareByLocation(a, b))
+  return sorted.map(finding => toDiagnostic(finding, toUri, getDocsUrl))
 }

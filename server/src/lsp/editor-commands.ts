@@ -1,6 +1,8 @@
 /**
- * The commands of lenses and actions for editors that have none of ours: each answers with a page, and shows it, as a
- * document where the editor can open one, else as a message.
+ * Server-side commands for code lenses and code actions, for editors without the Foretell extension.
+ *
+ * Each command returns a Markdown page and shows it: as a document if the editor can open one, and otherwise as a
+ * message.
  */
 import {
   type Connection,
@@ -9,68 +11,78 @@ import {
   ShowDocumentRequest,
   ShowMessageNotification,
 } from 'vscode-languageserver'
-import { ruleNamed, rulePage } from '../core/features/pages/rule-page.ts'
-import { withoutPause } from '../core/text/in-slices.ts'
-import type { Answering } from './answering.ts'
-import { fromSimulateParams } from './from-lsp.ts'
-import { currentSnapshot, type Session } from './session.ts'
-import { restartPlanMarkdown, simulate } from './simulate-answer.ts'
+import { runToCompletion } from '../core/control-flow/task.ts'
+import { findRuleById, renderRulePage } from '../core/help/rule-page.ts'
+import { parseSimulateParams } from './from-lsp.ts'
+import type { LspRequestRunner } from './request-runner.ts'
+import { getCurrentSnapshot } from './session.ts'
+import type { LanguageServerSession } from './session-state.ts'
+import { handleSimulate, renderRestartPlan } from './simulate-handler.ts'
 
-/** What an editor gets back, whether it can show something or not. */
-interface PageAnswer {
+/** The result of a command. It is returned whether or not the editor can show the page. */
+interface PageResult {
   readonly markdown: string
   readonly problem?: string
 }
 
-type MakePage = (session: Session, given: unknown) => PageAnswer
+type PageRenderer = (session: LanguageServerSession, argument: unknown) => PageResult
 
-const pages: Readonly<Record<string, MakePage>> = {
-  'foretell.simulate': simulated,
-  'foretell.showKeyspace': simulated,
-  'foretell.planRollingRestart': session => ({ markdown: restartPlanMarkdown(currentSnapshot(session)) }),
-  'foretell.explainRule': (_, given) => {
-    const rule = ruleNamed(typeof given === 'string' ? given : '')
-    return rule ? { markdown: rulePage(rule) } : { markdown: '', problem: 'Foretell has no such rule.' }
+const pageRenderers: Readonly<Record<string, PageRenderer>> = {
+  'foretell.simulate': renderSimulationPage,
+  'foretell.showKeyspace': renderSimulationPage,
+  'foretell.planRollingRestart': session => ({ markdown: renderRestartPlan(getCurrentSnapshot(session)) }),
+  'foretell.explainRule': (_, argument) => {
+    const rule = findRuleById(typeof argument === 'string' ? argument : '')
+    return rule
+      ? { markdown: renderRulePage(rule) }
+      : { markdown: '', problem: 'Unknown rule. Run `foretell rules` to list all rules.' }
   },
 }
 
-export const pageCommands: readonly string[] = Object.keys(pages)
+export const reportPageCommands: readonly string[] = Object.keys(pageRenderers)
 
-function simulated(session: Session, given: unknown): PageAnswer {
-  const { problem, markdown } = withoutPause(simulate(currentSnapshot(session), fromSimulateParams(given)))
+function renderSimulationPage(session: LanguageServerSession, argument: unknown): PageResult {
+  const { problem, markdown } = runToCompletion(
+    handleSimulate(getCurrentSnapshot(session), parseSimulateParams(argument)),
+  )
   return { markdown, ...(problem === undefined ? {} : { problem }) }
 }
 
-/** Undefined where the command makes no page. */
-export async function runPageCommand(
+/** Runs a command and shows its page. Returns undefined if the command is not one that renders a page. */
+export async function runLspPageCommand(
   connection: Connection,
-  answering: Answering,
-  { command, arguments: given }: ExecuteCommandParams,
-): Promise<PageAnswer | undefined> {
-  const make = Object.hasOwn(pages, command) ? pages[command] : undefined
-  if (!make) return undefined
-  const failed: PageAnswer = { markdown: '', problem: 'Foretell could not do that; its log says where it failed.' }
-  const answer = answering.overall(command, failed, session => make(session, given?.[0]))
-  if (answer.problem !== undefined) say(connection, MessageType.Warning, answer.problem)
-  else await showPage(connection, answering, command.replace('foretell.', ''), answer.markdown)
-  return answer
+  runner: LspRequestRunner,
+  { command, arguments: args }: ExecuteCommandParams,
+): Promise<PageResult | undefined> {
+  const render = Object.hasOwn(pageRenderers, command) ? pageRenderers[command] : undefined
+  if (!render) return undefined
+  const fallback: PageResult = { markdown: '', problem: 'The command failed. See the Foretell log for details.' }
+  const result = runner.withSession(command, fallback, session => render(session, args?.[0]))
+  if (result.problem !== undefined) showMessage(connection, MessageType.Warning, result.problem)
+  else await showPage(connection, runner, command.replace('foretell.', ''), result.markdown)
+  return result
 }
 
-async function showPage(connection: Connection, answering: Answering, name: string, markdown: string): Promise<void> {
-  const canShow = answering.can()?.window?.showDocument?.support === true
+async function showPage(
+  connection: Connection,
+  runner: LspRequestRunner,
+  name: string,
+  markdown: string,
+): Promise<void> {
+  const canShow = runner.getCapabilities()?.window?.showDocument?.support === true
   const uri = canShow
-    ? await answering.overall<Promise<string | undefined>>(
-        'keeping a page',
+    ? await runner.withSession<Promise<string | undefined>>(
+        'saving a page',
         Promise.resolve(undefined),
-        async session => session.host.keepPage?.(`${name}.md`, markdown),
+        async session => session.host.savePage?.(`${name}.md`, markdown),
       )
     : undefined
   const isShown =
     uri !== undefined &&
     (await connection.sendRequest(ShowDocumentRequest.type, { uri, takeFocus: true }).catch(() => undefined))?.success
-  if (!isShown) say(connection, MessageType.Info, markdown)
+  if (!isShown) showMessage(connection, MessageType.Info, markdown)
 }
 
-function say(connection: Connection, type: MessageType, message: string): void {
+function showMessage(connection: Connection, type: MessageType, message: string): void {
   void connection.sendNotification(ShowMessageNotification.type, { type, message })
 }

@@ -1,40 +1,38 @@
-/**
- * From the protocol's words to the core's: every conversion in this direction, and nothing else. Nothing that a client
- * sends is trusted.
- */
+/** All conversions from LSP types to core types. Everything that a client sends is treated as untrusted. */
 import type { Position, Range } from 'vscode-languageserver'
-import { offsetAt } from '../core/text/line-index.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
-import { type Span, spanOf } from '../core/text/span.ts'
+import { positionToOffset } from '../core/source/line-index.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import { createSpan, type Span } from '../core/source/span.ts'
 import type {
   CompareParams,
   InitializationOptions,
   PlanParams,
   SimulateParams,
-  SmallestLossParams,
+  SmallestFailureParams,
 } from './custom-requests.ts'
 
-/** The offset of a position; clamped to the text. */
-export function fromPosition(file: SourceFile, { line, character }: Position): number {
-  return offsetAt(file, { line, column: character })
+/** Converts a position to an offset, clamped to the text. */
+export function fromLspPosition(file: SourceFile, { line, character }: Position): number {
+  return positionToOffset(file, { line, column: character })
 }
 
-export function fromRange(file: SourceFile, { start, end }: Range): Span {
-  const from = fromPosition(file, start)
-  return spanOf(file, from, Math.max(from, fromPosition(file, end)))
+export function fromLspRange(file: SourceFile, { start, end }: Range): Span {
+  const startOffset = fromLspPosition(file, start)
+  return createSpan(file, startOffset, Math.max(startOffset, fromLspPosition(file, end)))
 }
 
-export function fromInitializationOptions(value: unknown): InitializationOptions {
+export function parseInitializationOptions(value: unknown): InitializationOptions {
   if (!isRecord(value)) return {}
-  const said = (name: string) => value[name] === true
+  const isTrue = (name: string) => value[name] === true
   return {
-    clientCommands: said('clientCommands'),
-    clientFiles: said('clientFiles'),
-    pullDiagnostics: said('pullDiagnostics'),
+    clientCommands: isTrue('clientCommands'),
+    rulePageScheme: findJsonStringProperty(value, 'rulePageScheme'),
+    clientFiles: isTrue('clientFiles'),
+    pullDiagnostics: isTrue('pullDiagnostics'),
   }
 }
 
-export function fromSimulateParams(value: unknown): SimulateParams {
+export function parseSimulateParams(value: unknown): SimulateParams {
   if (!isRecord(value)) return { lose: [] }
   const { lose, cluster, keyspace, replication } = value
   return {
@@ -45,20 +43,20 @@ export function fromSimulateParams(value: unknown): SimulateParams {
   }
 }
 
-export function fromSmallestLossParams(value: unknown): SmallestLossParams {
-  const text = (name: string) => textMember(value, name) ?? ''
+export function parseSmallestFailureParams(value: unknown): SmallestFailureParams {
+  const getString = (name: string) => findJsonStringProperty(value, name) ?? ''
   return {
-    cluster: text('cluster'),
-    keyspace: text('keyspace'),
-    operation: text('operation'),
-    level: text('level'),
-    clientDatacenter: text('clientDatacenter'),
-    replication: textMember(value, 'replication'),
+    cluster: getString('cluster'),
+    keyspace: getString('keyspace'),
+    operation: getString('operation'),
+    level: getString('level'),
+    clientDatacenter: getString('clientDatacenter'),
+    replication: findJsonStringProperty(value, 'replication'),
   }
 }
 
-export function fromCompareParams(value: unknown): CompareParams {
-  const [base, folder] = ['base', 'folder'].map(member => textMember(value, member))
+export function parseCompareParams(value: unknown): CompareParams {
+  const [base, folder] = ['base', 'folder'].map(key => findJsonStringProperty(value, key))
   return {
     ...(base === undefined ? {} : { base }),
     ...(folder === undefined ? {} : { folder }),
@@ -66,8 +64,8 @@ export function fromCompareParams(value: unknown): CompareParams {
   }
 }
 
-export function fromPlanParams(value: unknown): PlanParams {
-  const [name, options, cluster] = ['name', 'options', 'cluster'].map(member => textMember(value, member))
+export function parsePlanParams(value: unknown): PlanParams {
+  const [name, options, cluster] = ['name', 'options', 'cluster'].map(key => findJsonStringProperty(value, key))
   return {
     ...(name === undefined ? {} : { name }),
     ...(options === undefined ? {} : { options }),
@@ -75,10 +73,10 @@ export function fromPlanParams(value: unknown): PlanParams {
   }
 }
 
-/** The member of an object that came as JSON, when it is a text. */
-export function textMember(value: unknown, name: string): string | undefined {
-  const member = isRecord(value) ? value[name] : undefined
-  return typeof member === 'string' ? member : undefined
+/** Returns a property of a JSON object if it is a string. */
+export function findJsonStringProperty(value: unknown, name: string): string | undefined {
+  const property = isRecord(value) ? value[name] : undefined
+  return typeof property === 'string' ? property : undefined
 }
 
 export function isRecord(value: unknown): value is Record<string, unknown> {

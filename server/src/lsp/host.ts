@@ -1,40 +1,50 @@
 /**
- * What the server asks of the machine it runs on: files, a timer, the date. Node, a browser's worker and the tests each
- * bring their own.
+ * Interface between the language server and its environment: files, a timer and the date. Node, the web worker and the
+ * tests each provide an implementation.
  */
 
-import type { SourceFile } from '../core/text/source-file.ts'
+import type { Result } from '../core/control-flow/result.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 
 export type FileText = Omit<SourceFile, 'path'>
 
 export type RevisionFiles = readonly (FileText & { readonly uri: string })[]
 
-export interface Host {
-  /** Whether some reader wants a file of this name. */
-  mayMatter(path: string): boolean
+export interface LanguageServerHost {
+  /** Checks whether some parser is interested in a file with this name. */
+  isRelevantPath(path: string): boolean
   /**
-   * Addresses (URIs) of the files below a folder that may matter by name, in any order; with `at` those of that file or
-   * folder in it. Never rejects: an unreadable folder has no files.
+   * Lists the URIs of the files below a folder whose names may be relevant, in any order. `scope` limits the list to
+   * one file or subfolder. Never rejects: an unreadable folder has no files.
    */
-  listFiles(folder: string, at?: string): Promise<readonly string[]>
-  /** A file as it is read; undefined when it is gone, unreadable or too big to be a configuration. Never rejects. */
-  readFile(uri: string): Promise<FileText | undefined>
+  listFiles(folder: string, scope?: string): Promise<readonly string[]>
   /**
-   * A file that foretell.yaml names: only a plain one below `folder` to which no link leads, else why it is not read.
+   * Reads a file. Resolves to undefined if the file is missing, unreadable or too large to be a configuration file.
    * Never rejects.
    */
-  readNamed(uri: string, folder: string): Promise<FileText>
+  readFile(uri: string): Promise<FileText | undefined>
   /**
-   * Files below a folder that may matter by name, as a Git revision has them; a text says why there are none. Missing
-   * without a disk. Never rejects.
+   * Reads a file that foretell.yaml references. It must be a regular file below `folder` that is not reached through a
+   * symbolic link. Otherwise the result has a `readError`. Never rejects.
    */
-  filesAt?(folder: string, revision: string): Promise<RevisionFiles | string>
-  /** Writes a page where an editor can open it; its address, undefined where that fails. Missing without a disk. */
-  keepPage?(name: string, text: string): Promise<string | undefined>
-  /** Runs once after so many milliseconds; the returned function cancels. */
-  after(milliseconds: number, run: () => void): () => void
-  /** Gives memory back that nothing uses any more, where the host can: called after each pass. */
-  rest?(): void
-  /** The date where the operator is, `YYYY-MM-DD`: suppressions expire by it. */
+  readReferencedFile(uri: string, folder: string): Promise<FileText>
+  /**
+   * Reads the files below a folder whose names may be relevant, as of a Git revision. Not available without a file
+   * system. Never rejects.
+   */
+  readRevision?(folder: string, revision: string): Promise<Result<RevisionFiles>>
+  /**
+   * Writes a page to a file that the editor can open. Resolves to its URI, or to undefined on failure. Not available
+   * without a file system.
+   */
+  savePage?(name: string, text: string): Promise<string | undefined>
+  /**
+   * Returns the URI of a file in the installed package, or undefined if it is missing. Not available without a file
+   * system.
+   */
+  findPackageFile?(path: string): string | undefined
+  /** Calls `run` once after a delay. Returns a function that cancels the call. */
+  schedule(milliseconds: number, run: () => void): () => void
+  /** Returns the date in the user's time zone, as `YYYY-MM-DD`. It determines which suppressions have expired. */
   today(): string
 }

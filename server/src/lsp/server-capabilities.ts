@@ -1,24 +1,28 @@
-/** What the server tells a client that it can do. */
+/** The capabilities that the server announces to a client. */
 import { CodeActionKind, type ServerCapabilities, TextDocumentSyncKind } from 'vscode-languageserver'
-import { formattedAfter } from '../core/features/formatting.ts'
-import { semanticTokenKinds } from '../core/features/semantic-tokens.ts'
-import { pageCommands } from './editor-commands.ts'
-import type { ColumnUnits } from './position-units.ts'
+import { formatTriggerCharacter } from '../core/editor/formatting.ts'
+import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
+import { reportPageCommands } from './editor-commands.ts'
+import type { PositionEncoding } from './position-encoding.ts'
 
-export interface ClientAtHand {
-  /** Clients with our extension have its commands; others ask the server to run them. */
+export interface LspClientProfile {
+  /** The client has the Foretell extension and its commands. Other clients ask the server to execute them. */
   readonly hasCommands: boolean
-  readonly units: ColumnUnits
-  /** It asks for findings instead of being told. */
-  readonly asksForDiagnostics: boolean
+  readonly encoding: PositionEncoding
+  /** The client pulls diagnostics instead of receiving notifications. */
+  readonly usesPullDiagnostics: boolean
 }
 
-/** Folders, too: a host is one. */
+/** Matches folders too, because a host's files are in a folder that can be renamed. */
 const allFiles = { filters: [{ pattern: { glob: '**/*' } }] }
 
-export function capabilitiesFor({ hasCommands, units, asksForDiagnostics }: ClientAtHand): ServerCapabilities {
+export function buildServerCapabilities({
+  hasCommands,
+  encoding,
+  usesPullDiagnostics,
+}: LspClientProfile): ServerCapabilities {
   return {
-    positionEncoding: units,
+    positionEncoding: encoding,
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: false },
     hoverProvider: true,
     completionProvider: { triggerCharacters: [':', ' ', '=', "'", ',', '/'], resolveProvider: true },
@@ -40,7 +44,7 @@ export function capabilitiesFor({ hasCommands, units, asksForDiagnostics }: Clie
     selectionRangeProvider: true,
     documentFormattingProvider: true,
     documentRangeFormattingProvider: { rangesSupport: true },
-    documentOnTypeFormattingProvider: { firstTriggerCharacter: formattedAfter },
+    documentOnTypeFormattingProvider: { firstTriggerCharacter: formatTriggerCharacter },
     signatureHelpProvider: { triggerCharacters: ['{', ',', ':'], retriggerCharacters: [' '] },
     semanticTokensProvider: {
       legend: { tokenTypes: [...semanticTokenKinds], tokenModifiers: [] },
@@ -48,14 +52,14 @@ export function capabilitiesFor({ hasCommands, units, asksForDiagnostics }: Clie
       range: true,
     },
     workspaceSymbolProvider: { resolveProvider: true },
-    ...(asksForDiagnostics
+    ...(usesPullDiagnostics
       ? { diagnosticProvider: { identifier: 'foretell', interFileDependencies: true, workspaceDiagnostics: true } }
       : {}),
     ...(hasCommands
       ? {}
       : {
           executeCommandProvider: {
-            commands: [...pageCommands, 'foretell.migrateToRelease'],
+            commands: [...reportPageCommands, 'foretell.migrateToRelease'],
           },
         }),
     workspace: {

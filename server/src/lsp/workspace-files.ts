@@ -1,23 +1,25 @@
 /**
- * What is on disk and what is open, as one set of files: an open document hides its file on disk, closing it shows the
- * disk again. What changed is collected until it is taken, so that many edits are judged once.
+ * Overlay of the open documents on the files on disk.
+ *
+ * An open document shadows its file on disk until it is closed. Changes accumulate until they are taken, so that many
+ * edits are checked only once.
  */
-import { type SharedTexts, sharedTexts } from '../core/text/shared-texts.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
+import { createFileInterner, type FileInterner } from '../core/source/file-interner.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 
-export interface WorkspaceFiles {
-  /** What is on disk by path. */
+export interface LspWorkspaceFiles {
+  /** The files on disk, by path. */
   readonly disk: Map<string, SourceFile>
-  readonly texts: SharedTexts
-  /** Texts of open documents by path. */
+  readonly intern: FileInterner
+  /** The texts of the open documents, by path. */
   readonly documents: Map<string, string>
-  /** Addresses by path, as the client or the host wrote them. */
-  readonly addresses: Map<string, string>
-  /** What was taken last, by path. */
-  readonly taken: Map<string, SourceFile>
-  /** Paths at which something happened since then. */
-  readonly touched: Set<string>
+  /** The URI of each path, as the client or the host spelled it. */
+  readonly uris: Map<string, string>
+  /** The files as of the last `takePendingFileChanges`, by path. */
+  readonly synced: Map<string, SourceFile>
+  /** The paths that may have changed since the last `takePendingFileChanges`. */
+  readonly dirtyPaths: Set<string>
 }
 
 export interface FilesChange {
@@ -25,72 +27,77 @@ export interface FilesChange {
   readonly remove: readonly string[]
 }
 
-export function noFiles(): WorkspaceFiles {
+export function createWorkspaceFiles(): LspWorkspaceFiles {
   return {
     disk: new Map(),
-    texts: sharedTexts(),
+    intern: createFileInterner(),
     documents: new Map(),
-    addresses: new Map(),
-    taken: new Map(),
-    touched: new Set(),
+    uris: new Map(),
+    synced: new Map(),
+    dirtyPaths: new Set(),
   }
 }
 
-export function openDocument(files: WorkspaceFiles, path: string, uri: string, text: string): void {
-  files.addresses.set(path, uri)
+export function openDocument(files: LspWorkspaceFiles, path: string, uri: string, text: string): void {
+  files.uris.set(path, uri)
   files.documents.set(path, text)
-  files.touched.add(path)
+  files.dirtyPaths.add(path)
 }
 
-export function closeDocument(files: WorkspaceFiles, path: string): void {
+export function closeDocument(files: LspWorkspaceFiles, path: string): void {
   files.documents.delete(path)
-  files.touched.add(path)
+  files.dirtyPaths.add(path)
 }
 
-/** `found` undefined: the file is gone from disk. */
-export function setOnDisk(files: WorkspaceFiles, path: string, uri: string, found: FileText | undefined): void {
-  if (!files.documents.has(path)) files.addresses.set(path, uri)
-  if (found === undefined) files.disk.delete(path)
-  else files.disk.set(path, files.texts.keep({ path, ...found }))
-  files.touched.add(path)
+/** Records the contents of a file on disk. Undefined contents mean that the file was deleted. */
+export function setDiskFile(files: LspWorkspaceFiles, path: string, uri: string, contents: FileText | undefined): void {
+  if (!files.documents.has(path)) files.uris.set(path, uri)
+  if (contents === undefined) files.disk.delete(path)
+  else files.disk.set(path, files.intern({ path, ...contents }))
+  files.dirtyPaths.add(path)
 }
 
-/** A folder is gone from disk, with everything in it. */
-export function removeFolder({ disk, touched }: WorkspaceFiles, folder: string): void {
+/** Removes a folder that was deleted from disk, with all its files. */
+export function removeFolderFromWorkspace({ disk, dirtyPaths }: LspWorkspaceFiles, folder: string): void {
   for (const path of [...disk.keys()]) {
     if (!path.startsWith(`${folder}/`)) continue
     disk.delete(path)
-    touched.add(path)
+    dirtyPaths.add(path)
   }
 }
 
-export function forgetDisk({ disk, touched }: WorkspaceFiles): void {
-  for (const path of disk.keys()) touched.add(path)
+export function clearDiskFiles({ disk, dirtyPaths }: LspWorkspaceFiles): void {
+  for (const path of disk.keys()) dirtyPaths.add(path)
   disk.clear()
 }
 
-/** What differs from the last time it was taken; undefined when nothing does. */
-export function takeChange({ disk, documents, taken, touched }: WorkspaceFiles): FilesChange | undefined {
+/** Returns the changes since the last call, or undefined if there are none. */
+export function takePendingFileChanges({
+  disk,
+  documents,
+  synced,
+  dirtyPaths,
+}: LspWorkspaceFiles): FilesChange | undefined {
   const set: SourceFile[] = []
   const remove: string[] = []
-  for (const path of touched) {
-    const now = currentFile(path, documents.get(path), disk.get(path))
-    const before = taken.get(path)
-    if (now === before || (now && before && isSame(now, before))) continue
-    if (now === undefined) {
+  for (const path of dirtyPaths) {
+    const current = resolveFile(path, documents.get(path), disk.get(path))
+    const previous = synced.get(path)
+    if (current === previous || (current && previous && hasSameContents(current, previous))) continue
+    if (current === undefined) {
       remove.push(path)
-      taken.delete(path)
+      synced.delete(path)
     } else {
-      set.push(now)
-      taken.set(path, now)
+      set.push(current)
+      synced.set(path, current)
     }
   }
-  touched.clear()
+  dirtyPaths.clear()
   return set.length || remove.length ? { set, remove } : undefined
 }
 
-/** A document that was not edited is what is on disk, with what its text does not show. */
-function currentFile(
+/** An unedited document resolves to its file on disk, which also has metadata that the text lacks. */
+function resolveFile(
   path: string,
   document: string | undefined,
   onDisk: SourceFile | undefined,
@@ -98,6 +105,6 @@ function currentFile(
   return document === undefined || document === onDisk?.text ? onDisk : { path, text: document }
 }
 
-function isSame(a: SourceFile, b: SourceFile): boolean {
-  return a.text === b.text && a.unread === b.unread && a.malformedAt === b.malformedAt
+function hasSameContents(a: SourceFile, b: SourceFile): boolean {
+  return a.text === b.text && a.readError === b.readError && a.invalidUtf8Offset === b.invalidUtf8Offset
 }

@@ -1,44 +1,49 @@
 /**
- * What an agent can ask: each tool is a command of the command line, so that an agent, a person and a pipeline get one
- * answer. A tool only reads.
+ * Definitions of the MCP tools. Each tool runs a CLI command, so that agents, users and CI pipelines get the same
+ * results. All tools are read-only.
  */
 import { z } from 'zod/mini'
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 
-export interface Tool {
+export interface ToolDefinition {
   readonly name: string
   readonly title: string
   readonly description: string
   readonly input: Readonly<Record<string, z.ZodMiniType>>
-  /** The words of the command line that ask the same. */
-  words(given: Readonly<Record<string, unknown>>): readonly string[]
+  /** Converts the tool's input to the arguments of the equivalent CLI command. */
+  toArgv(args: Readonly<Record<string, unknown>>): readonly string[]
 }
 
-const text = (description: string) => z.optional(z.string().check(z.describe(description)))
-const texts = (description: string) => z.optional(z.array(z.string()).check(z.describe(description)))
+const optionalString = (description: string) => z.optional(z.string().check(z.describe(description)))
+const optionalStrings = (description: string) => z.optional(z.array(z.string()).check(z.describe(description)))
 
-const path = text('A folder below the root, relative to it. Without it everything is read.')
+const path = optionalString('Folder to analyze, relative to the workspace root. Defaults to the whole workspace.')
 const format = z.optional(
-  z.enum(['text', 'json']).check(z.describe('text: as people read it, and shorter (default). json: for a program.')),
+  z
+    .enum(['text', 'json'])
+    .check(z.describe('Use text (the default) for short, readable output, or json for structured data.')),
 )
-const verbose = z.optional(z.boolean().check(z.describe('Leave nothing out of the text.')))
-const ofWorkspace = {
-  cassandra: text(
-    `Judge for this release instead of the recognised one: ${releaseLines.join(', ')}, or a patch level.`,
+const verbose = z.optional(z.boolean().check(z.describe('Include all details in text output.')))
+const workspaceInputs = {
+  cassandra: optionalString(
+    'Cassandra version to assume instead of the detected one: ' +
+      `${allVersionSeries.join(', ')}, with an optional patch number.`,
   ),
-  cluster: text('Only this cluster.'),
+  cluster: optionalString('Only this cluster.'),
 }
-const ofRequests = {
-  keyspace: text('Only this keyspace.'),
-  level: text('Only this consistency level, such as LOCAL_QUORUM.'),
+const scenarioInputs = {
+  keyspace: optionalString('Only this keyspace.'),
+  level: optionalString('Only this consistency level, such as LOCAL_QUORUM.'),
   operation: z.optional(z.enum(['read', 'write', 'lwt', 'counter', 'batch', 'scan'])),
-  clientDatacenter: text('Only clients of this datacenter.'),
-  replication: text("A replication to try instead of the schema's: dc1:3,dc2:2 or 3 or SimpleStrategy:3."),
+  clientDatacenter: optionalString('Only clients in this datacenter.'),
+  replication: optionalString('Override the replication in the schema, as dc1:3,dc2:2 or 3 or SimpleStrategy:3.'),
   verbose,
 }
 
-/** Option → key of the input. A value stands in the same word, so that it can never be taken for an option. */
-const optionNames: readonly (readonly [option: string, key: string])[] = [
+/**
+ * Maps CLI options to input keys. Values are passed as `--option=value`, so that they cannot be mistaken for options.
+ */
+const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--cassandra', 'cassandra'],
   ['--cluster', 'cluster'],
   ['--keyspace', 'keyspace'],
@@ -53,59 +58,75 @@ const optionNames: readonly (readonly [option: string, key: string])[] = [
   ['--settings', 'settings'],
 ]
 
-/** Options that take several values as one word. */
-const joined = new Set(['--select', '--ignore', '--settings'])
+/** Options that take several values as one comma-separated argument. */
+const commaSeparatedOptions = new Set(['--select', '--ignore', '--settings'])
 
-function wordsOf(command: string, given: Readonly<Record<string, unknown>>): readonly string[] {
-  const options = optionNames.flatMap(([option, key]) => {
-    const values = listOf(given[key])
-    const words = joined.has(option) && values.length > 0 ? [values.join(',')] : values
-    return words.map(word => `${option}=${word}`)
+function buildArgv(command: string, args: Readonly<Record<string, unknown>>): readonly string[] {
+  const options = optionInputKeys.flatMap(([option, key]) => {
+    const values = toStringArray(args[key])
+    const optionValues = commaSeparatedOptions.has(option) && values.length > 0 ? [values.join(',')] : values
+    return optionValues.map(value => `${option}=${value}`)
   })
-  const format = given.format === 'json' ? 'json' : 'pretty'
-  const flags = given.verbose === true ? ['--verbose'] : []
-  return [command, `--format=${format}`, ...flags, ...options, '--', ...listOf(given.paths), ...listOf(given.path)]
+  const format = args.format === 'json' ? 'json' : 'pretty'
+  const flags = args.verbose === true ? ['--verbose'] : []
+  return [
+    command,
+    `--format=${format}`,
+    ...flags,
+    ...options,
+    '--',
+    ...toStringArray(args.paths),
+    ...toStringArray(args.path),
+  ]
 }
 
-function listOf(value: unknown): readonly string[] {
+function toStringArray(value: unknown): readonly string[] {
   if (value === undefined) return []
   return Array.isArray(value) ? value.map(String) : [String(value)]
 }
 
-export const tools: readonly Tool[] = [
+export const mcpTools: readonly ToolDefinition[] = [
   {
     name: 'check',
     title: 'Check configuration',
     description:
-      'Says what is wrong in the configuration of Cassandra clusters and WireGuard meshes, what will break later, why, and what to do. Run it after every edit of cassandra.yaml, rackdc and topology properties, CQL keyspaces, JVM options, WireGuard .conf, or of the compose files, manifests and inventories that declare them.',
+      'Reports current and future problems in the configuration of Cassandra clusters and WireGuard meshes, ' +
+      'why they matter, and how to fix them. Call it after every edit of cassandra.yaml, rackdc or topology ' +
+      'properties, CQL keyspaces, JVM options, WireGuard .conf files, or the Compose files, Kubernetes manifests and ' +
+      'Ansible inventories that declare nodes.',
     input: {
-      paths: texts('Files or folders below the root whose findings are wanted; they are judged with all the others.'),
-      select: texts('Only these rules, or groups of them: "seeds", "mtu/left-to-chance".'),
-      ignore: texts('All but these rules or groups.'),
-      ...ofWorkspace,
+      paths: optionalStrings(
+        'Show only findings in these files or folders, relative to the root. All files are still analyzed.',
+      ),
+      select: optionalStrings('Only these rules or rule groups, such as "seeds" or "mtu/left-to-chance".'),
+      ignore: optionalStrings('Skip these rules or rule groups.'),
+      ...workspaceInputs,
       format,
     },
-    words: given => wordsOf('check', given),
+    toArgv: args => buildArgv('check', args),
   },
   {
     name: 'nodes',
-    title: 'Show what was recognised',
+    title: 'List clusters, nodes and keyspaces',
     description:
-      'Lists the clusters, datacenters, racks, nodes and keyspaces that the files describe, which files make each node, and what was left out and why. With settings: the value that each node really starts with, and the line to edit.',
+      'Lists the clusters, datacenters, racks, nodes and keyspaces that were found, the files of each node, and ' +
+      'which files were skipped and why. For each requested setting, also shows the effective value on each node ' +
+      'and the line that sets it.',
     input: {
       path,
-      settings: texts('Settings of cassandra.yaml to show for every node; nested ones dotted.'),
+      settings: optionalStrings('cassandra.yaml settings to show for every node. Use dots for nested settings.'),
       verbose,
-      ...ofWorkspace,
+      ...workspaceInputs,
       format,
     },
-    words: given => wordsOf('nodes', given),
+    toArgv: args => buildArgv('nodes', args),
   },
   {
     name: 'simulate',
     title: 'Simulate a failure',
     description:
-      'Shows which reads, writes and logins succeed while nodes, racks, datacenters, tunnels or gateways are down, and what to do afterwards. Call it before a restart, a removal or a failover.',
+      'Shows which reads, writes and logins succeed while nodes, racks, datacenters, tunnels or gateways are down, ' +
+      'and what to do afterward. Call it before a restart, a removal or a failover.',
     input: {
       path,
       lose: z
@@ -113,26 +134,32 @@ export const tools: readonly Tool[] = [
         .check(
           z.describe('What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME, or a unique name.'),
         ),
-      for: text('How long the outage lasts: 90s, 30m, 6h, 10d.'),
-      ...ofRequests,
-      ...ofWorkspace,
+      for: optionalString('How long the outage lasts: 90s, 30m, 6h, 10d.'),
+      ...scenarioInputs,
+      ...workspaceInputs,
       format,
     },
-    words: given => wordsOf('simulate', given),
+    toArgv: args => buildArgv('simulate', args),
   },
   {
     name: 'resilience',
-    title: 'Show what keyspaces survive',
+    title: 'Show failure tolerance',
     description:
-      'Says for each keyspace, consistency level and client datacenter how many nodes, racks, datacenters, tunnels and gateways may be lost, the smallest losses that break it, and which nodes may be restarted together.',
-    input: { path, ...ofRequests, ...ofWorkspace, format },
-    words: given => wordsOf('resilience', given),
+      'Shows how many node, rack, datacenter, tunnel and gateway failures each keyspace tolerates, by consistency ' +
+      'level and client datacenter. Also shows the smallest failures that make it unavailable, and which nodes can ' +
+      'be restarted together.',
+    input: { path, ...scenarioInputs, ...workspaceInputs, format },
+    toArgv: args => buildArgv('resilience', args),
   },
   {
     name: 'explain',
     title: 'Explain a rule',
-    description: 'The page of one rule: why it matters, what to do, an example, and its sources.',
-    input: { rule: z.string().check(z.describe('The id of a rule as in the findings, or a word to look for.')) },
-    words: given => ['explain', '--', String(given.rule)],
+    description:
+      'Shows what a rule checks, why it matters, how to fix it, an example and its sources. ' +
+      'Given an error message from Cassandra, Java or WireGuard, lists the rules that can explain it.',
+    input: {
+      rule: z.string().check(z.describe('A rule id from a finding, an error message, or a word to search for.')),
+    },
+    toArgv: args => ['explain', '--format=markdown', '--', String(args.rule)],
   },
 ]

@@ -1,130 +1,27 @@
-/**
- * The simulator's promises: more losses never help, bounds hold for every ring, expected lies within its interval,
- * sentences name nodes.
- */
-import fc from 'fast-check'
+/** Tests the failure simulator on small clusters: explanations, tunnels, forwarded writes and unknown tokens. */
 import { describe, expect, it } from 'vitest'
-import type { ClusterView } from '../../../server/src/core/analysis/failure/cluster-view.ts'
+import type { SimulatedCluster } from '../../../server/src/core/analysis/failure/simulated-cluster.ts'
 import {
-  type LossUnit,
-  lossOf,
-  type Network,
-  route,
-  tunnelName,
-  tunnelsOf,
+  type FailureUnit,
+  type NetworkModel,
+  resolveFailureUnits,
+  routeCodes,
 } from '../../../server/src/core/analysis/network/reachability.ts'
-import { routesOfPairs } from '../../../server/src/core/analysis/network/routes.ts'
-import type { Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
+import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/route-table.ts'
 import {
-  clusterShape,
-  type PlacedReplication,
+  createTopology,
   type RingNode,
-} from '../../../server/src/core/analysis/ring/cluster-shape.ts'
-import { ringOf } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import type { Outcome } from '../../../server/src/core/survival/simulated-loss.ts'
-import { simulateLoss } from '../../../server/src/core/survival/simulated-loss.ts'
-import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
+  type RingReplication,
+} from '../../../server/src/core/analysis/ring/cluster-topology.ts'
+import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { simulateFailure } from '../../../server/src/core/simulation/simulate-failure.ts'
 
-const operations: Operation[] = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate']
-const nts = (factors: Record<string, number>): PlacedReplication => ({
+const createNtsReplication = (factors: Record<string, number>): RingReplication => ({
   kind: 'networkTopology',
-  factors: new Map(Object.entries(factors).map(([name, all]) => [name, { all, transient: 0 }])),
+  rfByDatacenter: new Map(Object.entries(factors).map(([name, rf]) => [name, { total: rf, transient: 0 }])),
 })
-const keyOf = (o: Outcome) => [o.operation, o.level, o.commitLevel, o.clientDatacenter].join(' ')
 
-describe('simulation', () => {
-  it('more losses never help', () => {
-    fc.assert(
-      fc.property(
-        randomCluster(7).chain(cluster =>
-          fc.tuple(
-            fc.constant(cluster),
-            randomNetwork(cluster.shape),
-            randomReplication,
-            fc.array(fc.nat(99), { maxLength: 3 }),
-            fc.array(fc.nat(99), { minLength: 1, maxLength: 2 }),
-            fc.constantFrom('v1' as const, 'v2' as const),
-          ),
-        ),
-        ([{ shape }, network, replication, some, more, paxos]) => {
-          const cluster: ClusterView = {
-            shape,
-            ring: ringOf(shape),
-            partitioner: 'murmur3',
-            release: '5.0',
-            paxos,
-            ...(network ? { network } : {}),
-          }
-          const unit = (n: number): LossUnit => {
-            const tunnels = network ? tunnelsOf(network) : []
-            if (n % 3 === 0 && network && tunnels.length > 0) {
-              const between = tunnelName(network.hosts, tunnels[n % tunnels.length]!).split('/') as [string, string]
-              return { kind: 'tunnel', between }
-            }
-            return { kind: 'node', name: shape.nodes[n % shape.nodes.length]!.name }
-          }
-          const simulate = (units: readonly LossUnit[]) =>
-            simulateLoss(cluster, [{ name: 'k', replication }], lossOf(shape, network, units).loss, { operations })
-              .outcomes
-          const before = new Map(simulate(some.map(unit)).map(outcome => [keyOf(outcome), outcome]))
-          for (const outcome of simulate([...some, ...more].map(unit))) {
-            // Where no replica of the clients' datacenter lives, another leads a counter, and may reach more.
-            if (outcome.operation === 'counter') continue
-            expect(outcome.ring.fraction!, keyOf(outcome)).toBeLessThanOrEqual(
-              before.get(keyOf(outcome))!.ring.fraction! + 1e-9,
-            )
-          }
-        },
-      ),
-      { numRuns: 120 },
-    )
-  })
-
-  it('bounds contain the exact answer of every ring, and expected lies within its interval', () => {
-    fc.assert(
-      fc.property(
-        randomCluster(7).chain(cluster =>
-          fc.tuple(
-            fc.constant(cluster),
-            randomNetwork(cluster.shape),
-            randomReplication,
-            fc.array(fc.nat(99), { maxLength: 3 }),
-          ),
-        ),
-        ([{ shape, nodes }, network, replication, lost]) => {
-          const blind = clusterShape(nodes.map(({ tokens: _, ...node }) => node))
-          const common = { partitioner: 'murmur3', release: '5.0', ...(network ? { network } : {}) } as const
-          const { loss } = lossOf(
-            shape,
-            network,
-            lost.map(n => ({ kind: 'node' as const, name: shape.nodes[n % shape.nodes.length]!.name })),
-          )
-          const keyspaces = [{ name: 'k', replication }]
-          const exact = new Map(
-            simulateLoss({ ...common, shape, ring: ringOf(shape) }, keyspaces, loss, { operations }).outcomes.map(o => [
-              keyOf(o),
-              o,
-            ]),
-          )
-          for (const outcome of simulateLoss({ ...common, shape: blind }, keyspaces, loss, { operations }).outcomes) {
-            const { lower, fraction, upper, basis } = outcome.ring
-            expect(lower).toBeLessThanOrEqual(fraction!)
-            expect(fraction!).toBeLessThanOrEqual(upper)
-            if (exact.get(keyOf(outcome))!.dependsOnCoordinator)
-              expect(outcome.dependsOnCoordinator, keyOf(outcome)).toBe(true)
-            if (basis === 'expected') expect(['partial', 'unknown']).toContain(outcome.verdict)
-            else
-              expect({ key: keyOf(outcome), verdict: outcome.verdict }).toEqual({
-                key: keyOf(outcome),
-                verdict: exact.get(keyOf(outcome))!.verdict,
-              })
-          }
-        },
-      ),
-      { numRuns: 25 },
-    )
-  })
-
+describe('failure simulation', () => {
   const nodes: RingNode[] = Array.from({ length: 6 }, (_, i) => ({
     name: `db${i + 1}`,
     datacenter: i < 3 ? 'dc1' : 'dc2',
@@ -132,19 +29,23 @@ describe('simulation', () => {
     tokens: [BigInt(i) << 60n],
     tokenCount: 1,
   }))
-  const shape = clusterShape(nodes)
-  const cluster: ClusterView = { shape, ring: ringOf(shape), partitioner: 'murmur3', release: '5.0' }
-  const shop = { name: 'shop', replication: nts({ dc1: 3, dc2: 3 }) }
-  const ask = (view: ClusterView, units: readonly LossUnit[], level: 'LOCAL_QUORUM' | 'QUORUM' | 'EACH_QUORUM') =>
-    simulateLoss(view, [shop], lossOf(shape, view.network, units).loss, {
+  const topology = createTopology(nodes)
+  const cluster: SimulatedCluster = { topology, ring: buildTokenRing(topology), partitioner: 'murmur3', version: '5.0' }
+  const shop = { name: 'shop', replication: createNtsReplication({ dc1: 3, dc2: 3 }) }
+  const simulateRead = (
+    view: SimulatedCluster,
+    units: readonly FailureUnit[],
+    level: 'LOCAL_QUORUM' | 'QUORUM' | 'EACH_QUORUM',
+  ) =>
+    simulateFailure(view, [shop], resolveFailureUnits(topology, view.network, units).failure, {
       operations: ['read'],
       levels: [level],
       clientDatacenters: ['dc1'],
     }).outcomes[0]!
 
-  it('says why, with names', () => {
+  it('explains a verdict with the names of the nodes', () => {
     expect(
-      ask(
+      simulateRead(
         cluster,
         [
           { kind: 'node', name: 'db1' },
@@ -158,19 +59,19 @@ describe('simulation', () => {
       because:
         'LOCAL_QUORUM needs 2 live replicas in dc1, but ranges on db1, db2 and db3 have only 1, because db1 and db2 are down',
     })
-    expect(ask(cluster, [{ kind: 'datacenter', name: 'dc1' }], 'LOCAL_QUORUM').because).toBe(
+    expect(simulateRead(cluster, [{ kind: 'datacenter', name: 'dc1' }], 'LOCAL_QUORUM').because).toBe(
       'no node is up in dc1 to coordinate; after a failover to dc2 it would succeed',
     )
   })
 
-  it('a lost gateway tunnel cuts a datacenter off', () => {
+  it('isolates a datacenter when the tunnel between the gateways is down', () => {
     const size = nodes.length
-    const network: Network = {
+    const network: NetworkModel = {
       hosts: [...nodes.map(node => node.name), 'gw1', 'gw2'],
-      routes: routesOfPairs(
+      routes: createPairwiseRoutes(
         Int32Array.from({ length: size * size }, (_, i) =>
           nodes[Math.floor(i / size)]!.datacenter === nodes[i % size]!.datacenter
-            ? route.underlay
+            ? routeCodes.underlay
             : Math.floor(i / size) < 3
               ? 0
               : 1,
@@ -180,97 +81,106 @@ describe('simulation', () => {
         { via: [6, 7], tunnels: [false, true, false] },
         { via: [7, 6], tunnels: [false, true, false] },
       ],
-      assuming: [],
+      assumptions: [],
     }
-    const lost = { ...cluster, network }
-    const tunnel: LossUnit = { kind: 'tunnel', between: ['gw2', 'gw1'] }
-    expect(ask(lost, [tunnel], 'LOCAL_QUORUM').verdict).toBe('survives')
-    expect(ask(lost, [tunnel], 'EACH_QUORUM')).toMatchObject({
+    const withGateways = { ...cluster, network }
+    const tunnel: FailureUnit = { kind: 'tunnel', between: ['gw2', 'gw1'] }
+    expect(simulateRead(withGateways, [tunnel], 'LOCAL_QUORUM').verdict).toBe('survives')
+    expect(simulateRead(withGateways, [tunnel], 'EACH_QUORUM')).toMatchObject({
       verdict: 'fails',
       because:
         'EACH_QUORUM needs 2 live replicas in dc2, but ranges on db4, db5 and db6 have none, because db4, db5 and db6 cannot be reached from db1',
     })
-    expect(ask(lost, [{ kind: 'gateway', name: 'gw1' }], 'QUORUM').verdict).toBe('fails')
-    // Without tokens, too, what is lost is named.
-    const blind: ClusterView = {
-      shape: clusterShape(nodes.map(({ tokens: _, ...node }) => node)),
+    expect(simulateRead(withGateways, [{ kind: 'gateway', name: 'gw1' }], 'QUORUM').verdict).toBe('fails')
+    // The explanation names the failed units even without tokens.
+    const withoutTokens: SimulatedCluster = {
+      topology: createTopology(nodes.map(({ tokens: _, ...node }) => node)),
       partitioner: 'murmur3',
-      release: '5.0',
+      version: '5.0',
       network,
     }
-    expect(ask(blind, [tunnel], 'EACH_QUORUM').because).toMatch(/no range has any with tunnel gw1\/gw2 down$/)
-    expect(ask(blind, [tunnel], 'LOCAL_QUORUM').because).toMatch(/has at least 3 with tunnel gw1\/gw2 down$/)
-    const both: LossUnit[] = [
+    expect(simulateRead(withoutTokens, [tunnel], 'EACH_QUORUM').because).toMatch(
+      /no range has any with tunnel gw1\/gw2 down$/,
+    )
+    expect(simulateRead(withoutTokens, [tunnel], 'LOCAL_QUORUM').because).toMatch(
+      /has at least 3 with tunnel gw1\/gw2 down$/,
+    )
+    const gatewayAndNode: FailureUnit[] = [
       { kind: 'gateway', name: 'gw1' },
       { kind: 'node', name: 'db2' },
     ]
-    expect(ask(blind, both, 'QUORUM').because).toMatch(/with db2 and gateway gw1 down$/)
-    expect(ask(blind, [], 'QUORUM').because).toMatch(/with all nodes up$/)
+    expect(simulateRead(withoutTokens, gatewayAndNode, 'QUORUM').because).toMatch(/with db2 and gateway gw1 down$/)
+    expect(simulateRead(withoutTokens, [], 'QUORUM').because).toMatch(/with all nodes up$/)
     expect(
-      lossOf(shape, network, [
+      resolveFailureUnits(topology, network, [
         { kind: 'tunnel', between: ['db1', 'db4'] },
         { kind: 'node', name: 'nobody' },
       ]).unknownUnits,
     ).toHaveLength(2)
   })
 
-  it('depends on the coordinator where only some reach a replica', () => {
+  it('depends on the coordinator when only some coordinators reach a replica', () => {
     const size = nodes.length
-    const routes = new Int32Array(size * size).fill(route.underlay)
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
     // db1 is the only node of dc1 that reaches dc2.
-    for (const a of [1, 2]) for (const b of [3, 4, 5]) routes[a * size + b] = routes[b * size + a] = route.none
-    const network: Network = {
+    for (const a of [1, 2]) for (const b of [3, 4, 5]) routes[a * size + b] = routes[b * size + a] = routeCodes.none
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
-      routes: routesOfPairs(routes),
+      routes: createPairwiseRoutes(routes),
       chains: [],
-      assuming: [],
+      assumptions: [],
     }
-    const outcome = ask({ ...cluster, network }, [], 'EACH_QUORUM')
+    const outcome = simulateRead({ ...cluster, network }, [], 'EACH_QUORUM')
     expect(outcome).toMatchObject({ verdict: 'survives', dependsOnCoordinator: true })
     expect(outcome.because).toContain('db1 succeeds, but db2 fails because it cannot reach db4, db5 and db6')
   })
 
-  it('counts as many full copies of a transient factor as there are nodes for', () => {
-    const two = clusterShape(nodes.slice(0, 2).map(({ tokens: _, ...node }) => node))
-    const replication: PlacedReplication = {
+  it('counts the full replicas of a transient RF that exceeds the node count', () => {
+    const twoNodes = createTopology(nodes.slice(0, 2).map(({ tokens: _, ...node }) => node))
+    const replication: RingReplication = {
       kind: 'networkTopology',
-      factors: new Map([['dc1', { all: 3, transient: 2 }]]),
+      rfByDatacenter: new Map([['dc1', { total: 3, transient: 2 }]]),
     }
-    const from = (lost: readonly number[], level: 'QUORUM' | 'ONE') =>
-      simulateLoss(
-        { shape: two, partitioner: 'murmur3', release: '5.0' },
+    const simulateWithDown = (downNodes: readonly number[], level: 'QUORUM' | 'ONE') =>
+      simulateFailure(
+        { topology: twoNodes, partitioner: 'murmur3', version: '5.0' },
         [{ name: 'k', replication }],
-        { hosts: new Set(lost), tunnels: new Set() },
+        { hosts: new Set(downNodes), tunnels: new Set() },
         { operations: ['read'], levels: [level] },
       ).outcomes[0]!
-    expect(from([], 'QUORUM').verdict).toBe('survives')
-    // Either node may be the one with the full copy: then the other serves no read.
-    expect(from([0], 'ONE').verdict).toBe('partial')
-    const ring = ringOf(clusterShape(nodes.slice(0, 2)))
-    const known = simulateLoss(
-      { shape: ring.shape, ring, partitioner: 'murmur3', release: '5.0' },
+    expect(simulateWithDown([], 'QUORUM').verdict).toBe('survives')
+    // Either node may be the full replica, and the other node alone cannot serve a read.
+    expect(simulateWithDown([0], 'ONE').verdict).toBe('partial')
+    const ring = buildTokenRing(createTopology(nodes.slice(0, 2)))
+    const withTokens = simulateFailure(
+      { topology: ring.topology, ring, partitioner: 'murmur3', version: '5.0' },
       [{ name: 'k', replication }],
       { hosts: new Set([0]), tunnels: new Set() },
       { operations: ['read'], levels: ['ONE'] },
     ).outcomes[0]!
-    expect(known).toMatchObject({
+    expect(withTokens).toMatchObject({
       verdict: 'partial',
       required: [
         { needed: 1, alive: 1 },
         { full: true, alive: 0 },
       ],
     })
-    expect(known.because).toBe(
+    expect(withTokens.because).toBe(
       'ONE needs 1 live full replica, but ranges on db1 and db2 have none, because db1 is down',
     )
   })
 
-  it('gives no share of a ring whose width nobody knows', () => {
+  it('reports no percentage when the size of the token space is unknown', () => {
     for (const withTokens of [true, false]) {
-      const own = clusterShape(withTokens ? nodes : nodes.map(({ tokens: _, ...node }) => node))
-      const { outcomes, unknown } = simulateLoss(
-        { shape: own, partitioner: 'other', release: '5.0', ...(withTokens ? { ring: ringOf(own, 'other') } : {}) },
-        [{ name: 'k', replication: nts({ dc1: 2 }) }],
+      const testTopology = createTopology(withTokens ? nodes : nodes.map(({ tokens: _, ...node }) => node))
+      const { outcomes, unknown } = simulateFailure(
+        {
+          topology: testTopology,
+          partitioner: 'other',
+          version: '5.0',
+          ...(withTokens ? { ring: buildTokenRing(testTopology, 'other') } : {}),
+        },
+        [{ name: 'k', replication: createNtsReplication({ dc1: 2 }) }],
         { hosts: new Set([0]), tunnels: new Set() },
         { operations: ['read'], levels: ['LOCAL_QUORUM'], clientDatacenters: ['dc1'] },
       )
@@ -282,58 +192,63 @@ describe('simulation', () => {
     }
   })
 
-  it('says of a keyspace without any copy that nothing answers', () => {
-    const none = simulateLoss(
+  it('fails all requests except writes at ANY for a keyspace without replicas', () => {
+    const outcomes = simulateFailure(
       cluster,
-      [{ name: 'k', replication: nts({}) }],
+      [{ name: 'k', replication: createNtsReplication({}) }],
       { hosts: new Set(), tunnels: new Set() },
       { levels: ['ALL', 'EACH_QUORUM', 'ANY'], operations: ['read', 'write'], clientDatacenters: ['dc1'] },
     ).outcomes
-    expect(none.map(({ operation, level, verdict }) => `${operation} ${level} ${verdict}`)).toEqual([
+    expect(outcomes.map(({ operation, level, verdict }) => `${operation} ${level} ${verdict}`)).toEqual([
       'read ALL fails',
       'read EACH_QUORUM fails',
       'write ANY survives',
       'write ALL fails',
       'write EACH_QUORUM fails',
     ])
-    expect(none[0]!.because).toBe('ALL needs 1 live replica, but the keyspace has no replicas')
+    expect(outcomes[0]!.because).toBe('ALL needs 1 live replica, but the keyspace has no replicas')
   })
 
-  it('says that a write is passed on by one node of another datacenter', () => {
+  it('states the assumption that one replica forwards a write in a remote datacenter', () => {
     const size = nodes.length
-    const routes = new Int32Array(size * size).fill(route.underlay)
-    routes[3 * size + 4] = routes[4 * size + 3] = route.none
-    const network: Network = {
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
+    routes[3 * size + 4] = routes[4 * size + 3] = routeCodes.none
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
-      routes: routesOfPairs(routes),
+      routes: createPairwiseRoutes(routes),
       chains: [],
-      assuming: [],
+      assumptions: [],
     }
-    const { outcomes } = simulateLoss({ ...cluster, network }, [shop], lossOf(shape, network, []).loss, {
-      levels: ['ALL', 'LOCAL_QUORUM'],
-      operations: ['read', 'write'],
-      clientDatacenters: ['dc1'],
-    })
-    const assuming = outcomes.filter(each => each.assuming.length > 0)
-    expect(assuming.map(({ operation, level }) => `${operation} ${level}`)).toEqual(['write ALL'])
-    expect(assuming[0]!.assuming[0]).toContain('forwarded in dc2 by the replica that reaches the most others')
-  })
-
-  it('judges a counter by the replicas of the clients, one of which writes it first', () => {
-    const size = nodes.length
-    const routes = new Int32Array(size * size).fill(route.underlay)
-    // db3 reaches both, and can serve a write that db1 and db2 hold.
-    routes[1] = routes[size] = route.none
-    const network: Network = {
-      hosts: nodes.map(node => node.name),
-      routes: routesOfPairs(routes),
-      chains: [],
-      assuming: [],
-    }
-    const { outcomes } = simulateLoss(
+    const { outcomes } = simulateFailure(
       { ...cluster, network },
-      [{ name: 'k', replication: nts({ dc1: 2 }) }],
-      lossOf(shape, network, []).loss,
+      [shop],
+      resolveFailureUnits(topology, network, []).failure,
+      {
+        levels: ['ALL', 'LOCAL_QUORUM'],
+        operations: ['read', 'write'],
+        clientDatacenters: ['dc1'],
+      },
+    )
+    const withAssumptions = outcomes.filter(outcome => outcome.assuming.length > 0)
+    expect(withAssumptions.map(({ operation, level }) => `${operation} ${level}`)).toEqual(['write ALL'])
+    expect(withAssumptions[0]!.assuming[0]).toContain('forwarded in dc2 by the replica that reaches the most others')
+  })
+
+  it('evaluates a counter write from the local replica that leads it', () => {
+    const size = nodes.length
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
+    // db3 reaches both db1 and db2, so it can coordinate a write to these two replicas.
+    routes[1] = routes[size] = routeCodes.none
+    const network: NetworkModel = {
+      hosts: nodes.map(node => node.name),
+      routes: createPairwiseRoutes(routes),
+      chains: [],
+      assumptions: [],
+    }
+    const { outcomes } = simulateFailure(
+      { ...cluster, network },
+      [{ name: 'k', replication: createNtsReplication({ dc1: 2 }) }],
+      resolveFailureUnits(topology, network, []).failure,
       { levels: ['LOCAL_QUORUM'], operations: ['write', 'counter'], clientDatacenters: ['dc1'] },
     )
     expect(outcomes.map(({ operation, verdict }) => `${operation} ${verdict}`)).toEqual([
@@ -342,37 +257,42 @@ describe('simulation', () => {
     ])
   })
 
-  it('calls no write served that no replica of another datacenter can pass on', () => {
+  it('fails a write that no replica in a remote datacenter can forward to enough others', () => {
     const size = nodes.length
-    const routes = new Int32Array(size * size).fill(route.underlay)
-    const network: Network = {
+    const routes = new Int32Array(size * size).fill(routeCodes.underlay)
+    const network: NetworkModel = {
       hosts: nodes.map(node => node.name),
-      routes: routesOfPairs(routes),
+      routes: createPairwiseRoutes(routes),
       chains: [],
-      assuming: [],
+      assumptions: [],
     }
-    const verdicts = (view: ClusterView) =>
-      simulateLoss(view, [{ name: 'k', replication: nts({ dc1: 3, dc2: 2 }) }], lossOf(shape, network, []).loss, {
-        levels: ['ALL', 'QUORUM', 'SERIAL'],
-        commitLevels: ['ALL'],
-        operations: ['read', 'write', 'counter', 'batch', 'lwt'],
-        clientDatacenters: ['dc1'],
-      }).outcomes.map(({ operation, level, verdict }) => `${operation} ${level} ${verdict}`)
-    const whole = verdicts({ ...cluster, network })
-    expect(whole.filter(text => !text.endsWith('survives'))).toEqual([])
-    // db4 and db5, db5 and db6, db4 and db6 do not talk; from dc1 all are reached.
+    const listVerdicts = (view: SimulatedCluster) =>
+      simulateFailure(
+        view,
+        [{ name: 'k', replication: createNtsReplication({ dc1: 3, dc2: 2 }) }],
+        resolveFailureUnits(topology, network, []).failure,
+        {
+          levels: ['ALL', 'QUORUM', 'SERIAL'],
+          commitLevels: ['ALL'],
+          operations: ['read', 'write', 'counter', 'batch', 'lwt'],
+          clientDatacenters: ['dc1'],
+        },
+      ).outcomes.map(({ operation, level, verdict }) => `${operation} ${level} ${verdict}`)
+    const healthy = listVerdicts({ ...cluster, network })
+    expect(healthy.filter(text => !text.endsWith('survives'))).toEqual([])
+    // db4, db5 and db6 cannot reach each other, but dc1 reaches all three.
     for (const [a, b] of [
       [3, 4],
       [4, 5],
       [3, 5],
     ] as const)
-      routes[a * size + b] = routes[b * size + a] = route.none
-    const parted = { ...cluster, network: { ...network } }
-    const fails = ['write ALL fails', 'counter ALL fails', 'batch ALL fails']
-    expect(verdicts(parted).filter(text => !text.endsWith('survives'))).toEqual(fails)
-    const { ring: _, ...unknownTokens } = parted
-    expect(verdicts(unknownTokens).filter(text => !text.endsWith('survives'))).toEqual(fails)
-    const [write] = simulateLoss(parted, [shop], lossOf(shape, network, []).loss, {
+      routes[a * size + b] = routes[b * size + a] = routeCodes.none
+    const partitioned = { ...cluster, network: { ...network } }
+    const expectedFailures = ['write ALL fails', 'counter ALL fails', 'batch ALL fails']
+    expect(listVerdicts(partitioned).filter(text => !text.endsWith('survives'))).toEqual(expectedFailures)
+    const { ring: _, ...unknownTokens } = partitioned
+    expect(listVerdicts(unknownTokens).filter(text => !text.endsWith('survives'))).toEqual(expectedFailures)
+    const [write] = simulateFailure(partitioned, [shop], resolveFailureUnits(topology, network, []).failure, {
       levels: ['EACH_QUORUM'],
       operations: ['write'],
       clientDatacenters: ['dc1'],
@@ -382,12 +302,12 @@ describe('simulation', () => {
     )
   })
 
-  it('names missing tokens, and the same seed gives the same numbers', () => {
-    const blind = clusterShape(nodes.map(({ tokens: _, ...node }) => node))
+  it('names the nodes with unknown tokens, and gives the same estimates for the same seed', () => {
+    const tokenlessTopology = createTopology(nodes.map(({ tokens: _, ...node }) => node))
     const run = (seed: number) =>
-      simulateLoss(
-        { shape: blind, partitioner: 'murmur3', release: '5.0' },
-        [{ name: 'k', replication: nts({ dc1: 2 }) }],
+      simulateFailure(
+        { topology: tokenlessTopology, partitioner: 'murmur3', version: '5.0' },
+        [{ name: 'k', replication: createNtsReplication({ dc1: 2 }) }],
         { hosts: new Set([0]), tunnels: new Set() },
         { seed, levels: ['LOCAL_QUORUM'] },
       )

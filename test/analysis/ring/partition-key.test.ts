@@ -1,20 +1,22 @@
-/** Keys beyond the goldens: what is refused, other spellings, and RandomPartitioner's tokens. */
+/**
+ * Tests partition keys beyond the golden files: rejected values, alternative spellings, and RandomPartitioner tokens.
+ */
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  type KeyType,
-  keyTypes,
-  partitionKey,
-  serializeColumn,
-  tokenOfKey,
-  utf8,
+  computePartitionKeyToken,
+  encodeJavaUtf8,
+  type PartitionKeyType,
+  partitionKeyTypes,
+  serializePartitionKey,
+  serializePartitionKeyColumn,
 } from '../../../server/src/core/analysis/ring/partition-key.ts'
-import { md5, randomPartitionerToken } from '../../../server/src/core/analysis/ring/random-partitioner-token.ts'
+import { computeRandomPartitionerToken } from '../../../server/src/core/analysis/ring/random-partitioner-token.ts'
 
-const hexOf = (type: KeyType, value: string) => {
-  const column = serializeColumn({ type, value })
-  return column.kind === 'bytes' ? Buffer.from(column.bytes).toString('hex') : column.why
+const serializeToHex = (type: PartitionKeyType, value: string) => {
+  const column = serializePartitionKeyColumn({ type, value })
+  return column.kind === 'bytes' ? Buffer.from(column.bytes).toString('hex') : column.reason
 }
 
 describe('partition keys', () => {
@@ -31,7 +33,7 @@ describe('partition keys', () => {
     ['boolean', 'FALSE', '00'],
     ['float', '1.5', '3fc00000'],
   ] as const)('%s %s', (type, value, expected) => {
-    expect(hexOf(type, value)).toBe(expected)
+    expect(serializeToHex(type, value)).toBe(expected)
   })
   it.each([
     ['int', '2147483648'],
@@ -46,14 +48,17 @@ describe('partition keys', () => {
     ['ascii', 'é'],
     ['varint', '1.5'],
     ['decimal', '.'],
-  ] as const)('refuses %s %s', (type, value) => {
-    expect(tokenOfKey([{ type, value }])).toEqual({ kind: 'refused', why: `${JSON.stringify(value)} is no ${type}` })
+  ] as const)('rejects the %s value %s', (type, value) => {
+    expect(computePartitionKeyToken([{ type, value }])).toEqual({
+      kind: 'refused',
+      reason: `${JSON.stringify(value)} is not a valid ${type} value.`,
+    })
   })
-  it('answers on any text', () => {
+  it('serializes or rejects any text without throwing', () => {
     fc.assert(
-      fc.property(fc.constantFrom(...keyTypes), fc.string(), (type, value) =>
+      fc.property(fc.constantFrom(...partitionKeyTypes), fc.string(), (type, value) =>
         ['bytes', 'refused'].includes(
-          partitionKey([
+          serializePartitionKey([
             { type, value },
             { type: 'int', value: '1' },
           ]).kind,
@@ -61,28 +66,31 @@ describe('partition keys', () => {
       ),
     )
   })
-  it('encodes text as Buffer does', () => {
+  it('encodes text as UTF-8 in the same way as Buffer', () => {
     fc.assert(
-      fc.property(fc.string({ unit: 'grapheme' }), text => Buffer.from(utf8(text)).equals(Buffer.from(text, 'utf8'))),
+      fc.property(fc.string({ unit: 'grapheme' }), text =>
+        Buffer.from(encodeJavaUtf8(text)).equals(Buffer.from(text, 'utf8')),
+      ),
     )
   })
 })
 
 describe('RandomPartitioner', () => {
-  it('digests as MD5 does', () => {
+  it('derives the token from the MD5 digest of the key', () => {
     fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), bytes =>
-        Buffer.from(md5(bytes)).equals(createHash('md5').update(bytes).digest()),
-      ),
+      fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), key => {
+        const digest = BigInt.asIntN(128, BigInt(`0x${createHash('md5').update(key).digest('hex')}`))
+        expect(computeRandomPartitionerToken(key)).toBe(digest < 0n ? -digest : digest)
+      }),
     )
   })
-  it('takes the absolute value', () => {
-    expect(randomPartitionerToken(new Uint8Array())).toBe(-1n)
-    expect(tokenOfKey([{ type: 'text', value: 'key' }], 'random')).toEqual({
+  it('uses the absolute value of the digest', () => {
+    expect(computeRandomPartitionerToken(new Uint8Array())).toBe(-1n)
+    expect(computePartitionKeyToken([{ type: 'text', value: 'key' }], 'random')).toEqual({
       kind: 'token',
       token: 0x3c6e0b8a9c15224a8228b9a98ca1531dn,
     })
-    expect(randomPartitionerToken(utf8('a'))).toBe(0x0cc175b9c0f1b6a831c399e269772661n)
-    expect(randomPartitionerToken(utf8('b'))).toBe((1n << 128n) - 0x92eb5ffee6ae2fec3ad71c777531578fn)
+    expect(computeRandomPartitionerToken(encodeJavaUtf8('a'))).toBe(0x0cc175b9c0f1b6a831c399e269772661n)
+    expect(computeRandomPartitionerToken(encodeJavaUtf8('b'))).toBe((1n << 128n) - 0x92eb5ffee6ae2fec3ad71c777531578fn)
   })
 })

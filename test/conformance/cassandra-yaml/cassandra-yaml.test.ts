@@ -1,76 +1,92 @@
 /**
- * Agreement with five releases of Cassandra on what they refuse of a cassandra.yaml. The committed answers are
- * Cassandra's own.
+ * Conformance tests for cassandra.yaml validation against five versions of Cassandra. The committed results were
+ * recorded from Cassandra itself.
  */
 import { describe, expect, test } from 'vitest'
-import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { refusalsOfLoading } from '../../../server/src/core/verdicts/cassandra-yaml/load/load-settings.ts'
-import { validateStart } from '../../../server/src/core/verdicts/cassandra-yaml/start/start-validation.ts'
+import { findSettingLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
+import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/startup/validate-startup.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { fileQuestions, propertyQuestions, type Question, retryQuestions } from './questions.ts'
+import { describeCorpus } from '../../corpus-suites.ts'
+import {
+  loadCommittedFiles,
+  loadCorpusFiles,
+  loadPropertyCases,
+  loadRetryCases,
+  type RecordedCase,
+  selectFileCases,
+} from './recorded-cases.ts'
 
-/** L, S or A, as Cassandra would say. */
-function verdictOf(text: string, line: ReleaseLine): string {
+/** Returns the predicted result: L (rejected while loading), S (rejected at startup) or A (accepted). */
+function predictVerdict(text: string, series: VersionSeries): string {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text })
-  if (yaml.problems.length > 0 || refusalsOfLoading(yaml, line).length > 0) return 'L'
-  return validateStart(yaml, line).some(refusal => !refusal.later) ? 'S' : 'A'
+  if (yaml.problems.length > 0 || findSettingLoadErrors(yaml, series).length > 0) return 'L'
+  return validateStartup(yaml, series).some(error => !error.isLateCheck) ? 'S' : 'A'
 }
 
-/** Whether the product, asked as `check --isolated --cassandra` asks it, says that the file is refused. */
-function isRefusedByFindings(text: string, line: ReleaseLine): boolean {
+/** Checks whether Foretell reports the file as rejected when run like `check --isolated --cassandra`. */
+function isRejectedByFindings(text: string, series: VersionSeries): boolean {
   const workspace = createWorkspace({
     today: '2026-06-01',
     isolated: true,
-    statedRelease: { stated: true, line, candidates: [line] },
+    versionOverride: { stated: true, series, candidates: [series] },
   })
   workspace.apply({ set: [{ path: 'cassandra.yaml', text }] })
   return workspace.snapshot().findings.some(finding => finding.effect === 'refuses')
 }
 
-function disagreements(
-  questions: Iterable<Question>,
-  answer: (yaml: string) => string,
-): { readonly asked: number; readonly wrong: string[] } {
-  const wrong: string[] = []
-  let asked = 0
-  for (const { name, yaml, verdict } of questions) {
-    asked++
-    const mine = answer(yaml)
-    if (mine !== verdict && !(verdict === 'R' && mine !== 'A'))
-      wrong.push(`${name}: Cassandra ${verdict}, Foretell ${mine}`)
+function findMismatches(
+  cases: Iterable<RecordedCase>,
+  predict: (yaml: string) => string,
+): { readonly total: number; readonly mismatches: string[] } {
+  const mismatches: string[] = []
+  let total = 0
+  for (const { name, yaml, verdict } of cases) {
+    total++
+    const predicted = predict(yaml)
+    if (predicted !== verdict && !(verdict === 'R' && predicted !== 'A'))
+      mismatches.push(`${name}: Cassandra ${verdict}, Foretell ${predicted}`)
   }
-  return { asked, wrong }
+  return { total, mismatches }
 }
 
-describe.each(releaseLines)('Cassandra %s', line => {
-  test('every property with every value', () => {
-    const { asked, wrong } = disagreements(propertyQuestions(line), yaml => verdictOf(yaml, line))
-    expect(wrong).toEqual([])
-    expect(asked).toBeGreaterThan(3000)
+/** Checks both the predicted result and the findings: Foretell reports exactly the files that Cassandra rejects. */
+function expectAgreement(cases: readonly RecordedCase[], series: VersionSeries): void {
+  expect(findMismatches(cases, yaml => predictVerdict(yaml, series)).mismatches).toEqual([])
+  expect(findMismatches(cases, yaml => (isRejectedByFindings(yaml, series) ? 'R' : 'A')).mismatches).toEqual([])
+}
+
+describe.each(allVersionSeries)('Cassandra %s', series => {
+  test('agrees on every property with every test value', () => {
+    const { total, mismatches } = findMismatches(loadPropertyCases(series), yaml => predictVerdict(yaml, series))
+    expect(mismatches).toEqual([])
+    expect(total).toBeGreaterThan(3000)
   })
 
-  test('combinations of settings', () => {
-    const { asked, wrong } = disagreements(fileQuestions('combinations.jsonl', line), yaml => verdictOf(yaml, line))
-    expect(wrong).toEqual([])
-    expect(asked).toBeGreaterThan(100)
+  test('agrees on combinations of settings', () => {
+    const cases = selectFileCases(loadCommittedFiles('combinations.jsonl'), series)
+    expectAgreement(cases, series)
+    expect(cases.length).toBeGreaterThan(100)
   })
 
-  test('files of real repositories', () => {
-    const { asked, wrong } = disagreements(fileQuestions('corpus.jsonl', line), yaml => verdictOf(yaml, line))
-    expect(wrong).toEqual([])
-    expect(asked).toBeGreaterThan(30)
-  })
-
-  test('findings say so too', () => {
-    const questions = [...fileQuestions('combinations.jsonl', line), ...fileQuestions('corpus.jsonl', line)]
-    const { wrong } = disagreements(questions, yaml => (isRefusedByFindings(yaml, line) ? 'R' : 'A'))
-    expect(wrong).toEqual([])
+  test('agrees on whole files that were written for different versions', () => {
+    const cases = selectFileCases(loadCommittedFiles('whole-files.jsonl'), series)
+    expectAgreement(cases, series)
+    expect(new Set(cases.map(({ verdict }) => verdict))).toEqual(new Set(['A', 'R']))
   })
 })
 
-test('strategies of retries in 6.0', () => {
-  const { asked, wrong } = disagreements(retryQuestions(), yaml => verdictOf(yaml, '6.0'))
-  expect(wrong).toEqual([])
-  expect(asked).toBeGreaterThan(180)
+describeCorpus('files from public repositories', () => {
+  test.each(allVersionSeries)('agrees with Cassandra %s', series => {
+    const cases = selectFileCases(loadCorpusFiles(), series)
+    expectAgreement(cases, series)
+    expect(cases.length).toBeGreaterThan(30)
+  })
+})
+
+test('agrees with Cassandra 6.0 on retry strategies', () => {
+  const { total, mismatches } = findMismatches(loadRetryCases(), yaml => predictVerdict(yaml, '6.0'))
+  expect(mismatches).toEqual([])
+  expect(total).toBeGreaterThan(180)
 })

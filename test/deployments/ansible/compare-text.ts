@@ -1,58 +1,62 @@
 /**
- * A text that a reader of files makes, beside what Ansible makes of the same template on two machines whose facts and
- * secrets differ.
+ * Compares a template rendered by Foretell with Ansible's output on two machines that have different facts and secrets.
  */
 
-/** Null where Ansible fails. */
-export type MeasuredText = string | null
+/** A text that Ansible rendered, or null if Ansible failed. */
+export type RecordedText = string | null
 
-/** An open loop is one placeholder. */
-const tag = /\{%[-+]?\s*for\b[\s\S]*?\{%[-+]?\s*endfor\s*[-+]?%\}\n?|\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}/g
+/** Matches a Jinja tag. An unresolved loop counts as one placeholder. */
+const tagPattern = /\{%[-+]?\s*for\b[\s\S]*?\{%[-+]?\s*endfor\s*[-+]?%\}\n?|\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}/g
 
-/** Undefined when the two agree; else what is wrong. */
-export function differenceOf(ours: string, measured: readonly MeasuredText[]): string | undefined {
-  const isOpen = tag.test(ours)
-  tag.lastIndex = 0
-  if (measured.includes(null)) return isOpen ? undefined : 'Ansible fails, and nothing is unknown here'
-  const expression = expressionOf(ours)
-  const wrong = measured.findIndex(text => !expression.test(text!))
-  if (wrong >= 0) return `not what Ansible makes: ${JSON.stringify(measured[wrong])}`
-  // In an open branch may stand what Ansible would fail on.
+/** Describes the mismatch between Foretell's text and Ansible's, or returns undefined if they agree. */
+export function describeMismatch(rendered: string, recorded: readonly RecordedText[]): string | undefined {
+  const hasPlaceholder = tagPattern.test(rendered)
+  tagPattern.lastIndex = 0
+  if (recorded.includes(null)) return hasPlaceholder ? undefined : 'Ansible fails, and nothing is unknown here'
+  const pattern = buildPattern(rendered)
+  const mismatchIndex = recorded.findIndex(text => !pattern.test(text!))
+  if (mismatchIndex >= 0) return `not what Ansible makes: ${JSON.stringify(recorded[mismatchIndex])}`
+  // An unresolved branch may contain expressions that Ansible would fail on.
   let depth = 0
-  for (const [found] of ours.matchAll(tag)) {
-    const isEnd = /^\{%[-+]?\s*endif/.test(found)
-    if (depth === 0 && !secretsAndFacts.test(found)) return `needlessly unknown: ${found}`
+  for (const [tag] of rendered.matchAll(tagPattern)) {
+    const isEnd = /^\{%[-+]?\s*endif/.test(tag)
+    if (depth === 0 && !unknownVariablePattern.test(tag)) return `needlessly unknown: ${tag}`
     if (isEnd) depth--
-    else if (/^\{%[-+]?\s*if/.test(found)) depth++
+    else if (/^\{%[-+]?\s*if/.test(tag)) depth++
   }
   return undefined
 }
 
-/** Names of drawn repositories that only a machine or a key tells, and what may be made of them. */
-const secretsAndFacts = /v_address|v_secret|ansible_default_ipv4|\b(?:mine|one)\b|\{\{ a \}\}/
+/**
+ * Matches the variables of random repositories that depend on a machine or a vault key, and those derived from them.
+ */
+const unknownVariablePattern = /v_address|v_secret|ansible_default_ipv4|\b(?:mine|one)\b|\{\{ a \}\}/
 
-/** Placeholders are any text; branches of an open condition are one of them. */
-function expressionOf(ours: string): RegExp {
+/**
+ * Builds a regular expression in which a placeholder matches any text and an unresolved condition matches any one of
+ * its branches.
+ */
+function buildPattern(rendered: string): RegExp {
   let source = ''
-  let at = 0
-  for (const found of ours.matchAll(tag)) {
-    source += escaped(ours.slice(at, found.index))
-    at = found.index + found[0].length
-    if (found[0].startsWith('{{')) source += '([\\s\\S]*?)'
+  let offset = 0
+  for (const match of rendered.matchAll(tagPattern)) {
+    source += escapeRegExp(rendered.slice(offset, match.index))
+    offset = match.index + match[0].length
+    if (match[0].startsWith('{{')) source += '([\\s\\S]*?)'
     else {
-      // Ansible takes out the line break behind it.
-      if (ours[at] === '\n') at++
-      source += openingOf(found[0])
+      // Ansible removes the line break after a statement tag.
+      if (rendered[offset] === '\n') offset++
+      source += statementToPattern(match[0])
     }
   }
-  return new RegExp(`^${source}${escaped(ours.slice(at))}$`)
+  return new RegExp(`^${source}${escapeRegExp(rendered.slice(offset))}$`)
 }
 
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
-function openingOf(statement: string): string {
-  const word = /\{%[-+]?\s*(\w+)/.exec(statement)?.[1]
-  if (word === 'if') return '(?:'
-  if (word === 'elif' || word === 'else') return '|'
-  return word === 'endif' ? '|)' : '[\\s\\S]*?'
+function statementToPattern(statement: string): string {
+  const keyword = /\{%[-+]?\s*(\w+)/.exec(statement)?.[1]
+  if (keyword === 'if') return '(?:'
+  if (keyword === 'elif' || keyword === 'else') return '|'
+  return keyword === 'endif' ? '|)' : '[\\s\\S]*?'
 }

@@ -1,28 +1,29 @@
-/** Moving a whole workspace into a subfolder changes neither its clusters and nodes nor its findings. */
+/** Tests that moving a whole workspace into a subfolder does not change its clusters, nodes or findings. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
+import { describeFixturesAndCorpus } from '../../corpus-suites.ts'
 import { readFolder } from '../../read-corpus.ts'
 import { summarizeAtDepth } from './grouping-fixtures.ts'
 
-const forms = ['ansible', 'compose', 'kubernetes']
-const parents = [
-  'samples',
-  'test/corpus/multi-node',
-  'test/cases',
-  ...forms.map(form => `test/deployments/cases/${form}`),
-]
+const deploymentKinds = ['ansible', 'compose', 'kubernetes']
+const parents = ['samples', 'test/cases', ...deploymentKinds.map(kind => `test/deployments/cases/${kind}`)]
 const workspaces = parents.flatMap(parent =>
   readdirSync(parent, { withFileTypes: true })
     .filter(entry => entry.isDirectory())
     .map(({ name }) => (existsSync(join(parent, name, 'files')) ? join(parent, name, 'files') : join(parent, name))),
 )
 
+function expectSameAtAnyDepth(files: readonly SourceFile[]): void {
+  const atRoot = summarizeAtDepth(files, '')
+  expect(summarizeAtDepth(files, 'infra/')).toEqual(atRoot)
+  expect(summarizeAtDepth(files, 'deploy/cassandra/')).toEqual(atRoot)
+}
+
 describe('a workspace in a subfolder', () => {
-  test.each(workspaces)('%s', folder => {
-    const files = readFolder(folder)
-    const atRoot = summarizeAtDepth(files, '')
-    expect(summarizeAtDepth(files, 'infra/')).toEqual(atRoot)
-    expect(summarizeAtDepth(files, 'deploy/cassandra/')).toEqual(atRoot)
+  test.each(workspaces)('%s', folder => expectSameAtAnyDepth(readFolder(folder)))
+  describeFixturesAndCorpus('repositories', collection => {
+    test.each(collection.readRepositories())('$name', ({ files }) => expectSameAtAnyDepth(files))
   })
 })

@@ -1,11 +1,12 @@
-/** Properties files are read as java.util.Properties reads them, and every part has its place. */
+/** Tests that properties files are parsed as java.util.Properties parses them, with a span for every part. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { entryFor, parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
-import { textAt } from '../../../server/src/core/text/span.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
+import { findPropertyEntry, parseSnitchProperties } from '../../../server/src/core/syntax/properties/properties.ts'
 
-const read = (text: string, path = 'db1/cassandra-rackdc.properties') => parseProperties({ path, text }, 'rackdc')
-const pairs = (text: string) => read(text).entries.map(entry => [entry.key, entry.value])
+const parse = (text: string, path = 'db1/cassandra-rackdc.properties') =>
+  parseSnitchProperties({ path, text }, 'rackdc')
+const parsePairs = (text: string) => parse(text).entries.map(entry => [entry.key, entry.value])
 
 test.each<[string, [string, string][]]>([
   [
@@ -55,43 +56,47 @@ test.each<[string, [string, string][]]>([
   ['fe80\\:\\:1=DC1:RAC1', [['fe80::1', 'DC1:RAC1']]],
   ['fe80::1=DC1:RAC1', [['fe80', ':1=DC1:RAC1']]],
 ])('%j', (text, expected) => {
-  expect(pairs(text)).toEqual(expected)
+  expect(parsePairs(text)).toEqual(expected)
 })
 
-test('the last of two equal keys counts, and keys are case-sensitive', () => {
-  expect(entryFor(read('dc=a\nDC=b\ndc=c'), 'dc')?.value).toBe('c')
+test('the last duplicate key wins, and keys are case-sensitive', () => {
+  expect(findPropertyEntry(parse('dc=a\nDC=b\ndc=c'), 'dc')?.value).toBe('c')
 })
 
-test('a malformed escape ends the reading, as in Java, and says where', () => {
-  const parsed = read('dc=a\nrack=\\u12\nprefer_local=true')
+test('stops at a malformed escape, as Java does, and reports its span', () => {
+  const parsed = parse('dc=a\nrack=\\u12\nprefer_local=true')
   expect(parsed.entries.map(entry => entry.key)).toEqual(['dc'])
-  expect(parsed.problems.map(problem => [problem.kind, textAt(problem.span)])).toEqual([
+  expect(parsed.problems.map(problem => [problem.kind, getSpanText(problem.span)])).toEqual([
     ['properties-escape', 'rack=\\u12'],
   ])
 })
 
-test('every part has its place', () => {
-  const [dc, rack] = read('# places\n dc =  dc1 \nrack=ra\\\n  ck').entries
-  expect([textAt(dc!.keySpan), textAt(dc!.valueSpan), textAt(dc!.span)]).toEqual(['dc', 'dc1 ', 'dc =  dc1 '])
-  expect([textAt(rack!.keySpan), textAt(rack!.valueSpan)]).toEqual(['rack', 'ra\\\n  ck'])
+test('records the spans of the key, the value and the entry', () => {
+  const [dc, rack] = parse('# places\n dc =  dc1 \nrack=ra\\\n  ck').entries
+  expect([getSpanText(dc!.keySpan), getSpanText(dc!.valueSpan), getSpanText(dc!.span)]).toEqual([
+    'dc',
+    'dc1 ',
+    'dc =  dc1 ',
+  ])
+  expect([getSpanText(rack!.keySpan), getSpanText(rack!.valueSpan)]).toEqual(['rack', 'ra\\\n  ck'])
 })
 
-test('placeholders are unknown values; a whole-line expression may bring any key', () => {
-  expect(read('dc={{ dc }}\nrack=r1').entries.map(entry => entry.placeholder)).toEqual([true, false])
-  expect(read('dc={{ dc }}\nrack=r1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
-  expect(read('# {{ managed }}\ndc=dc1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
-  expect(read('{{ rackdc }}')).toMatchObject({ keysMayBeElsewhere: true })
-  expect(read('{% if x %}\ndc=a\n{% endif %}')).toMatchObject({ template: true, keysMayBeElsewhere: true })
-  expect(read('dc=a', 'cassandra-rackdc.properties.j2').template).toBe(true)
+test('treats placeholders as unknown, and a whole-line expression as possibly setting any key', () => {
+  expect(parse('dc={{ dc }}\nrack=r1').entries.map(entry => entry.placeholder)).toEqual([true, false])
+  expect(parse('dc={{ dc }}\nrack=r1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
+  expect(parse('# {{ managed }}\ndc=dc1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
+  expect(parse('{{ rackdc }}')).toMatchObject({ keysMayBeElsewhere: true })
+  expect(parse('{% if x %}\ndc=a\n{% endif %}')).toMatchObject({ template: true, keysMayBeElsewhere: true })
+  expect(parse('dc=a', 'cassandra-rackdc.properties.j2').template).toBe(true)
 })
 
-test('a merge conflict is the only thing said of its file', () => {
-  const parsed = read('dc=a\n<<<<<<< HEAD\nrack=b\n=======\nrack=c\n>>>>>>> other\n')
+test('reports only the merge conflict in a conflicted file', () => {
+  const parsed = parse('dc=a\n<<<<<<< HEAD\nrack=b\n=======\nrack=c\n>>>>>>> other\n')
   expect(parsed.entries).toEqual([])
   expect(parsed.problems.map(problem => problem.kind)).toEqual(['merge-conflict'])
 })
 
-const soup = fc.string({
+const anyText = fc.string({
   unit: fc.oneof(
     fc.constantFrom(
       '=',
@@ -117,10 +122,10 @@ const soup = fc.string({
   maxLength: 60,
 })
 
-test('any text is answered, with places inside it', () => {
+test('parses arbitrary text and keeps spans inside it', () => {
   fc.assert(
-    fc.property(soup, text => {
-      const parsed = read(text)
+    fc.property(anyText, text => {
+      const parsed = parse(text)
       for (const entry of parsed.entries)
         for (const span of [entry.span, entry.keySpan, entry.valueSpan]) {
           expect(span.start).toBeGreaterThanOrEqual(0)

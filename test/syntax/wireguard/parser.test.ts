@@ -1,18 +1,18 @@
-/** The WireGuard parser: places, merged sections, placeholders, names, and an answer to anything. */
+/** Tests the WireGuard parser: spans, merged sections, placeholders, peer names, and robustness on arbitrary text. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { knownValue } from '../../../server/src/core/source/fact.ts'
+import { getSpanText, type Span } from '../../../server/src/core/source/span.ts'
+import { looksLikeWireGuard } from '../../../server/src/core/syntax/wireguard/detection.ts'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
-import { looksLikeWireGuard } from '../../../server/src/core/syntax/wireguard/recognition.ts'
-import { knownValue } from '../../../server/src/core/text/fact.ts'
-import { type Span, textAt } from '../../../server/src/core/text/span.ts'
-import { judgeWireGuard, toolsAtLeast } from '../../../server/src/core/verdicts/wireguard/wg-setconf.ts'
+import { isWgToolsAtLeast, validateWgSetconf } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
 
 const privateKey = 'foretellExampleKeyOfDb1///////////////////A='
 const publicKey = 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8='
 const parse = (text: string, path = 'wg0.conf') => parseWireGuard({ path, text })
 
-describe('reading', () => {
-  test('sections merge, the last single value counts, lists grow', () => {
+describe('parsing', () => {
+  test('merges repeated sections, keeps the last single value and appends to lists', () => {
     const parsed = parse(
       `[Interface]\r\nListenPort = 1\r\nAddress = 10.0.0.1/24\r\n[Peer]\nPublicKey = ${publicKey}\nAllowedIPs = 10.0.0.2\nAllowedIPs=10.0.0.3/32, fd00::3\n[interface] # again\nlistenport = 2\nADDRESS = fd00::1/64\n`,
     )
@@ -24,63 +24,63 @@ describe('reading', () => {
       '10.0.0.3/32 32',
       'fd00::3 128',
     ])
-    expect(parsed.refusals).toEqual([])
+    expect(parsed.errors).toEqual([])
   })
 
-  test('secrets leave only their place', () => {
+  test('stores only the span of a secret', () => {
     const parsed = parse(
       `[Interface]\nPrivateKey = ${privateKey}\n[Peer]\nPublicKey = ${publicKey}\nPresharedKey = ${privateKey}\n`,
     )
     const secret = knownValue(parsed.interface.privateKey)!
-    expect(textAt(secret.span)).toBe(privateKey)
-    const seen = JSON.stringify(parsed, (key, value: unknown) => (key === 'file' ? undefined : value))
-    expect(seen).not.toContain(privateKey.slice(0, 12))
+    expect(getSpanText(secret.span)).toBe(privateKey)
+    const serialized = JSON.stringify(parsed, (key, value: unknown) => (key === 'file' ? undefined : value))
+    expect(serialized).not.toContain(privateKey.slice(0, 12))
   })
 
-  test('a spoiled secret is not quoted either', () => {
+  test('does not quote a malformed secret in errors', () => {
     const parsed = parse(
       `[Interface]\nPrivateKey = ${privateKey.slice(1)}\nPrivateKeys = ${privateKey}\n${privateKey}\nPrivateKey: ${privateKey}\n`,
     )
-    expect(parsed.refusals.length).toBe(4)
-    expect(
-      JSON.stringify(parsed.refusals, (key, value: unknown) => (key === 'file' ? undefined : value)),
-    ).not.toContain(privateKey.slice(1, 20))
+    expect(parsed.errors.length).toBe(4)
+    expect(JSON.stringify(parsed.errors, (key, value: unknown) => (key === 'file' ? undefined : value))).not.toContain(
+      privateKey.slice(1, 20),
+    )
   })
 
-  test('parts of an endpoint have their places, blanks or not', () => {
+  test('records the host and port spans of an endpoint, with or without spaces', () => {
     for (const text of ['192.0.2.7:51820', '192.0.2.7 : 51820', '[2001:db8::7]:51820']) {
       const endpoint = knownValue(parse(`[Peer]\nPublicKey = ${publicKey}\nEndpoint = ${text}\n`).peers[0]!.endpoint)!
-      expect(textAt(endpoint.portSpan)).toBe('51820')
-      expect(textAt(endpoint.hostSpan)).toBe(endpoint.host)
+      expect(getSpanText(endpoint.portSpan)).toBe('51820')
+      expect(getSpanText(endpoint.hostSpan)).toBe(endpoint.host)
     }
   })
 
-  test('inet_aton forms, services and cut ports are read as glibc reads them', () => {
-    const endpoint = (text: string) =>
+  test('parses inet_aton forms, service names and truncated ports as glibc does', () => {
+    const parseEndpointLine = (text: string) =>
       knownValue(parse(`[Peer]\nPublicKey = ${publicKey}\nEndpoint = ${text}\n`).peers[0]!.endpoint)
-    expect(endpoint('192.0.2:51820')).toMatchObject({ form: 'short-ipv4', address: { bits: 0xc0000002n } })
-    expect(endpoint('192.000.002.010:ntp')).toMatchObject({
+    expect(parseEndpointLine('192.0.2:51820')).toMatchObject({ form: 'short-ipv4', address: { bits: 0xc0000002n } })
+    expect(parseEndpointLine('192.000.002.010:ntp')).toMatchObject({
       address: { bits: 0xc0000208n },
       port: 123,
       portKind: 'service',
     })
-    expect(endpoint('0x7f.1:70000')).toMatchObject({ address: { bits: 0x7f000001n }, port: 4464 })
-    expect(endpoint('*:*')).toMatchObject({ form: 'any', port: 0 })
-    expect(endpoint('2001:db8::2:51820')).toMatchObject({ form: 'bare-ipv6', port: 51820 })
-    expect(endpoint('db2.example.net:51820')).toMatchObject({ form: 'name' })
-    for (const refused of ['192.0.2.256:1', '192.0.2.x:1', ':1', '192.0.2.2:2147483648', 'a..b:1', '[fe80::1%]:1'])
-      expect(endpoint(refused), refused).toBe(undefined)
+    expect(parseEndpointLine('0x7f.1:70000')).toMatchObject({ address: { bits: 0x7f000001n }, port: 4464 })
+    expect(parseEndpointLine('*:*')).toMatchObject({ form: 'any', port: 0 })
+    expect(parseEndpointLine('2001:db8::2:51820')).toMatchObject({ form: 'bare-ipv6', port: 51820 })
+    expect(parseEndpointLine('db2.example.net:51820')).toMatchObject({ form: 'name' })
+    for (const invalid of ['192.0.2.256:1', '192.0.2.x:1', ':1', '192.0.2.2:2147483648', 'a..b:1', '[fe80::1%]:1'])
+      expect(parseEndpointLine(invalid), invalid).toBe(undefined)
   })
 
-  test('wg-quick does not know a header with blanks, wg does', () => {
+  test('wg accepts a section header with spaces, but wg-quick does not', () => {
     const parsed = parse('[ Interface ]\nListenPort = 1\nAddress = 10.0.0.1/24\n')
-    expect(parsed.refusals.map(({ kind, word }) => `${kind} ${word}`)).toEqual(['spaced-section Address'])
+    expect(parsed.errors.map(({ kind, word }) => `${kind} ${word}`)).toEqual(['spaced-section Address'])
     expect(knownValue(parsed.interface.listenPort)).toBe(1)
   })
 
-  test('a hook is cut at # by old tools alone', () => {
+  test('keeps both the whole hook command and the part before # that old tools run', () => {
     const [hook] = parse('[Interface]\nPostUp = echo "a#b" # c\n').interface.hooks
-    expect(hook).toMatchObject({ command: 'echo "a', wholeCommand: 'echo "a#b" # c' })
+    expect(hook).toMatchObject({ command: 'echo "a', fullCommand: 'echo "a#b" # c' })
   })
 
   test.each([
@@ -93,45 +93,45 @@ describe('reading', () => {
     '[Insert client public key]',
     '...',
     'xxxx',
-  ])('%s is a value to be filled in', value => {
+  ])('treats %s as a placeholder', value => {
     const parsed = parse(`[Interface]\nPrivateKey = ${value}\n[Peer]\nPublicKey = ${value}\nAllowedIPs = 10.0.0.2/32\n`)
-    expect(parsed.refusals).toEqual([])
+    expect(parsed.errors).toEqual([])
     expect(parsed.peers[0]!.publicKey.kind).toBe('unknown')
   })
 
-  test('templates may leave lines out or repeat them', () => {
+  test('notes that a template may omit or repeat lines', () => {
     const parsed = parse(
       '{% for p in peers %}\n[Peer]\n# {{ p.name }}\nPublicKey = {{ p.key }}\n{% if p.host %}\nEndpoint = {{ p.host }}:51820\n{% endif %}\n{% endfor %}\n',
       'wg0.conf.j2',
     )
-    expect(parsed).toMatchObject({ template: true, linesMayBeElsewhere: true, refusals: [] })
+    expect(parsed).toMatchObject({ template: true, linesMayBeElsewhere: true, errors: [] })
   })
 
-  test('peers are named by comments, never by keys', () => {
-    const names = (comment: string) =>
+  test('takes the peer name from a comment, but never from a key', () => {
+    const readPeerName = (comment: string) =>
       parse(`[Interface]\n${comment}\n[Peer]\nPublicKey = ${publicKey}\n`).peers[0]!.name
-    expect(names('# db2')).toBe('db2')
-    expect(names('# Client: test1 (991ba03d-0052)')).toBe('test1')
-    expect(names('# Name = node.dc1')).toBe('node.dc1')
-    expect(names('# second peer of the office in Rome')).toBe(undefined)
-    expect(names(`# ${privateKey}`)).toBe(undefined)
-    expect(names(`# PrivateKey = ${privateKey}`)).toBe(undefined)
+    expect(readPeerName('# db2')).toBe('db2')
+    expect(readPeerName('# Client: test1 (991ba03d-0052)')).toBe('test1')
+    expect(readPeerName('# Name = node.dc1')).toBe('node.dc1')
+    expect(readPeerName('# second peer of the office in Rome')).toBe(undefined)
+    expect(readPeerName(`# ${privateKey}`)).toBe(undefined)
+    expect(readPeerName(`# PrivateKey = ${privateKey}`)).toBe(undefined)
   })
 
-  test('a conflict hides everything else', () => {
+  test('reports only the merge conflict in a conflicted file', () => {
     const parsed = parse('[Interface]\n<<<<<<< HEAD\nMTU = 1\n=======\nMTU = 2\n>>>>>>> x\n')
     expect(parsed.problems.map(({ kind }) => kind)).toEqual(['merge-conflict'])
-    expect(judgeWireGuard(parsed, undefined).accepted).toBe(false)
+    expect(validateWgSetconf(parsed, undefined).accepted).toBe(false)
   })
 })
 
-test('tools are compared by their numbers', () => {
-  expect(toolsAtLeast(undefined, '1.0.20250521')).toBe(false)
-  expect(toolsAtLeast('v1.0.20260223', '1.0.20250521')).toBe(true)
-  expect(toolsAtLeast('1.1', '1.0.20260223')).toBe(true)
+test('compares wireguard-tools versions numerically', () => {
+  expect(isWgToolsAtLeast(undefined, '1.0.20250521')).toBe(false)
+  expect(isWgToolsAtLeast('v1.0.20260223', '1.0.20250521')).toBe(true)
+  expect(isWgToolsAtLeast('1.1', '1.0.20260223')).toBe(true)
 })
 
-describe('recognition', () => {
+describe('file detection', () => {
   test.each([
     ['hosts/db1/wg0.conf', '', true],
     ['wg12.conf.j2', '', true],
@@ -146,8 +146,8 @@ describe('recognition', () => {
   })
 })
 
-describe('any text', () => {
-  const pieces = fc.constantFrom(
+describe('arbitrary text', () => {
+  const fragment = fc.constantFrom(
     '[Interface]',
     '[Peer]',
     '[ Peer ]',
@@ -181,28 +181,28 @@ describe('any text', () => {
   )
   const anyText = fc.oneof(
     fc.string({ unit: 'binary' }),
-    fc.array(fc.oneof(pieces, fc.string({ maxLength: 4 })), { maxLength: 60 }).map(parts => parts.join('')),
+    fc.array(fc.oneof(fragment, fc.string({ maxLength: 4 })), { maxLength: 60 }).map(parts => parts.join('')),
   )
 
-  test('is answered, with places inside it', () => {
+  test('is parsed with all spans inside the text', () => {
     fc.assert(
       fc.property(anyText, text => {
         const parsed = parse(text)
-        const inside = ({ start, end }: Span) => 0 <= start && start <= end && end <= text.length
+        const isInBounds = ({ start, end }: Span) => 0 <= start && start <= end && end <= text.length
         const spans = [
-          ...parsed.refusals.map(({ span }) => span),
+          ...parsed.errors.map(({ span }) => span),
           ...parsed.settings.flatMap(({ keySpan, valueSpan, lineSpan }) => [keySpan, valueSpan, lineSpan]),
           ...parsed.peers.flatMap(peer => [peer.header, peer.block, ...peer.allowedIps.map(({ span }) => span)]),
           ...parsed.interface.addresses.map(({ span }) => span),
           parsed.interface.insertAt,
         ]
-        expect(spans.filter(span => !inside(span))).toEqual([])
+        expect(spans.filter(span => !isInBounds(span))).toEqual([])
       }),
       { numRuns: 500 },
     )
   })
 
-  test('of one enormous line is answered, too', () => {
+  test('is parsed even with extremely long lines', () => {
     const parsed = parse(`[Peer]\nAllowedIPs = ${'10.0.0.1/32,'.repeat(100_000)}\n${'x'.repeat(2_000_000)}\n`)
     expect(parsed.longLines).toHaveLength(2)
   })

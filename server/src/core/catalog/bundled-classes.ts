@@ -1,102 +1,124 @@
 /**
- * Settings of cassandra.yaml that name a class, and which of Cassandra's own classes each of them takes: the start asks
- * which names it can make, an editor which to offer. Which classes a release brings along is in its catalogue, by role.
+ * The cassandra.yaml settings that name a class, and the bundled classes that each setting accepts.
+ *
+ * Startup validation uses them to decide which class names can be instantiated, and the editor uses them for
+ * completion. The catalog of each version lists its bundled classes by role.
  */
-import { isSince } from './release.ts'
-import type { ReleaseLine } from './releases/release-lines.ts'
-import { catalogueOf } from './settings-catalogue.ts'
+import { isSince } from './cassandra-version.ts'
+import { getSettingsCatalog } from './settings-catalog.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
-export interface ClassSetting {
-  /** The Java type that the class must be of: the catalogue lists bundled classes by it. */
+export interface ClassSettingSpec {
+  /** The Java type that the class must implement. The catalog lists bundled classes under this name. */
   readonly role: string
-  /** Where Cassandra looks for a name without a package. */
+  /** The package in which Cassandra looks up an unqualified class name. */
   readonly package: string
-  /** Releases before this one do not find a name without its package. */
-  readonly bareNameSince?: ReleaseLine
-  /** The files that Cassandra ships write the package, or a release needs it: so it is offered. */
-  readonly offeredWithPackage?: true
-  /** Bundled, yet the start cannot make them: they are abstract, or need arguments that only code has. */
-  readonly refused?: readonly string[]
-  /** The start makes them, but they serve system tables: no cluster can use them, so they are not offered. */
+  /** The first version series that resolves an unqualified class name. */
+  readonly simpleNameSince?: VersionSeries
+  /** Completion suggests the qualified name, because the default files use it or some version requires it. */
+  readonly suggestQualified?: true
+  /**
+   * Bundled classes that cannot be instantiated at startup: they are abstract, or need arguments that only code can
+   * supply.
+   */
+  readonly uninstantiable?: readonly string[]
+  /**
+   * Classes that can be instantiated but are meant for system tables. No cluster can use them, so completion omits
+   * them.
+   */
   readonly internal?: readonly string[]
 }
 
-const auth = 'org.apache.cassandra.auth.'
-const locator = 'org.apache.cassandra.locator.'
-const security = 'org.apache.cassandra.security.'
-const compressor: ClassSetting = { role: 'ICompressor', package: 'org.apache.cassandra.io.compress.' }
+const authPackage = 'org.apache.cassandra.auth.'
+const locatorPackage = 'org.apache.cassandra.locator.'
+const securityPackage = 'org.apache.cassandra.security.'
+const compressorSetting: ClassSettingSpec = { role: 'ICompressor', package: 'org.apache.cassandra.io.compress.' }
 
-const classSettings: { readonly [setting: string]: ClassSetting } = {
+const classSettings: { readonly [setting: string]: ClassSettingSpec } = {
   partitioner: {
     role: 'IPartitioner',
     package: 'org.apache.cassandra.dht.',
-    offeredWithPackage: true,
-    refused: ['LocalPartitioner'],
+    suggestQualified: true,
+    uninstantiable: ['LocalPartitioner'],
     internal: ['ReversedLongLocalPartitioner'],
   },
-  endpoint_snitch: { role: 'IEndpointSnitch', package: locator, refused: ['DynamicEndpointSnitch', 'SnitchAdapter'] },
+  endpoint_snitch: {
+    role: 'IEndpointSnitch',
+    package: locatorPackage,
+    uninstantiable: ['DynamicEndpointSnitch', 'SnitchAdapter'],
+  },
   initial_location_provider: {
     role: 'InitialLocationProvider',
-    package: locator,
-    refused: ['CloudMetadataLocationProvider', 'SnitchAdapter'],
+    package: locatorPackage,
+    uninstantiable: ['CloudMetadataLocationProvider', 'SnitchAdapter'],
   },
-  node_proximity: { role: 'NodeProximity', package: locator, refused: ['DynamicEndpointSnitch', 'SnitchAdapter'] },
-  addresses_config: { role: 'NodeAddressConfig', package: locator, refused: ['SnitchAdapter'] },
-  seed_provider: { role: 'SeedProvider', package: locator, offeredWithPackage: true },
-  authenticator: { role: 'IAuthenticator', package: auth },
-  authorizer: { role: 'IAuthorizer', package: auth },
-  role_manager: { role: 'IRoleManager', package: auth },
-  network_authorizer: { role: 'INetworkAuthorizer', package: auth },
-  cidr_authorizer: { role: 'ICIDRAuthorizer', package: auth },
+  node_proximity: {
+    role: 'NodeProximity',
+    package: locatorPackage,
+    uninstantiable: ['DynamicEndpointSnitch', 'SnitchAdapter'],
+  },
+  addresses_config: { role: 'NodeAddressConfig', package: locatorPackage, uninstantiable: ['SnitchAdapter'] },
+  seed_provider: { role: 'SeedProvider', package: locatorPackage, suggestQualified: true },
+  authenticator: { role: 'IAuthenticator', package: authPackage },
+  authorizer: { role: 'IAuthorizer', package: authPackage },
+  role_manager: { role: 'IRoleManager', package: authPackage },
+  network_authorizer: { role: 'INetworkAuthorizer', package: authPackage },
+  cidr_authorizer: { role: 'ICIDRAuthorizer', package: authPackage },
   internode_authenticator: {
     role: 'IInternodeAuthenticator',
-    package: auth,
-    bareNameSince: '5.0',
-    offeredWithPackage: true,
+    package: authPackage,
+    simpleNameSince: '5.0',
+    suggestQualified: true,
   },
-  crypto_provider: { role: 'AbstractCryptoProvider', package: security, offeredWithPackage: true },
+  crypto_provider: { role: 'AbstractCryptoProvider', package: securityPackage, suggestQualified: true },
   ssl_context_factory: {
     role: 'ISslContextFactory',
-    package: security,
-    offeredWithPackage: true,
-    refused: ['DisableSslContextFactory'],
+    package: securityPackage,
+    suggestQualified: true,
+    uninstantiable: ['DisableSslContextFactory'],
   },
-  commitlog_compression: compressor,
-  hints_compression: compressor,
+  commitlog_compression: compressorSetting,
+  hints_compression: compressorSetting,
   back_pressure_strategy: {
     role: 'BackPressureStrategy',
     package: 'org.apache.cassandra.net.',
-    offeredWithPackage: true,
+    suggestQualified: true,
   },
 }
 
-/** Settings whose few classes no role tells from others, as they are written. */
+/** The classes of settings that have no distinct role in the catalog, spelled as in cassandra.yaml. */
 const fixedClasses: { readonly [setting: string]: readonly string[] } = {
   key_provider: ['org.apache.cassandra.security.JKSKeyProvider'],
   logger: ['BinAuditLogger', 'FileAuditLogger', 'NoOpAuditLogger'],
 }
 
-/** Undefined for a setting that names no class of a role. */
-export function classSetting(setting: string): ClassSetting | undefined {
+/** Returns the class requirements of a setting, or undefined if the setting does not name a class with a role. */
+export function findClassSettingSpec(setting: string): ClassSettingSpec | undefined {
   return Object.hasOwn(classSettings, setting) ? classSettings[setting] : undefined
 }
 
-/** Simple names of the bundled classes that the start of a release makes for a setting. */
-export function classesOf(line: ReleaseLine, { role, refused }: ClassSetting): readonly string[] {
-  return (catalogueOf(line).bundled[role] ?? []).filter(name => !refused?.includes(name))
+/** Returns the simple names of the bundled classes that a version series can instantiate for a setting. */
+export function listBundledClasses(
+  series: VersionSeries,
+  { role, uninstantiable }: ClassSettingSpec,
+): readonly string[] {
+  return (getSettingsCatalog(series).bundled[role] ?? []).filter(name => !uninstantiable?.includes(name))
 }
 
-/** Whether a release finds a class by its simple name alone. */
-export function takesBareName(line: ReleaseLine, { bareNameSince }: ClassSetting): boolean {
-  return bareNameSince === undefined || isSince(line, bareNameSince)
+/** Returns whether a version series resolves a class by its simple name. */
+export function acceptsSimpleClassName(series: VersionSeries, { simpleNameSince }: ClassSettingSpec): boolean {
+  return simpleNameSince === undefined || isSince(series, simpleNameSince)
 }
 
-/** Names that an operator may choose from, as they are written; none for a setting that names no class. */
-export function offeredClasses(line: ReleaseLine, setting: string): readonly string[] {
+/**
+ * Returns the class names to suggest for a setting, spelled as in cassandra.yaml. Empty if the setting does not name a
+ * class.
+ */
+export function listSuggestedClasses(series: VersionSeries, setting: string): readonly string[] {
   if (Object.hasOwn(fixedClasses, setting)) return fixedClasses[setting]!
-  const found = classSetting(setting)
-  if (!found) return []
-  return classesOf(line, found)
-    .filter(name => !found.internal?.includes(name))
-    .map(name => (found.offeredWithPackage ? found.package + name : name))
+  const classSetting = findClassSettingSpec(setting)
+  if (!classSetting) return []
+  return listBundledClasses(series, classSetting)
+    .filter(name => !classSetting.internal?.includes(name))
+    .map(name => (classSetting.suggestQualified ? classSetting.package + name : name))
 }

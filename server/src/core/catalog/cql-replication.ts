@@ -1,14 +1,15 @@
 /**
- * What each release knows of replication: strategy classes, options, properties of keyspaces, names, default factors.
+ * Replication facts for each Cassandra version: strategy classes, options, keyspace properties, names and default
+ * replication factors.
  */
 
-import { isSince } from './release.ts'
-import type { ReleaseLine } from './releases/release-lines.ts'
+import { isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 export const locatorPackage = 'org.apache.cassandra.locator.'
 
-/** How a strategy class fares in CREATE and ALTER KEYSPACE. */
-export type StrategyFate =
+/** The status of a replication strategy class in CREATE KEYSPACE and ALTER KEYSPACE. */
+export type ReplicationStrategyStatus =
   | 'usable'
   | 'internal'
   | 'removed'
@@ -17,85 +18,94 @@ export type StrategyFate =
   | 'no-strategy'
   | 'not-found'
 
-interface StrategyFact {
-  readonly fate: StrategyFate
-  /** The fate before and from a line, where it changed. */
-  readonly from?: readonly (readonly [ReleaseLine, StrategyFate])[]
+interface StrategyHistory {
+  readonly status: ReplicationStrategyStatus
+  /** Later statuses, each with the version series from which it applies. */
+  readonly changes?: readonly (readonly [VersionSeries, ReplicationStrategyStatus])[]
 }
 
-const strategies: Readonly<Record<string, StrategyFact>> = {
-  SimpleStrategy: { fate: 'usable' },
-  NetworkTopologyStrategy: { fate: 'usable' },
-  LocalStrategy: { fate: 'internal' },
-  OldNetworkTopologyStrategy: { fate: 'usable', from: [['4.0', 'removed']] },
-  MetaStrategy: { fate: 'not-found', from: [['6.0', 'cluster-metadata']] },
+const strategies: Readonly<Record<string, StrategyHistory>> = {
+  SimpleStrategy: { status: 'usable' },
+  NetworkTopologyStrategy: { status: 'usable' },
+  LocalStrategy: { status: 'internal' },
+  OldNetworkTopologyStrategy: { status: 'usable', changes: [['4.0', 'removed']] },
+  MetaStrategy: { status: 'not-found', changes: [['6.0', 'cluster-metadata']] },
 }
 
-/** The class of that package without its name; undefined for a class of another package, of which nothing is known. */
-export function strategyName(className: string): string | undefined {
+/**
+ * Strips Cassandra's locator package from a class name. Returns undefined for a class in another package, about which
+ * nothing is known.
+ */
+export function stripLocatorPackage(className: string): string | undefined {
   if (!className.includes('.')) return className
   return className.startsWith(locatorPackage) ? className.slice(locatorPackage.length) : undefined
 }
 
 /**
- * How a class (short or full name, exact case) fares in a release; `unknown` for classes of other packages than
- * Cassandra's and Java's.
+ * Returns the status of a strategy class (simple or qualified name, case-sensitive) in a version series. The status is
+ * `unknown` for classes outside the packages of Cassandra and Java.
  */
-export function strategyFate(className: string, line: ReleaseLine): StrategyFate | 'unknown' {
-  const name = strategyName(className)
+export function getReplicationStrategyStatus(
+  className: string,
+  series: VersionSeries,
+): ReplicationStrategyStatus | 'unknown' {
+  const name = stripLocatorPackage(className)
   if (name === undefined) return /^java(?:x)?\./.test(className) ? 'no-strategy' : 'unknown'
-  const fact = Object.hasOwn(strategies, name) ? strategies[name] : undefined
-  if (!fact) return 'not-found'
-  let fate = fact.fate
-  for (const [since, later] of fact.from ?? []) if (isSince(line, since)) fate = later
-  return fate
+  const history = Object.hasOwn(strategies, name) ? strategies[name] : undefined
+  if (!history) return 'not-found'
+  let status = history.status
+  for (const [since, laterStatus] of history.changes ?? []) if (isSince(series, since)) status = laterStatus
+  return status
 }
 
-/** Class names that can be written, for completion and for "did you mean". */
+/** The strategies that users can choose, for completion and "did you mean" suggestions. */
 export const usableStrategies = ['NetworkTopologyStrategy', 'SimpleStrategy'] as const
 
-const keyspaceProperties: readonly (readonly [ReleaseLine, string])[] = [
+const keyspaceProperties: readonly (readonly [VersionSeries, string])[] = [
   ['3.11', 'replication'],
   ['3.11', 'durable_writes'],
   ['6.0', 'fast_path'],
 ]
 
-/** The properties that CREATE and ALTER KEYSPACE take. */
-export function keyspacePropertiesOf(line: ReleaseLine): readonly string[] {
-  return keyspaceProperties.filter(([since]) => isSince(line, since)).map(([, name]) => name)
+/** Returns the properties that CREATE KEYSPACE and ALTER KEYSPACE accept. */
+export function listKeyspaceProperties(series: VersionSeries): readonly string[] {
+  return keyspaceProperties.filter(([since]) => isSince(series, since)).map(([, name]) => name)
 }
 
-/** Behaviours of replication that changed, with the first line that has them. */
-const replicationSince = {
-  /** `total/transient`. */
+/** Changes in replication behavior, each with the version series that introduced it. */
+const behaviorSince = {
+  /** Transient replication, written as `total/transient`. */
   'transient-factor': '4.0',
   /** `replication_factor` in NetworkTopologyStrategy expands to the datacenters known when the statement runs. */
   'expands-replication-factor': '4.0',
-  /** Entries of 0 are dropped; before, they stay and EACH_QUORUM counts them. */
+  /** Entries with RF 0 are dropped. Earlier versions keep them, and EACH_QUORUM counts them. */
   'drops-zero-factors': '4.0',
   'refuses-unknown-datacenter': '4.0',
-  /** A missing factor becomes `default_keyspace_rf`. */
+  /** A missing replication factor defaults to `default_keyspace_rf`. */
   'default-keyspace-factor': '4.1',
   'system-auth-names-every-datacenter': '4.1',
   'refuses-bad-durable-writes': '4.0',
   'warns-of-full-repair': '4.0',
-  /** NetworkTopologyStrategy without a datacenter is refused where nothing expands. */
+  /** NetworkTopologyStrategy without a datacenter is rejected, unless a replication factor is expanded. */
   'refuses-no-datacenter': '4.0',
   'minimum-factor-guardrail': '4.1',
   'maximum-factor-guardrail': '5.0',
   'simple-strategy-guardrail': '5.0',
-} as const satisfies Record<string, ReleaseLine>
+} as const satisfies Record<string, VersionSeries>
 
-export function replicationBehaves(behaviour: keyof typeof replicationSince, line: ReleaseLine): boolean {
-  return isSince(line, replicationSince[behaviour])
+export function hasReplicationBehavior(behavior: keyof typeof behaviorSince, series: VersionSeries): boolean {
+  return isSince(series, behaviorSince[behavior])
 }
 
 export interface SystemKeyspace {
-  /** `fixed`: no statement changes it. `replicated`: ALTER may. `virtual`: answers queries, holds nothing. */
+  /**
+   * `fixed`: no statement can change the keyspace. `replicated`: ALTER can change it. `virtual`: it can be queried but
+   * stores no data.
+   */
   readonly kind: 'fixed' | 'replicated' | 'virtual'
-  readonly since: ReleaseLine
-  /** SimpleStrategy's factor at first start; 4.1+: at least `default_keyspace_rf`. */
-  readonly defaultFactor?: number
+  readonly since: VersionSeries
+  /** The SimpleStrategy replication factor at first startup. Since 4.1 it is at least `default_keyspace_rf`. */
+  readonly defaultRf?: number
 }
 
 export const systemKeyspaces: Readonly<Record<string, SystemKeyspace>> = {
@@ -104,30 +114,30 @@ export const systemKeyspaces: Readonly<Record<string, SystemKeyspace>> = {
   system_views: { kind: 'virtual', since: '4.0' },
   system_virtual_schema: { kind: 'virtual', since: '4.0' },
   system_metrics: { kind: 'virtual', since: '5.0' },
-  system_auth: { kind: 'replicated', since: '3.11', defaultFactor: 1 },
-  system_distributed: { kind: 'replicated', since: '3.11', defaultFactor: 3 },
-  system_traces: { kind: 'replicated', since: '3.11', defaultFactor: 2 },
+  system_auth: { kind: 'replicated', since: '3.11', defaultRf: 1 },
+  system_distributed: { kind: 'replicated', since: '3.11', defaultRf: 3 },
+  system_traces: { kind: 'replicated', since: '3.11', defaultRf: 2 },
   system_cluster_metadata: { kind: 'replicated', since: '6.0' },
 }
 
-/** Those whose copies an operator gives to every datacenter. */
+/** The system keyspaces that operators replicate to every datacenter. */
 export const replicatedSystemKeyspaces: readonly string[] = Object.entries(systemKeyspaces).flatMap(
-  ([name, { defaultFactor }]) => (defaultFactor === undefined ? [] : [name]),
+  ([name, { defaultRf }]) => (defaultRf === undefined ? [] : [name]),
 )
 
-export function systemKeyspaceOf(name: string, line: ReleaseLine): SystemKeyspace | undefined {
-  const fact = Object.hasOwn(systemKeyspaces, name) ? systemKeyspaces[name] : undefined
-  return fact && isSince(line, fact.since) ? fact : undefined
+export function findSystemKeyspace(name: string, series: VersionSeries): SystemKeyspace | undefined {
+  const keyspace = Object.hasOwn(systemKeyspaces, name) ? systemKeyspaces[name] : undefined
+  return keyspace && isSince(series, keyspace.since) ? keyspace : undefined
 }
 
-/** Longest name of a keyspace, in every line. */
-export const longestKeyspaceName = 48
-/** Longest factor: Java's int. */
-export const largestFactor = 2_147_483_647
+/** The maximum length of a keyspace name, in every version. */
+export const maxKeyspaceNameLength = 48
+/** The maximum replication factor, which is the largest Java int. */
+export const maxReplicationFactor = 2_147_483_647
 
-/** `durable_writes` texts, compared without case. */
-export const trueWords: ReadonlySet<string> = new Set(['true', '1', 'yes'])
-export const falseWords: ReadonlySet<string> = new Set(['false', '0', 'no'])
+/** The accepted values of `durable_writes`, compared case-insensitively. */
+export const cqlTrueValues: ReadonlySet<string> = new Set(['true', '1', 'yes'])
+export const cqlFalseValues: ReadonlySet<string> = new Set(['false', '0', 'no'])
 
-/** Seconds; gc_grace_seconds where a table does not say. */
+/** The gc_grace_seconds of a table that does not set it. */
 export const defaultGcGraceSeconds = 864_000

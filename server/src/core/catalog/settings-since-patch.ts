@@ -1,10 +1,12 @@
 /**
- * Settings that came within a line: the first patch release that has each. Read off the release tags of Apache
- * Cassandra up to February 2025; the jars of one release cannot tell.
+ * Settings that were added in a patch release, with the first patch version of each series that has them.
+ *
+ * The data comes from Apache Cassandra's release tags up to February 2025, because the jars of a single release do not
+ * contain this history.
  */
-import type { ReleaseLine } from './releases/release-lines.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
-const firstPatch: { readonly [setting: string]: { readonly [L in ReleaseLine]?: number } } = {
+const firstPatchBySetting: { readonly [setting: string]: { readonly [L in VersionSeries]?: number } } = {
   allow_extra_insecure_udfs: { '3.11': 12, '4.0': 2 },
   allow_insecure_udfs: { '3.11': 12, '4.0': 2 },
   batchlog_endpoint_strategy: { '4.0': 15, '4.1': 8, '5.0': 2 },
@@ -45,7 +47,7 @@ const firstPatch: { readonly [setting: string]: { readonly [L in ReleaseLine]?: 
   vector_type_enabled: { '5.0': 1 },
 }
 
-/** The patch level from which a line has the setting; undefined when it always had it. */
-export function firstPatchOf(line: ReleaseLine, setting: string): number | undefined {
-  return Object.hasOwn(firstPatch, setting) ? firstPatch[setting]![line] : undefined
+/** Returns the first patch version of a series that has a setting, or undefined if the series has always had it. */
+export function findFirstPatchWithSetting(series: VersionSeries, setting: string): number | undefined {
+  return Object.hasOwn(firstPatchBySetting, setting) ? firstPatchBySetting[setting]![series] : undefined
 }

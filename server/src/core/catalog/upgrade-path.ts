@@ -1,20 +1,20 @@
-/** What lies between two releases when a running cluster goes from one to the other. */
-import { isBefore, isSince } from './release.ts'
-import type { ReleaseLine } from './releases/release-lines.ts'
+/** Requirements for a rolling upgrade from one Cassandra version series to another. */
+import { isSeriesBefore, isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
 
 /**
- * A release that all nodes must reach first: 5.0 and later speak to nodes of 4.0 and later only. Undefined where the
- * way is free.
+ * Returns the series that all nodes must reach first, or undefined if a direct upgrade is possible. Cassandra 5.0 and
+ * later can only communicate with nodes of 4.0 and later.
  */
-export function stopOnTheWay(from: ReleaseLine, target: ReleaseLine): ReleaseLine | undefined {
-  return isBefore(from, '4.0') && isSince(target, '5.0') ? '4.1' : undefined
+export function findIntermediateSeries(from: VersionSeries, target: VersionSeries): VersionSeries | undefined {
+  return isSeriesBefore(from, '4.0') && isSince(target, '5.0') ? '4.1' : undefined
 }
 
 /**
- * The `storage_compatibility_mode` in which nodes of `target` write what those of `from` can read; undefined where there
- * is no such setting, or nothing to be compatible with.
+ * Returns the `storage_compatibility_mode` in which nodes of `target` write data that nodes of `from` can read.
+ * Undefined if the setting does not exist or no compatibility is needed.
  */
-export function compatibilityMode(from: ReleaseLine, target: ReleaseLine): string | undefined {
-  if (isBefore(target, '5.0') || !isBefore(from, target)) return undefined
-  return isBefore(from, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
+export function findStorageCompatibilityMode(from: VersionSeries, target: VersionSeries): string | undefined {
+  if (isSeriesBefore(target, '5.0') || !isSeriesBefore(from, target)) return undefined
+  return isSeriesBefore(from, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
 }

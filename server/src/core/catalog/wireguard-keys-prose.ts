@@ -1,154 +1,174 @@
-/** What each key of a WireGuard file is for, in our own words; by hand. */
+/** Descriptions of the keys in a WireGuard configuration file. The wording is original to this project. */
 
-export interface WireGuardKeyProse {
+export interface WireGuardKeyDoc {
   readonly key: string
   readonly section: 'Interface' | 'Peer'
-  /** Who reads it. */
+  /** The program that reads the key. */
   readonly tool: 'wg' | 'wg-quick'
-  readonly meaning: string
-  /** How a value looks. */
+  readonly description: string
+  /** An example value, or a description of one. */
   readonly example: string
-  /** May stand several times: values add up. */
-  readonly many?: boolean
+  /** The key can be repeated, and its values accumulate. */
+  readonly repeatable?: boolean
 }
 
-export const wireguardKeys: readonly WireGuardKeyProse[] = [
+export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
   {
     key: 'PrivateKey',
     section: 'Interface',
     tool: 'wg',
-    meaning:
-      'The secret half of this host’s key. Better kept out of repositories: `PostUp = wg set %i private-key FILE`.',
-    example: 'as `wg genkey` prints it',
+    description:
+      'The private key of this interface. ' +
+      'To keep it out of your repository, load it with `PostUp = wg set %i private-key FILE`.',
+    example: 'the output of `wg genkey`',
   },
   {
     key: 'ListenPort',
     section: 'Interface',
     tool: 'wg',
-    meaning:
-      'UDP port on which peers call this host. Without it a new random port at every start, which nobody’s Endpoint can name. Above 65535 it is cut to 16 bits.',
+    description:
+      'The UDP port on which this host receives packets from its peers. ' +
+      'If it is not set, the port is random at every start, so no peer can use it in an Endpoint. ' +
+      'A number above 65535 is truncated to 16 bits.',
     example: '51820',
   },
   {
     key: 'FwMark',
     section: 'Interface',
     tool: 'wg',
-    meaning: 'Mark on outgoing encrypted packets, for routing rules. `off`, decimal or `0x…`.',
+    description:
+      'A firewall mark on outgoing encrypted packets, for use in routing rules. ' +
+      'The value is `off`, a decimal number or a hexadecimal number (`0x…`).',
     example: 'off',
   },
   {
     key: 'Address',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning:
-      'Addresses of this host in the tunnel, with the bits of their network. Cassandra binds to one of them. Checked by ip(8) only when the interface comes up.',
+    description:
+      'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
+      'They are checked by ip(8) only when the interface comes up.',
     example: '10.20.1.11/24',
-    many: true,
+    repeatable: true,
   },
   {
     key: 'DNS',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning:
-      'Resolvers and search domains while the interface is up; needs resolvconf, without it the interface is removed again.',
+    description:
+      'The DNS servers and search domains to use while the interface is up. It requires resolvconf. ' +
+      'Without resolvconf, wg-quick fails and removes the interface.',
     example: '10.20.0.53',
-    many: true,
+    repeatable: true,
   },
   {
     key: 'MTU',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning:
-      'Largest packet inside the tunnel: the network’s MTU less 60, or less 80 over IPv6. Without it wg-quick takes a local link’s less 80 and cannot see the path.',
+    description:
+      'The size of the largest packet inside the tunnel. Set it to the path MTU minus 60, or minus 80 over IPv6. ' +
+      'If it is not set, wg-quick uses the MTU of a local link minus 80, because it cannot detect the path MTU.',
     example: '1420',
   },
   {
     key: 'Table',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning:
-      'Routing table for AllowedIPs. `auto`: the main one; `off`: no routes at all; a number: only that table, without a rule. Case counts.',
+    description:
+      'The routing table that gets the routes for AllowedIPs. The value is case-sensitive. ' +
+      '`auto` uses the main table, and `off` adds no routes. ' +
+      'A number puts the routes in that table only, and adds no routing rule for it.',
     example: 'auto',
   },
   {
     key: 'PreUp',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning:
-      'Command run as root before the interface is configured. Before tools 1.0.20250521 there is no interface yet.',
-    example: 'command with %i',
-    many: true,
+    description:
+      'A command that is run as root before the interface is configured. ' +
+      'With wireguard-tools older than 1.0.20250521, the interface does not exist yet at that point.',
+    example: 'a shell command, in which `%i` is the interface name',
+    repeatable: true,
   },
   {
     key: 'PostUp',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning: 'Command run as root after the interface is up. If it fails, the interface is removed.',
+    description: 'A command that is run as root after the interface is up. If it fails, the interface is removed.',
     example: 'wg set %i private-key /etc/wireguard/%i.key',
-    many: true,
+    repeatable: true,
   },
   {
     key: 'PreDown',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning: 'Command run as root before the interface goes down.',
-    example: 'command with %i',
-    many: true,
+    description: 'A command that is run as root before the interface goes down.',
+    example: 'a shell command, in which `%i` is the interface name',
+    repeatable: true,
   },
   {
     key: 'PostDown',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning: 'Command run as root after the interface is gone.',
-    example: 'command with %i',
-    many: true,
+    description: 'A command that is run as root after the interface is removed.',
+    example: 'a shell command, in which `%i` is the interface name',
+    repeatable: true,
   },
   {
     key: 'SaveConfig',
     section: 'Interface',
     tool: 'wg-quick',
-    meaning:
-      '`true`: this file is rewritten from the interface’s state when it goes down; comments and edits are lost.',
+    description:
+      'Whether wg-quick overwrites this file with the current state of the interface when it goes down. ' +
+      'With `true`, your comments and edits will be lost.',
     example: 'false',
   },
   {
     key: 'PublicKey',
     section: 'Peer',
     tool: 'wg',
-    meaning:
-      'Who the peer is: the public half of its PrivateKey. Two blocks with one key are one peer, and the later one wins.',
-    example: 'as `wg pubkey` prints it',
+    description:
+      'The public key that identifies the peer. It is derived from the PrivateKey of the peer. ' +
+      'Two [Peer] sections with the same key count as one peer, and the later section overrides the earlier one.',
+    example: 'the output of `wg pubkey`',
   },
   {
     key: 'PresharedKey',
     section: 'Peer',
     tool: 'wg',
-    meaning: 'An additional secret of this pair, equal on both sides. On one side only, no handshake completes.',
-    example: 'as `wg genpsk` prints it',
+    description:
+      'An additional secret that this host shares with the peer. It must be the same on both sides. ' +
+      'If only one side sets it, the handshake will fail.',
+    example: 'the output of `wg genpsk`',
   },
   {
     key: 'AllowedIPs',
     section: 'Peer',
     tool: 'wg',
-    meaning:
-      'Which addresses go to this peer, and from which it may send. The longest prefix wins; an equal one belongs to the last peer of the file. Without a mask /32 or /128.',
+    description:
+      'The addresses that are routed to this peer, and from which packets of this peer are accepted. ' +
+      'The longest matching prefix wins. If several peers list the same prefix, the last one in the file gets it. ' +
+      'An address without a prefix length means /32 (IPv4) or /128 (IPv6).',
     example: '10.20.1.12/32',
-    many: true,
+    repeatable: true,
   },
   {
     key: 'Endpoint',
     section: 'Peer',
     tool: 'wg',
-    meaning:
-      'Where the peer is called: address and its ListenPort. One side of a pair needs it. Names are resolved once, at start.',
+    description:
+      'The address and ListenPort at which this host contacts the peer. ' +
+      'At least one side of a tunnel needs an Endpoint. A host name is resolved only once, at startup.',
     example: '192.0.2.2:51820',
   },
   {
     key: 'PersistentKeepalive',
     section: 'Peer',
     tool: 'wg',
-    meaning:
-      'Seconds between packets that keep address translation open; 25 is below the usual 30. It also makes a restarted host call at once.',
+    description:
+      'The interval, in seconds, between keepalive packets that keep a NAT mapping open. ' +
+      'The value 25 is below the common NAT timeout of 30 seconds. ' +
+      'It also makes a restarted host contact the peer immediately.',
     example: '25',
   },
 ]

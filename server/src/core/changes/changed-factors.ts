@@ -1,24 +1,30 @@
-/** How many copies a keyspace has in each datacenter before an edit and after it. */
+/** Compares the replication factors of a keyspace between two revisions, by datacenter. */
 
-import { factorsOf } from '../model/keyspace/factors.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
-import type { Pair } from './pair-up.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
+import type { BeforeAfter } from './match-by-keys.ts'
 
-export interface ChangedFactor {
+export interface ReplicationFactorChange {
   readonly datacenter: string
-  /** 0: the keyspace leaves the datacenter out. */
+  /** 0 if the replication does not list the datacenter. */
   readonly before: number
   readonly after: number
 }
 
-/** Of keyspaces that are placed by datacenter both times; undefined for others, and where a factor is not known. */
-export function changedFactors({ before, after }: Pair<Keyspace>): readonly ChangedFactor[] | undefined {
+/**
+ * Lists the datacenters whose replication factor changed. Returns undefined unless both revisions use
+ * NetworkTopologyStrategy and all factors are known.
+ */
+export function listReplicationFactorChanges({
+  before,
+  after,
+}: BeforeAfter<Keyspace>): readonly ReplicationFactorChange[] | undefined {
   if (before === after) return []
   if (before.replication.kind !== 'network-topology' || after.replication.kind !== 'network-topology') return undefined
-  const [was, is] = [factorsOf(before), factorsOf(after)]
-  if (!was || !is) return undefined
-  return [...new Set([...was.keys(), ...is.keys()])].sort().flatMap(datacenter => {
-    const factors = { before: was.get(datacenter)?.total ?? 0, after: is.get(datacenter)?.total ?? 0 }
+  const [oldFactors, newFactors] = [getReplicationFactors(before), getReplicationFactors(after)]
+  if (!oldFactors || !newFactors) return undefined
+  return [...new Set([...oldFactors.keys(), ...newFactors.keys()])].sort().flatMap(datacenter => {
+    const factors = { before: oldFactors.get(datacenter)?.total ?? 0, after: newFactors.get(datacenter)?.total ?? 0 }
     return factors.before === factors.after ? [] : [{ datacenter, ...factors }]
   })
 }

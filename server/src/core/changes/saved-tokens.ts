@@ -1,90 +1,97 @@
 /**
- * The ring after an edit: a node that has joined keeps the tokens that it has, whatever its files ask for, and those
- * that come own theirs once they have joined.
+ * Builds the token ring that results from a change. A node that has already joined keeps its saved tokens regardless of
+ * its files, and an added node owns its configured tokens once it has joined.
  */
-import type { ClusterView } from '../analysis/failure/cluster-view.ts'
-import { clusterShape, type RingNode } from '../analysis/ring/cluster-shape.ts'
-import { type TokenRing, tokenRing } from '../analysis/ring/token-ring.ts'
+import type { SimulatedCluster } from '../analysis/failure/simulated-cluster.ts'
+import { createTopology, type RingNode } from '../analysis/ring/cluster-topology.ts'
+import { resolveTokenRing, type TokenRing } from '../analysis/ring/token-ring.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { Node } from '../model/node/node.ts'
-import { type ClusterProjection, projectCluster } from '../survival/cluster-projection.ts'
-import { memo } from '../text/memo.ts'
-import { type ChangedCluster, nodeBefore } from './comparison.ts'
+import { type ClusterAnalysisInput, getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { type ChangedCluster, findNodeInOldRevision } from './comparison.ts'
 
-/** The cluster after the edit as the analysis sees it. */
-export const viewAfter: (change: ChangedCluster) => ClusterView = memo(change => {
-  const projection = projectCluster(change.after)
-  const nodes = projection.shape.nodes.map((ringNode, at) => {
-    const before = nodeBefore(change, projection.nodes[at]!)
-    const saved = before === projection.nodes[at] ? undefined : before && ownTokens(before)
+/** Returns the new revision of the cluster as the analysis layer uses it, with the saved tokens of existing nodes. */
+export const toSimulatedClusterAfterChange: (change: ChangedCluster) => SimulatedCluster = memoize(change => {
+  const projection = getClusterAnalysisInput(change.after)
+  const nodes = projection.topology.nodes.map((ringNode, index) => {
+    const before = findNodeInOldRevision(change, projection.nodes[index]!)
+    const saved = before === projection.nodes[index] ? undefined : before && findOwnTokens(before)
     return saved && ringNode.tokenCount > 0 ? { ...ringNode, tokens: saved, tokenCount: saved.length } : ringNode
   })
-  if (nodes.every((node, at) => node === projection.shape.nodes[at])) return projection.view
-  const { ring: _, ...view } = projection.view
-  const shape = clusterShape(nodes)
-  const ring = tokenRing(shape, view.partitioner)
-  return { ...view, shape, ...(ring.kind === 'ring' ? { ring: ring.ring } : {}) }
+  if (nodes.every((node, index) => node === projection.topology.nodes[index])) return projection.simulated
+  const { ring: _, ...simulated } = projection.simulated
+  const topology = createTopology(nodes)
+  const ring = resolveTokenRing(topology, simulated.partitioner)
+  return { ...simulated, topology, ...(ring.kind === 'ring' ? { ring: ring.ring } : {}) }
 })
 
-/** An initial_token in a file of several nodes can be that of one of them at most. */
-function ownTokens({ tokens, yamlIsShared, yaml }: Node): readonly bigint[] | undefined {
+/**
+ * Returns the known tokens of a node. An initial_token in a file that several nodes share is ignored, because at most
+ * one of them can own it.
+ */
+function findOwnTokens({ tokens, yamlIsShared, yaml }: Node): readonly bigint[] | undefined {
   if (tokens.kind !== 'known' || (yamlIsShared && tokens.span?.file === yaml?.file)) return undefined
   return tokens.value
 }
 
-/** Whose data is where: rings of all nodes before and after, those that join counted as if they had. */
-export interface RingsOfData {
+/** The token rings of all nodes before and after a change. Joining nodes are treated as if they had joined. */
+export interface RingsBeforeAndAfter {
   readonly before: TokenRing
   readonly after: TokenRing
-  /** Of a node of `after`, by its place in the shape, that in `before`; -1 for a new one. */
-  readonly placeBefore: Int32Array
+  /** For each node index in the new topology, the index of the same node in the old one, or -1 for an added node. */
+  readonly previousIndexes: Int32Array
 }
 
-/** Undefined where the tokens or places of some node are not known. */
-export const ringsOfData: (change: ChangedCluster) => RingsOfData | undefined = memo(change => {
-  const was = projectCluster(change.before)
-  const is = projectCluster(change.after)
-  const isWhole = ({ nodes }: ClusterProjection, all: readonly Node[]) => nodes.length === all.length
-  if (!isWhole(was, change.before.nodes) || !isWhole(is, change.after.nodes)) return undefined
-  const before = ringOfNodes(was, node => ownTokens(node))
-  const after = ringOfNodes(is, node => {
-    const old = nodeBefore(change, node)
-    return (old && ownTokens(old)) ?? ownTokens(node)
+/** Builds both rings. Returns undefined if the tokens or the location of any node are unknown. */
+export const buildRingsBeforeAndAfter: (change: ChangedCluster) => RingsBeforeAndAfter | undefined = memoize(change => {
+  const oldProjection = getClusterAnalysisInput(change.before)
+  const newProjection = getClusterAnalysisInput(change.after)
+  const hasAllNodes = ({ nodes }: ClusterAnalysisInput, allNodes: readonly Node[]) => nodes.length === allNodes.length
+  if (!hasAllNodes(oldProjection, change.before.nodes) || !hasAllNodes(newProjection, change.after.nodes))
+    return undefined
+  const before = buildRing(oldProjection, node => findOwnTokens(node))
+  const after = buildRing(newProjection, node => {
+    const previous = findNodeInOldRevision(change, node)
+    return (previous && findOwnTokens(previous)) ?? findOwnTokens(node)
   })
   if (!before?.shares || !after?.shares || before.partitioner !== after.partitioner) return undefined
-  const places = new Map(was.nodes.map((node, at) => [node, at]))
-  const placeBefore = Int32Array.from(is.nodes, node => places.get(nodeBefore(change, node)!) ?? -1)
-  return { before, after, placeBefore }
+  const oldIndexes = new Map(oldProjection.nodes.map((node, index) => [node, index]))
+  const previousIndexes = Int32Array.from(
+    newProjection.nodes,
+    node => oldIndexes.get(findNodeInOldRevision(change, node)!) ?? -1,
+  )
+  return { before, after, previousIndexes }
 })
 
-function ringOfNodes(
-  { nodes, shape, view }: ClusterProjection,
-  tokensOf: (node: Node) => readonly bigint[] | undefined,
+function buildRing(
+  { nodes, topology, simulated }: ClusterAnalysisInput,
+  getTokens: (node: Node) => readonly bigint[] | undefined,
 ): TokenRing | undefined {
   const owners: RingNode[] = []
-  for (const [at, ringNode] of shape.nodes.entries()) {
-    const tokens = tokensOf(nodes[at]!)
+  for (const [index, ringNode] of topology.nodes.entries()) {
+    const tokens = getTokens(nodes[index]!)
     if (!tokens) return undefined
     owners.push({ ...ringNode, tokens, tokenCount: tokens.length })
   }
-  const ring = tokenRing(owners, view.partitioner)
+  const ring = resolveTokenRing(owners, simulated.partitioner)
   return ring.kind === 'ring' ? ring.ring : undefined
 }
 
-/** Whether nothing that decides where data lie, or who reaches whom, differs. */
-export function isPlacedAlike(a: ClusterView, b: ClusterView): boolean {
+/** Returns true if two clusters agree in everything that determines replica placement and reachability. */
+export function hasSameRingAndNetwork(a: SimulatedCluster, b: SimulatedCluster): boolean {
   if (a === b) return true
-  const alike = (one: RingNode, other: RingNode | undefined) =>
-    one.datacenter === other?.datacenter &&
-    one.rack === other.rack &&
-    one.tokenCount === other.tokenCount &&
-    one.coordinates === other.coordinates &&
-    (one.tokens === other.tokens || String(one.tokens) === String(other.tokens))
+  const isSameNode = (left: RingNode, right: RingNode | undefined) =>
+    left.datacenter === right?.datacenter &&
+    left.rack === right.rack &&
+    left.tokenCount === right.tokenCount &&
+    left.coordinates === right.coordinates &&
+    (left.tokens === right.tokens || String(left.tokens) === String(right.tokens))
   return (
-    a.shape.nodes.length === b.shape.nodes.length &&
-    a.shape.nodes.every((node, at) => alike(node, b.shape.nodes[at])) &&
+    a.topology.nodes.length === b.topology.nodes.length &&
+    a.topology.nodes.every((node, index) => isSameNode(node, b.topology.nodes[index])) &&
     a.partitioner === b.partitioner &&
     a.paxos === b.paxos &&
-    a.release === b.release &&
-    [...(a.joining ?? [])].join() === [...(b.joining ?? [])].join()
+    a.version === b.version &&
+    [...(a.joiningDatacenters ?? [])].join() === [...(b.joiningDatacenters ?? [])].join()
   )
 }

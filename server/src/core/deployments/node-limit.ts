@@ -1,42 +1,42 @@
 /**
- * A few lines can declare more nodes than any machine has memory for. Then none of them is made: a part of a cluster
- * would be judged for what it lacks.
+ * Limits the number of declared nodes, because a few lines can declare more nodes than fit in memory. Over the limit no
+ * nodes are created, since a partial cluster would get findings for the nodes that it lacks.
  */
-import type { Span } from '../text/span.ts'
+import type { Span } from '../source/span.ts'
 import type { DeployedNode } from './deployment.ts'
 
-export const mostDeclaredNodes = 10_000
+export const maxDeclaredNodes = 10_000
 
-/** Caught by `gatherDeployments`. */
-export class TooManyNodes extends Error {
-  /** The declaration that went over the limit. */
-  readonly at: Span
-  constructor(at: Span) {
+/** Caught by `collectDeployments`. */
+export class TooManyNodesError extends Error {
+  /** The declaration that exceeded the limit. */
+  readonly span: Span
+  constructor(span: Span) {
     super('too many nodes')
-    this.at = at
+    this.span = span
   }
 }
 
-/** As `map`, of declarations that make nodes. Throws TooManyNodes as soon as they are too many together. */
-export function mapWithinLimit<T, R>(
+/** Maps declarations that create nodes. Throws `TooManyNodesError` as soon as their total exceeds the limit. */
+export function mapOrThrowAtNodeLimit<T, R>(
   declarations: readonly T[],
   read: (declaration: T) => R,
-  nodesOf: (made: R) => readonly DeployedNode[],
+  getNodes: (result: R) => readonly DeployedNode[],
 ): R[] {
   let count = 0
   return declarations.map(declaration => {
-    const made = read(declaration)
-    const nodes = nodesOf(made)
+    const result = read(declaration)
+    const nodes = getNodes(result)
     count += nodes.length
-    if (count > mostDeclaredNodes) throw new TooManyNodes(nodes[0]!.span)
-    return made
+    if (count > maxDeclaredNodes) throw new TooManyNodesError(nodes[0]!.span)
+    return result
   })
 }
 
-/** As `mapWithinLimit`, for what has nodes or is nothing. */
-export function readWithinLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
+/** Like `mapOrThrowAtNodeLimit`, for results that have `nodes`. Undefined results are dropped. */
+export function readDeploymentsWithinNodeLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
   declarations: readonly T[],
   read: (declaration: T) => R | undefined,
 ): R[] {
-  return mapWithinLimit(declarations, read, made => made?.nodes ?? []).filter(made => made !== undefined)
+  return mapOrThrowAtNodeLimit(declarations, read, result => result?.nodes ?? []).filter(result => result !== undefined)
 }

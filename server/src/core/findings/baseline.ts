@@ -1,76 +1,83 @@
 /**
- * A baseline: findings that are known and not shown, so that only new ones fail a build. An entry is a finding's
- * identity, so lines may move, words may change and nodes may come without it. JSON: `{"version": 2, "findings": ["id",
- * …]}`, sorted.
+ * Reads, writes and applies a baseline: a list of known findings that are hidden, so that only new findings fail a
+ * build.
+ *
+ * Each entry is a finding id, so it stays valid when lines move, messages change or nodes are added. The file is JSON
+ * with sorted ids: `{"version": 2, "findings": ["id", …]}`.
  */
-import type { SourceFile } from '../text/source-file.ts'
-import { type Span, spanOf } from '../text/span.ts'
-import { matchesStars } from '../text/wildcards.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import { createSpan, type Span } from '../source/span.ts'
+import { matchesStarPattern } from '../strings/wildcards.ts'
 import type { Finding } from './finding.ts'
 
-const version = 2
+const baselineVersion = 2
 
-/** Text of a baseline that knows these findings. */
-export function writeBaseline(findings: readonly Pick<Finding, 'id'>[]): string {
+/** Returns the text of a baseline that lists these findings. */
+export function serializeBaseline(findings: readonly Pick<Finding, 'id'>[]): string {
   const ids = [...new Set(findings.map(({ id }) => id))].sort()
   const lines = ids.map(id => `\n    ${JSON.stringify(id)}`)
-  return `{\n  "version": ${version},\n  "findings": [${lines.join(',')}${lines.length === 0 ? '' : '\n  '}]\n}\n`
+  return `{\n  "version": ${baselineVersion},\n  "findings": [${lines.join(',')}${lines.length === 0 ? '' : '\n  '}]\n}\n`
 }
 
-/** Why a text is no baseline; undefined when it is one. */
-export function baselineProblem(text: string): string | undefined {
-  const read = idsOf(text)
-  return typeof read === 'string' ? read : undefined
+/** Returns the reason why a text is not a valid baseline, or undefined if it is valid. */
+export function validateBaseline(text: string): string | undefined {
+  const parsed = parseBaseline(text)
+  return parsed.ok ? undefined : parsed.error
 }
 
-/** An entry of a baseline that knows nothing any more. */
-export interface NeedlessEntry {
+/** A baseline entry that no longer matches any finding. */
+export interface UnusedBaselineEntry {
   readonly rule: string
-  readonly at: Span
+  readonly span: Span
 }
 
 /**
- * The findings that a baseline does not know, and its entries that know nothing. An unreadable baseline knows nothing.
+ * Returns the findings that the baseline does not list, and the entries that match no finding. An invalid baseline
+ * hides nothing.
  */
 export function applyBaseline<F extends Pick<Finding, 'id'>>(
   findings: readonly F[],
   baseline: SourceFile,
-): { readonly shown: readonly F[]; readonly needless: readonly NeedlessEntry[] } {
-  const ids = idsOf(baseline.text)
-  if (typeof ids === 'string') return { shown: findings, needless: [] }
-  const known = new Set(ids)
-  const found = new Set(findings.map(({ id }) => id))
-  // The star stands for the part in which the names of several nodes differ (thing-names.ts): what is left of a fault
-  // of several nodes stays known when it is that of a single one.
-  const starred = ids.filter(id => id.includes('*'))
+): { readonly shown: readonly F[]; readonly unused: readonly UnusedBaselineEntry[] } {
+  const parsed = parseBaseline(baseline.text)
+  if (!parsed.ok) return { shown: findings, unused: [] }
+  const ids = parsed.value
+  const listedIds = new Set(ids)
+  const usedIds = new Set(findings.map(({ id }) => id))
+  // A `*` stands for the part in which the names of several nodes differ (see entity-names.ts). A finding that covered
+  // several nodes therefore stays hidden when only one of them still has the problem.
+  const patterns = ids.filter(id => id.includes('*'))
   const shown = findings.filter(({ id }) => {
-    if (known.has(id)) return false
-    const wider = starred.filter(one => matchesStars(one, id))
-    for (const one of wider) found.add(one)
-    return wider.length === 0
+    if (listedIds.has(id)) return false
+    const matches = patterns.filter(pattern => matchesStarPattern(pattern, id))
+    for (const pattern of matches) usedIds.add(pattern)
+    return matches.length === 0
   })
-  const left = ids.filter(id => !found.has(id))
-  const needless = left.map(id => ({ rule: id.split(' ')[0]!, at: placeOf(baseline, id) }))
-  return { shown, needless }
+  const unusedIds = ids.filter(id => !usedIds.has(id))
+  const unused = unusedIds.map(id => ({ rule: id.split(' ')[0]!, span: locateEntry(baseline, id) }))
+  return { shown, unused }
 }
 
-function idsOf(text: string): readonly string[] | string {
+function parseBaseline(text: string): Result<readonly string[]> {
   let json: unknown
   try {
     json = JSON.parse(text)
   } catch {
-    return 'is no JSON'
+    return err('is not valid JSON')
   }
   const { version: stated, findings } = (json ?? {}) as { version?: unknown; findings?: unknown }
-  if (stated === 1) return 'is of an earlier version, which knew findings by their words: write it anew'
-  if (stated !== version || !Array.isArray(findings)) return `is no baseline of version ${version}`
-  return findings.filter(id => typeof id === 'string')
+  if (stated === 1)
+    return err('has an old format that identified findings by their messages. Create it again with --update-baseline')
+  if (stated !== baselineVersion || !Array.isArray(findings))
+    return err(`is not a baseline file (format version ${baselineVersion})`)
+  return ok(findings.filter(id => typeof id === 'string'))
 }
 
-/** Where an entry stands, as `writeBaseline` writes it; else the start of the file. */
-function placeOf(baseline: SourceFile, id: string): Span {
-  const words = JSON.stringify(id)
-  const start = baseline.text.indexOf(words)
-  if (start < 0) return spanOf(baseline, 0, Math.min(1, baseline.text.length))
-  return spanOf(baseline, start, start + words.length)
+/** Returns the span of an entry as `serializeBaseline` writes it, or else the start of the file. */
+function locateEntry(baseline: SourceFile, id: string): Span {
+  const literal = JSON.stringify(id)
+  const start = baseline.text.indexOf(literal)
+  if (start < 0) return createSpan(baseline, 0, Math.min(1, baseline.text.length))
+  return createSpan(baseline, start, start + literal.length)
 }

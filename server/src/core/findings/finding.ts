@@ -1,54 +1,62 @@
-/** A finding as every face shows it: the report of a rule with the rule's own facts beside it. */
-import type { Thing } from '../model/thing.ts'
-import type { Applicability, Certainty, Effect, Fix, Neighbourhood, RelatedPlace, Severity } from '../rules/rule.ts'
-import type { Span } from '../text/span.ts'
+/** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
+import type { Entity } from '../model/entity.ts'
+import type {
+  FindingEffect,
+  Fix,
+  FixContext,
+  RelatedLocation,
+  RuleApplicability,
+  RuleCertainty,
+  Severity,
+} from '../rules/rule.ts'
+import type { Span } from '../source/span.ts'
 
-/** Before it has a name: what one rule says of one subject. */
-export interface UnnamedFinding {
+/** What one rule reports about one subject, before findings are grouped and given ids. */
+export interface RawFinding {
   readonly rule: string
   readonly severity: Severity
-  readonly effect: Effect
-  readonly certainty: Certainty
-  readonly appliesTo?: Applicability
+  readonly effect: FindingEffect
+  readonly certainty: RuleCertainty
+  readonly appliesTo?: RuleApplicability
   readonly message: string
   readonly span: Span
-  readonly related: readonly RelatedPlace[]
-  /** What is wrong; with the rule, the finding's identity. */
-  readonly about: readonly Thing[]
-  /** What it touches besides. */
-  readonly concerns: readonly Thing[]
-  readonly fixes: (around: Neighbourhood) => readonly Fix[]
-  /** As the rule's report has it. */
+  readonly related: readonly RelatedLocation[]
+  /** The entities that have the problem. Together with the rule they determine the id of the finding. */
+  readonly entities: readonly Entity[]
+  /** Other entities that the problem affects. */
+  readonly relatedEntities: readonly Entity[]
+  readonly fixes: (context: FixContext) => readonly Fix[]
+  /** The cause, as the rule's violation states it. */
   readonly cause?: string
 }
 
-/** One place of a fault, with the words of its own. */
-export interface PlaceOfFinding extends UnnamedFinding {
+/** One occurrence of a problem, with its own span and message. */
+export interface FindingOccurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
 }
 
-export interface Finding extends PlaceOfFinding {
+export interface Finding extends FindingOccurrence {
   /**
-   * Every place of the fault, that of the finding first, each with words and fixes of its own. The fixes of the finding
-   * mend all of them.
+   * Every occurrence of the problem, starting with the finding's own. Each has its own message and fixes, while the
+   * fixes of the finding resolve all of them.
    */
-  readonly places: readonly [PlaceOfFinding, ...PlaceOfFinding[]]
+  readonly occurrences: readonly [FindingOccurrence, ...FindingOccurrence[]]
   /**
-   * The rule, what the finding is about, and a number among equals. It outlives moved lines, other words and added
-   * nodes: baselines and the fingerprints of other formats go by it.
+   * The rule id, the entity names, and a number if several findings share those. The id is stable when lines move,
+   * messages change or nodes are added. Baselines and the fingerprints of other output formats use it.
    */
   readonly id: string
-  /** `kind:path` of everything it is about or concerns, the cluster first: `node:prod/db1`. */
+  /** The `kind:path` names of all entities and related entities. A path starts with the cluster: `node:prod/db1`. */
   readonly names: () => readonly string[]
 }
 
-/** A finding as it is seen from one of its places: words, related places and fixes are those of the place. */
-export interface FindingHere extends Finding {
-  /** With the fixes that mend all places. */
-  readonly whole: Finding
+/** A finding as shown at one of its occurrences, with the message, related locations and fixes of that occurrence. */
+export interface FindingAtOccurrence extends Finding {
+  /** The complete finding, whose fixes resolve all occurrences. */
+  readonly parent: Finding
 }
 
-/** A finding once for each of its places. */
-export function placeByPlace(finding: Finding): readonly FindingHere[] {
-  return finding.places.map(place => ({ ...finding, ...place, whole: finding }))
+/** Expands a finding into one entry per occurrence. */
+export function expandOccurrences(finding: Finding): readonly FindingAtOccurrence[] {
+  return finding.occurrences.map(occurrence => ({ ...finding, ...occurrence, parent: finding }))
 }

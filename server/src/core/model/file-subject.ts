@@ -1,21 +1,21 @@
-/** What a rule about one file is shown: the parsed file and what is known of the tools that will read it. */
-import type { Release } from '../catalog/release.ts'
+/** The subject of a file rule: the parsed file, and what is known about the programs that will read it. */
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { DeclaredFile } from './declared/declared.ts'
+import type { ProjectConfigFileReference } from './project-config/project-config.ts'
 
 export interface FileSubject {
   readonly parsed: ParsedFile
-  readonly release: Release
-  /** `1.0.20210914` …; undefined when not declared: the old tools are assumed. */
+  readonly version: CassandraVersion
+  /** The version of wireguard-tools, such as `1.0.20210914`. If it is not configured, the old tools are assumed. */
   readonly wireguardTools: string | undefined
-  /** The file belongs to a Cassandra node; undefined when that is unknown (isolated). */
-  readonly isCassandraNodes: boolean | undefined
-  /** MTU of the network below tunnels, as foretell.yaml declares it. */
+  /** Whether the file belongs to a Cassandra node. Undefined if that is unknown, as with `--isolated`. */
+  readonly belongsToNode: boolean | undefined
+  /** The MTU of the underlay network, from foretell.yaml. */
   readonly underlayMtu?: number | undefined
-  /** Of a foretell.yaml: the files that it names and no host could read, each with the reason. */
-  readonly unread?: readonly UnreadFile[] | undefined
+  /** For a foretell.yaml, the files that it references and that could not be read, each with the reason. */
+  readonly unreadableFiles?: readonly UnreadableFile[] | undefined
 }
 
-export interface UnreadFile extends DeclaredFile {
-  readonly why: string
+export interface UnreadableFile extends ProjectConfigFileReference {
+  readonly reason: string
 }

@@ -1,35 +1,41 @@
 /**
- * `--isolated`: each file judged as if it were alone in an empty folder. No clusters, no meshes; facts of other files
- * are unknown.
+ * The model for `--isolated`, which checks each file as if it were alone in an empty folder. It has no clusters or
+ * meshes, and facts from other files are unknown.
  */
-import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { getEmbedding } from '../text/rendered-file.ts'
-import { buildModel, emptyModelMemory, type Model, type StatedRelease, unstatedRelease } from './build-model.ts'
-import type { Declared } from './declared/declared.ts'
-import { declaredEverywhere } from './declared/declared-folders.ts'
-import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 
-export function isolatedModel(files: readonly ParsedFile[], declared: Declared, stated: StatedRelease): Model {
-  const folders = declaredEverywhere(declared)
-  const alone = files.map(file => buildModel([file], folders, stated, emptyModelMemory()))
-  const releaseOfOthers = (path: string) => stated(path) ?? declared.release ?? unstatedRelease
-  const rendered = alone.flatMap(model => model.rendered)
+import { getEmbedding } from '../source/rendered-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { buildModel, type Model, unspecifiedVersion, type VersionOverride } from './build-model.ts'
+import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
+import { createModelCaches } from './model-caches.ts'
+import type { ProjectConfig } from './project-config/project-config.ts'
+import { createSingleProjectConfigIndex } from './project-config/project-config-index.ts'
+
+export function buildIsolatedModel(
+  files: readonly ParsedFile[],
+  config: ProjectConfig,
+  getOverride: VersionOverride,
+): Model {
+  const configs = createSingleProjectConfigIndex(config)
+  const fileModels = files.map(file => buildModel([file], configs, getOverride, createModelCaches()))
+  const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
+  const renderedFiles = fileModels.flatMap(model => model.renderedFiles)
   return {
     clusters: [],
-    nodes: alone.flatMap(model => model.nodes),
-    templates: alone.flatMap(model => model.templates),
+    nodes: fileModels.flatMap(model => model.nodes),
+    templates: fileModels.flatMap(model => model.templates),
     unusedFiles: [],
-    keyspaces: [...files, ...rendered.filter(({ file }) => getEmbedding(file))].flatMap(file =>
-      file.kind === 'cql' ? gatherKeyspaces([file], undefined, releaseOfOthers(file.file.path)) : [],
+    keyspaces: [...files, ...renderedFiles.filter(({ file }) => getEmbedding(file))].flatMap(file =>
+      file.kind === 'cql' ? gatherKeyspaces([file], undefined, getFallbackVersion(file.file.path)) : [],
     ),
     unassignedKeyspaces: [],
-    leftOutSchemas: [],
+    omittedSchemas: [],
     reportingClusters: new Map(),
     meshes: [],
-    declared: folders,
+    configs,
     deployments: [],
-    rendered,
-    foretells: [],
-    releaseOfOthers,
+    renderedFiles,
+    projects: [],
+    getFallbackVersion,
   }
 }

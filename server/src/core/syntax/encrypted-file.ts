@@ -1,13 +1,23 @@
 /**
- * Files that hold something else than they will when they are used: encrypted as a whole, or a pointer to a text that
- * is kept elsewhere. Their node or host exists; what they say is unknown.
+ * Detects files whose real content is unavailable, because they are encrypted as a whole or are pointers to content
+ * stored elsewhere.
+ *
+ * The node or host of such a file exists, but its configuration is unknown.
  */
-import { baseName, folderOf } from '../text/source-file.ts'
+import { baseName, dirName } from '../source/source-file.ts'
 
-export type Encryption = 'ansible-vault' | 'git-crypt' | 'git-lfs' | 'git-annex' | 'sops' | 'pgp' | 'age' | 'openssl'
+export type FileEncryption =
+  | 'ansible-vault'
+  | 'git-crypt'
+  | 'git-lfs'
+  | 'git-annex'
+  | 'sops'
+  | 'pgp'
+  | 'age'
+  | 'openssl'
 
-/** What each kind begins with. */
-const beginnings: readonly (readonly [Encryption, RegExp])[] = [
+/** The signature at the start of each kind of file. */
+const signatures: readonly (readonly [FileEncryption, RegExp])[] = [
   ['ansible-vault', /^\$ANSIBLE_VAULT;/],
   ['git-crypt', /^\0GITCRYPT\0/],
   ['git-lfs', /^version https:\/\/(?:git-lfs|hawser)\.github\.com\//],
@@ -18,20 +28,22 @@ const beginnings: readonly (readonly [Encryption, RegExp])[] = [
   ['openssl', /^(?:Salted__|U2FsdGVkX1)/],
 ]
 
-/** How a text is kept from being read; undefined for one that can be. Looks at its beginning only. */
-export function encryptionOf(text: string): Encryption | undefined {
+/**
+ * Returns the encryption or pointer format of a text, or undefined for plain text. Examines only the start of the text.
+ */
+export function detectFileEncryption(text: string): FileEncryption | undefined {
   if (!/^[\s\ufeff]*[$\0v/{\-aSU]/.test(text.slice(0, 100))) return undefined
-  const beginning = text.slice(0, 200).replace(/^[\s\ufeff]+/, '')
-  return beginnings.find(([, pattern]) => pattern.test(beginning))?.[0]
+  const prefix = text.slice(0, 200).replace(/^[\s\ufeff]+/, '')
+  return signatures.find(([, pattern]) => pattern.test(prefix))?.[0]
 }
 
 /**
- * Whether a file that cannot be read is surely what its name says. `cassandra.yml` among the variables of Ansible and
- * a `.conf` of any program are not.
+ * Returns whether the name of an unreadable file identifies its kind with certainty. That is not the case for
+ * `cassandra.yml` among Ansible variables, or for a `.conf` file that could belong to any program.
  */
-export function isCertainByName(path: string): boolean {
+export function isFileKindCertainFromName(path: string): boolean {
   const name = baseName(path)
   if (/\.ya?ml$/i.test(name)) return name === 'cassandra.yaml' && !/(?:^|\/)(?:\w+_vars|vars|defaults)\//.test(path)
   if (!/\.conf$/i.test(name)) return true
-  return /^wg\d+\.conf$/i.test(name) || /^(?:wireguard|wg[\w-]*)$/i.test(baseName(folderOf(path)))
+  return /^wg\d+\.conf$/i.test(name) || /^(?:wireguard|wg[\w-]*)$/i.test(baseName(dirName(path)))
 }

@@ -1,33 +1,44 @@
-/** Which parser a file gets: by its name, then by what it holds. The only place that knows names of files. */
+/**
+ * Selects the parser for a file, first by its name and then by its content. This is the only module that maps file
+ * names to file kinds.
+ */
 
-import { withoutTemplateSuffix } from '../text/placeholder.ts'
-import { baseName, type SourceFile } from '../text/source-file.ts'
+import { stripTemplateSuffix } from '../source/placeholder.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { looksLikeCql } from './cql/detection.ts'
 import { parseCql } from './cql/parser.ts'
-import { looksLikeCql } from './cql/recognition.ts'
-import { candidatePrefixLength, hasCandidateExtension, isSqlOrText, mentionsSchema } from './cql/schema-candidates.ts'
-import { isCqlScript } from './cql/script-recognition.ts'
-import { hasToDoWithNodes, mayDeclareNodes } from './declaring-file.ts'
-import { type Encryption, encryptionOf, isCertainByName } from './encrypted-file.ts'
+import {
+  hasSchemaCandidateExtension,
+  isSqlOrText,
+  maxSchemaSearchLength,
+  mentionsCqlSchema,
+} from './cql/schema-candidates.ts'
+import { isCqlScript } from './cql/script-detection.ts'
+import { mayConcernClusterOrMesh, mayDeclareNodes } from './deployment-candidates.ts'
+import { detectFileEncryption, type FileEncryption, isFileKindCertainFromName } from './encrypted-file.ts'
 import { mayBeImageScript, parseImageScript } from './image-script.ts'
+import { isOtherProgramJvmOptions } from './jvm/detection.ts'
 import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
-import { isOtherProgramsOptions } from './jvm/recognition.ts'
 import type { ParsedFile } from './parsed-file.ts'
-import { parseProperties } from './properties/properties.ts'
+import { parseSnitchProperties } from './properties/properties.ts'
 import { isVendored } from './source-code/source-role.ts'
+import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
-import { looksLikeWireGuard } from './wireguard/recognition.ts'
+import type { YamlBlockCache } from './yaml/block-cache.ts'
 import { parseCassandraYaml, parseForetellYaml } from './yaml/cassandra-yaml.ts'
-import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-recognition.ts'
-import type { KnownBlocks } from './yaml/known-blocks.ts'
+import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
 
-export { candidatePrefixLength, mentionsSchema }
+export { maxSchemaSearchLength, mentionsCqlSchema }
 
 export type FileKind = ParsedFile['kind']
 
-/** What a name alone promises; `undefined` when no reader wants such a file. Hosts read only files that are wanted. */
-export function kindByName(path: string): FileKind | undefined {
-  const name = baseName(withoutTemplateSuffix(path)).toLowerCase()
+/**
+ * Returns the kind that a file's name suggests, or undefined if no parser handles that name. Hosts read only files that
+ * are needed.
+ */
+export function detectFileKindByName(path: string): FileKind | undefined {
+  const name = baseName(stripTemplateSuffix(path)).toLowerCase()
   if (name === 'foretell.yaml' || name === 'foretell.yml') return 'foretell-yaml'
   if (/cassandra-rackdc\.properties(?:\.\d{1,3})?$/.test(name)) return 'rackdc'
   if (/cassandra-topology\.properties$/.test(name)) return 'topology'
@@ -41,27 +52,27 @@ export function kindByName(path: string): FileKind | undefined {
   return undefined
 }
 
-/** Whether a host has to read a file, by its path. */
-export function isRead(path: string): boolean {
-  return hasCandidateExtension(path) || kindByName(path) !== undefined || mayDeclareNodes(path)
+/** Returns whether a host must read a file, based on its path. */
+export function shouldReadFile(path: string): boolean {
+  return hasSchemaCandidateExtension(path) || detectFileKindByName(path) !== undefined || mayDeclareNodes(path)
 }
 
-/** Whether a file is read only because it may hold a schema. Hosts drop it unless it mentions one. */
+/** Returns whether a file is read only because it may contain a schema. Hosts discard it unless it mentions one. */
 export function isSchemaCandidate(path: string): boolean {
-  // `Dockerfile.txt` and `Dockerfile.py` are read for their own sake.
-  return hasCandidateExtension(path) && !mayBeImageScript(baseName(path))
+  // `Dockerfile.txt` and `Dockerfile.py` are read in any case, as image scripts.
+  return hasSchemaCandidateExtension(path) && !mayBeImageScript(baseName(path))
 }
 
-/** Whether a file that was read only for what it may declare has nothing to declare. */
-export function isIdle(file: SourceFile): boolean {
+/** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
+export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
-  if (isSchemaCandidate(path)) return !mentionsSchema(path, file.text)
-  const kind = kindByName(path)
+  if (isSchemaCandidate(path)) return !mentionsCqlSchema(path, file.text)
+  const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
-  return isUndecided && !hasToDoWithNodes(path, file.text)
+  return isUndecided && !mayConcernClusterOrMesh(path, file.text)
 }
 
-const namedByUse: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
+const wellKnownKinds: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
   'foretell-yaml',
   'cassandra-yaml',
   'rackdc',
@@ -71,41 +82,53 @@ const namedByUse: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
 ])
 
 /**
- * Whether a file has a name that Cassandra or WireGuard itself looks for. Such a file counts although git ignores it:
- * what holds keys is kept out of repositories on purpose, and still is what the host runs with.
+ * Returns whether a file has a name that Cassandra or WireGuard looks for.
+ *
+ * Such a file is analyzed even if git ignores it. Files with secrets are deliberately kept out of repositories, but the
+ * host still runs with them.
  */
-export function isNameOfConfiguration(path: string): boolean {
-  return namedByUse.has(kindByName(path)) || /^(?:wg\d+\.conf|\.env)$/i.test(baseName(withoutTemplateSuffix(path)))
+export function isWellKnownConfigName(path: string): boolean {
+  return (
+    wellKnownKinds.has(detectFileKindByName(path)) ||
+    /^(?:wg\d+\.conf|\.env)$/i.test(baseName(stripTemplateSuffix(path)))
+  )
 }
 
-/** Parses a file as what it is. Always answers. */
-export function parseFile(file: SourceFile, known?: KnownBlocks): ParsedFile {
-  const encryption = encryptionOf(file.text)
-  return encryption ? parseEncrypted(file, encryption) : parseReadable(file, known)
+/** Parses a file with the parser for its kind. Never fails. */
+export function parseFile(file: SourceFile, blockCache?: YamlBlockCache): ParsedFile {
+  const encryption = detectFileEncryption(file.text)
+  return encryption ? parseEncrypted(file, encryption) : parsePlainText(file, blockCache)
 }
 
-/** As a file of its name that says nothing, and may say anything. */
-function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
-  const kind = kindByName(file.path)
-  const nothing = { path: file.path, text: '' }
-  const isKnown = isCertainByName(withoutTemplateSuffix(file.path))
-  switch (isKnown ? kind : undefined) {
+/**
+ * Treats an encrypted file as an empty file of the kind that its name suggests, in which any setting may be present.
+ */
+function parseEncrypted(file: SourceFile, encryption: FileEncryption): ParsedFile {
+  const kind = detectFileKindByName(file.path)
+  const emptyFile = { path: file.path, text: '' }
+  const isNameUnambiguous = isFileKindCertainFromName(stripTemplateSuffix(file.path))
+  switch (isNameUnambiguous ? kind : undefined) {
     case 'cassandra-yaml':
-      return { ...parseCassandraYaml(nothing), file, keysMayBeElsewhere: true, encryption }
+      return { ...parseCassandraYaml(emptyFile), file, keysMayBeElsewhere: true, encryption }
     case 'rackdc':
     case 'topology':
-      return { ...parseProperties(nothing, kind as 'rackdc' | 'topology'), file, keysMayBeElsewhere: true, encryption }
+      return {
+        ...parseSnitchProperties(emptyFile, kind as 'rackdc' | 'topology'),
+        file,
+        keysMayBeElsewhere: true,
+        encryption,
+      }
     case 'wireguard': {
-      const host = parseWireGuard(nothing)
-      const unread = { ...host.interface, addressesUnknown: true }
-      return { ...host, file, interface: unread, linesMayBeElsewhere: true, encryption }
+      const parsed = parseWireGuard(emptyFile)
+      const iface = { ...parsed.interface, addressesUnknown: true }
+      return { ...parsed, file, interface: iface, linesMayBeElsewhere: true, encryption }
     }
     case 'jvm-options':
-      return { ...parseJvmOptions(nothing), file, template: true, encryption }
+      return { ...parseJvmOptions(emptyFile), file, template: true, encryption }
     case 'cassandra-env':
-      return { ...parseEnvironmentScript(nothing), file, template: true, encryption }
+      return { ...parseEnvironmentScript(emptyFile), file, template: true, encryption }
     case 'cql':
-      return { ...parseCql(nothing), file, encryption }
+      return { ...parseCql(emptyFile), file, encryption }
     case 'foretell-yaml':
       return parseForetellYaml(file)
     default:
@@ -113,21 +136,21 @@ function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
   }
 }
 
-function parseReadable(file: SourceFile, known: KnownBlocks | undefined): ParsedFile {
-  switch (kindByName(file.path)) {
+function parsePlainText(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
+  switch (detectFileKindByName(file.path)) {
     case 'foretell-yaml':
       return parseForetellYaml(file)
     case 'rackdc':
-      return parseProperties(file, 'rackdc')
+      return parseSnitchProperties(file, 'rackdc')
     case 'topology':
-      return parseProperties(file, 'topology')
+      return parseSnitchProperties(file, 'topology')
     case 'cassandra-env':
       return parseEnvironmentScript(file)
     case 'jvm-options':
-      if (!isOtherProgramsOptions(file)) return parseJvmOptions(file)
+      if (!isOtherProgramJvmOptions(file)) return parseJvmOptions(file)
       break
     case 'cassandra-yaml':
-      if (looksLikeCassandraYaml(file)) return parseCassandraYaml(file, known)
+      if (looksLikeCassandraYaml(file)) return parseCassandraYaml(file, blockCache)
       break
     case 'wireguard':
       if (looksLikeWireGuard(file.path, file.text)) return parseWireGuard(file)
@@ -147,6 +170,6 @@ function parseReadable(file: SourceFile, known: KnownBlocks | undefined): Parsed
 }
 
 function isCqlScriptByContent(file: SourceFile): boolean {
-  const path = withoutTemplateSuffix(file.path)
-  return isSqlOrText(path) && !isVendored(path) && mentionsSchema(path, file.text) && isCqlScript(file.text)
+  const path = stripTemplateSuffix(file.path)
+  return isSqlOrText(path) && !isVendored(path) && mentionsCqlSchema(path, file.text) && isCqlScript(file.text)
 }

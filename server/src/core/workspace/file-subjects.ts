@@ -1,81 +1,60 @@
-/** Every file of a model as rules about files are shown it. */
+/** Creates the subject that file rules receive for each file of a model. */
 
-import type { Release } from '../catalog/release.ts'
-import type { Model } from '../model/build-model.ts'
-import { declarationsOf } from '../model/declared/foretell-yaml.ts'
-import type { FileSubject, UnreadFile } from '../model/file-subject.ts'
-import { type Node, nodesByFile } from '../model/node/node.ts'
+import type { GenerationalCache } from '../cache/generational-cache.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import { type Model, serializeVersion } from '../model/build-model.ts'
+import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
+import { indexNodesByFile } from '../model/node/node.ts'
+import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
-const remembered = new WeakMap<ParsedFile, FileSubject>()
-
-/** A file as rules are shown it, and the node that it belongs to. */
-export interface OwnedFile {
-  readonly subject: FileSubject
-  readonly owner: Node | undefined
-}
-
 /**
- * Every file with the release and tools of the node or cluster that it belongs to; the same facts give the same subject
- * again.
+ * Pairs each file with the version and tools of the node or cluster that it belongs to. While these are unchanged the
+ * subject keeps its identity, so its findings stay memoized.
  */
-export function* fileSubjects(model: Model, files: readonly ParsedFile[], isolated: boolean): Generator<OwnedFile> {
-  const [nodesOf, templatesOf] = [nodesByFile(model.nodes), nodesByFile(model.templates)]
-  const releases = new Map<string, Release>()
+export function createFileSubjects(
+  model: Model,
+  files: readonly ParsedFile[],
+  isolated: boolean,
+  cache: GenerationalCache,
+): ReadonlyMap<ParsedFile, FileSubject> {
+  const subjects = new Map<ParsedFile, FileSubject>()
+  const [getNodes, getTemplates] = [indexNodesByFile(model.nodes), indexNodesByFile(model.templates)]
+  const schemaVersions = new Map<string, CassandraVersion>()
   for (const keyspace of model.keyspaces)
-    if (keyspace.cluster) releases.set(keyspace.statement.file.path, keyspace.release)
-  const whyUnread = new Map<string, string>()
-  for (const { file } of files) if (file.unread !== undefined) whyUnread.set(file.path, file.unread)
+    if (keyspace.cluster) schemaVersions.set(keyspace.statement.file.path, keyspace.version)
+  const readErrors = new Map<string, string>()
+  for (const { file } of files) if (file.readError !== undefined) readErrors.set(file.path, file.readError)
   for (const parsed of files) {
     const { path } = parsed.file
-    const declared = model.declared.declaredFor(path)
-    const unread = unreadFilesOf(parsed, whyUnread)
-    const underlayMtu = declared.underlayMtu?.value
-    const owner = nodesOf(path).at(-1) ?? templatesOf(path).at(-1)
-    const release = owner?.release ?? releases.get(path) ?? model.releaseOfOthers(path)
-    const wireguardTools = owner?.declared.wireguardTools ?? declared.wireguardTools
-    const isCassandraNodes = isolated ? undefined : owner !== undefined
-    const old = remembered.get(parsed)
-    if (
-      old &&
-      sameRelease(old.release, release) &&
-      old.wireguardTools === wireguardTools &&
-      old.isCassandraNodes === isCassandraNodes &&
-      old.underlayMtu === underlayMtu &&
-      whysOf(old) === whysOf({ unread })
-    ) {
-      yield { subject: old, owner }
-      continue
-    }
-    const subject: FileSubject = { parsed, release, wireguardTools, isCassandraNodes, underlayMtu, unread }
-    remembered.set(parsed, subject)
-    yield { subject, owner }
+    const config = model.configs.getConfig(path)
+    const unreadableFiles = listUnreadFiles(parsed, readErrors)
+    const underlayMtu = config.underlayMtu?.value
+    const owner = getNodes(path).at(-1) ?? getTemplates(path).at(-1)
+    const version = owner?.version ?? schemaVersions.get(path) ?? model.getFallbackVersion(path)
+    const wireguardTools = owner?.config.wireguardTools ?? config.wireguardTools
+    const belongsToNode = isolated ? undefined : owner !== undefined
+    const reasons = unreadableFiles.map(({ reason }) => reason).join()
+    const inputs = [parsed, serializeVersion(version), wireguardTools, belongsToNode, underlayMtu, reasons]
+    const create = (): FileSubject => ({ parsed, version, wireguardTools, belongsToNode, underlayMtu, unreadableFiles })
+    subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
+  cache.endGeneration()
+  return subjects
 }
 
-/** The subject of a file that is edited, where nothing that is known of it changes. */
-export function subjectWith(before: ParsedFile, after: ParsedFile): FileSubject | undefined {
-  const old = remembered.get(before)
-  if (!old || before === after) return old
-  // Their places are those of the text before.
-  if (old.unread && old.unread.length > 0) return undefined
-  const subject = { ...old, parsed: after }
-  remembered.set(after, subject)
-  return subject
+/** Returns the subject for an edited version of its file, or undefined if the subject has spans in the old text. */
+export function replaceSubjectFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
+  if (subject.parsed === parsed) return subject
+  return subject.unreadableFiles?.length ? undefined : { ...subject, parsed }
 }
 
-const noFiles: readonly UnreadFile[] = []
+const noFiles: readonly UnreadableFile[] = []
 
-function unreadFilesOf(parsed: ParsedFile, whyUnread: ReadonlyMap<string, string>): readonly UnreadFile[] {
-  if (parsed.kind !== 'foretell-yaml' || whyUnread.size === 0) return noFiles
-  return declarationsOf(parsed).files.flatMap(one => {
-    const why = whyUnread.get(one.path)
-    return why === undefined ? [] : [{ ...one, why }]
+function listUnreadFiles(parsed: ParsedFile, readErrors: ReadonlyMap<string, string>): readonly UnreadableFile[] {
+  if (parsed.kind !== 'foretell-yaml' || readErrors.size === 0) return noFiles
+  return getProjectConfig(parsed).files.flatMap(reference => {
+    const reason = readErrors.get(reference.path)
+    return reason === undefined ? [] : [{ ...reference, reason }]
   })
-}
-
-const whysOf = ({ unread = noFiles }: Pick<FileSubject, 'unread'>) => unread.map(({ why }) => why).join()
-
-function sameRelease(a: Release, b: Release): boolean {
-  return a === b || JSON.stringify(a) === JSON.stringify(b)
 }

@@ -1,20 +1,19 @@
-/** Sets aside a jvm.options that does not mention Cassandra and lies next to the configuration of another server. */
-import { isOtherServersConfiguration } from '../syntax/jvm/recognition.ts'
-import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { memo } from '../text/memo.ts'
-import { baseName, folderOf, type SourceFile } from '../text/source-file.ts'
+/** Ignores a jvm.options that does not mention Cassandra and is next to the configuration of another server. */
 
-export function withoutForeignJvmOptions(files: readonly ParsedFile[]): readonly ParsedFile[] {
-  const folders = new Set(
-    files.flatMap(({ file: { path } }) => (isOtherServersConfiguration(path) ? folderOf(path) : [])),
-  )
+import { memoize } from '../cache/memoize.ts'
+import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
+import { isOtherJvmServerConfig } from '../syntax/jvm/detection.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+
+export function ignoreForeignJvmOptions(files: readonly ParsedFile[]): readonly ParsedFile[] {
+  const folders = new Set(files.flatMap(({ file: { path } }) => (isOtherJvmServerConfig(path) ? dirName(path) : [])))
   if (folders.size === 0) return files
   const isForeign = ({ kind, file }: ParsedFile) =>
     kind === 'jvm-options' &&
-    folders.has(folderOf(file.path)) &&
+    folders.has(dirName(file.path)) &&
     baseName(file.path).startsWith('jvm.options') &&
     !/cassandra/i.test(file.text)
-  return files.map(parsed => (isForeign(parsed) ? asUnrecognized(parsed.file) : parsed))
+  return files.map(parsed => (isForeign(parsed) ? toUnrecognized(parsed.file) : parsed))
 }
 
-const asUnrecognized = memo((file: SourceFile): ParsedFile => ({ kind: 'unrecognised', file, problems: [] }))
+const toUnrecognized = memoize((file: SourceFile): ParsedFile => ({ kind: 'unrecognised', file, problems: [] }))

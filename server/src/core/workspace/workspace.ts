@@ -1,90 +1,82 @@
 /**
- * The only mutable object of the core: files go in by `apply`, a snapshot comes out. An edit makes a new SourceFile;
- * all else follows by identity.
+ * The workspace: the only mutable object in the core. `apply` changes its files, and `snapshot` returns its current
+ * state.
+ *
+ * An edit creates a new `SourceFile`. Everything derived from a file is cached by identity, so nothing else needs to be
+ * invalidated.
  */
 
-import type { Release } from '../catalog/release.ts'
-import { type Finding, type FindingHere, placeByPlace } from '../findings/finding.ts'
+import { GenerationalCache } from '../cache/generational-cache.ts'
+import { lazy, memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { runToCompletion, type Task } from '../control-flow/task.ts'
+import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
+import { buildModel, type Model, type VersionOverride } from '../model/build-model.ts'
+import { buildIsolatedModel } from '../model/isolated-model.ts'
+import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
+import { listOmittedFiles } from '../model/omitted-files.ts'
+import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
+import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import {
-  buildModel,
-  copyOfMemory,
-  emptyModelMemory,
-  type Model,
-  type ModelMemory,
-  type StatedRelease,
-} from '../model/build-model.ts'
-import type { Declared } from '../model/declared/declared.ts'
-import { type DeclaredFolders, declaredEverywhere, declaredFolders } from '../model/declared/declared-folders.ts'
-import { declarationsOf, nothingDeclared } from '../model/declared/foretell-yaml.ts'
-import { isolatedModel } from '../model/isolated-model.ts'
-import { leftOutOf } from '../model/left-out.ts'
-import { lookAt } from '../model/look-at.ts'
-import { isIdle, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
+  createProjectConfigIndex,
+  createSingleProjectConfigIndex,
+  type ProjectConfigIndex,
+} from '../model/project-config/project-config-index.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { applyEdits, type TextEdit } from '../source/text-edit.ts'
+import { compareStrings } from '../strings/compare-strings.ts'
+import { isIrrelevantFile, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
+import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
-import { type KnownBlocks, noBlocks } from '../syntax/yaml/known-blocks.ts'
-import { type Slices, withoutPause } from '../text/in-slices.ts'
-import { memo, once } from '../text/memo.ts'
-import { baseName, type SourceFile } from '../text/source-file.ts'
-import { applyEdits, type TextEdit } from '../text/text-edit.ts'
-import { isExcludedBy, namedFiles } from './declared-file.ts'
-import { withImageScripts } from './files-of-images.ts'
-import { withoutForeignJvmOptions } from './foreign-jvm-options.ts'
-import { judgeEdit, type LastPass } from './judge-edit.ts'
-import { withProvisioningScripts } from './provisioned-files.ts'
-import { type JudgedModel, judgeModel } from './run-rules.ts'
+import { type CheckedModel, checkModel } from './check-model.ts'
+import { ignoreForeignJvmOptions } from './foreign-jvm-options.ts'
+import { applyImageScripts } from './image-files.ts'
+import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
+import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
+import { applyProvisioningScripts } from './provisioned-files.ts'
 import type { Snapshot } from './snapshot.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
-export interface WorkspaceOptions {
-  /** From `--cassandra` or the editor's command; stands over everything. */
-  readonly statedRelease?: Release
-  /** Instead of it for paths that begin so: an editor has settings for each folder. */
-  readonly statedReleases?: ReadonlyMap<string, Release | undefined>
-  /** From `--config`; stands in for the foretell.yaml of the workspace. */
-  readonly foretellFile?: SourceFile
-  /** Each file judged as if it were alone in an empty folder. */
-  readonly isolated?: boolean
-  /** `YYYY-MM-DD`, given by the host: suppressions expire by it. */
-  readonly today?: string
-  /** Paths that count although foretell.yaml excludes them: files named one by one. */
-  readonly neverExcluded?: ReadonlySet<string>
-}
-
-export interface Change {
+export interface WorkspaceChange {
   readonly set?: readonly SourceFile[]
-  /** Paths. */
+  /** The paths of the files to remove. */
   readonly remove?: readonly string[]
   /** Replaces all options. */
   readonly options?: WorkspaceOptions
 }
 
 export interface Workspace {
-  apply(change: Change): void
+  apply(change: WorkspaceChange): void
   snapshot(): Snapshot
-  /** The same snapshot with all of its findings, judged in slices. */
-  judge(): Slices<Snapshot>
+  /** Returns the current snapshot after computing all its findings as a task. */
+  check(): Task<Snapshot>
   /**
-   * What edits since the last time that everything was judged change at once: findings of the edited files and of those
-   * beside them, by path. Undefined where an edit may mean more: then only a snapshot tells.
+   * Incrementally checks the edits since the last full pass. Returns the findings of the edited files and of the other
+   * files of their nodes, by path. Returns undefined if an edit may have wider effects, which only a snapshot shows.
    */
-  judgeEdits(): ReadonlyMap<string, readonly FindingHere[]> | undefined
+  checkEdits(): ReadonlyMap<string, readonly FindingAtOccurrence[]> | undefined
 }
 
-const undeclared = nothingDeclared()
+const emptyConfig = createEmptyProjectConfig()
 
-/** `isFrugal`: for a process that stays and shares its machine. It keeps the places of few files. */
-export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false): Workspace {
+/**
+ * Creates an empty workspace. `saveMemory` is for a long-running process on a shared machine: it caches the spans of
+ * only a few files.
+ */
+export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemory = false): Workspace {
   const files = new Map<string, SourceFile>()
-  const known = noBlocks(isFrugal ? 8 : 1500)
-  const memory: Memory = {
-    parse: memo(file => parseSafely(file, known)),
-    model: emptyModelMemory(),
+  const blocks = createYamlBlockCache(saveMemory ? 8 : 1500)
+  const caches: WorkspaceCaches = {
+    parse: memoize(file => parseSafely(file, blocks)),
+    model: createModelCaches(),
+    subjects: new GenerationalCache(),
   }
-  let options = initial
-  let current: JudgedSnapshot | undefined
-  const sinceLastPass = editsSinceLastPass()
+  let options = initialOptions
+  let current: CheckableSnapshot | undefined
+  const editTracker = createEditTracker()
   const snapshot = () => {
-    current ??= takeSnapshot([...files.values()], options, memory, sinceLastPass.whenJudged())
+    current ??= takeSnapshot([...files.values()], options, caches, editTracker.createPassRecorder())
     return current
   }
   return {
@@ -92,249 +84,263 @@ export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false
       for (const path of change.remove ?? []) files.delete(path)
       if (change.options) options = change.options
       for (const file of change.set ?? []) {
-        if (isIdle(file) && !options.neverExcluded?.has(file.path) && !mayBeTokenFile(file)) files.delete(file.path)
-        else {
-          files.set(file.path, file)
-          // While its text is at hand: of many files it is put together anew when it is read again.
-          lookAt(memory.parse(file))
-        }
+        if (isIrrelevantFile(file) && !options.neverExcluded?.has(file.path) && !mayBeTokenFile(file))
+          files.delete(file.path)
+        else files.set(file.path, file)
       }
       current = undefined
-      sinceLastPass.changed(change)
+      editTracker.recordChange(change)
     },
     snapshot,
-    *judge() {
-      const asked = snapshot()
-      yield* asked.judge()
-      // Few of them are asked for again, and they are most of what a large workspace weighs.
-      known.trees.forget()
-      return asked
+    *check() {
+      const target = snapshot()
+      yield* target.check()
+      // Few of these entries are needed again, and they take most of the memory of a large workspace.
+      blocks.locatedEntries.clear()
+      return target
     },
-    judgeEdits: () => sinceLastPass.judge(memory.parse),
+    checkEdits: () => editTracker.check(caches.parse),
   }
 }
 
-/** Source code, SQL or text that mentions no schema. A host need not keep it. */
-export function isUnrelatedCandidate(file: SourceFile): boolean {
-  return isSchemaCandidate(file.path) && isIdle(file)
+/** Checks whether a file is source code, SQL or text that mentions no schema. A host need not keep such a file. */
+export function isNonSchemaCandidate(file: SourceFile): boolean {
+  return isSchemaCandidate(file.path) && isIrrelevantFile(file)
 }
 
-/** foretell.yaml can name a `.txt` file. Hosts drop the ones that it does not name and that hold no schema. */
+/** foretell.yaml can reference a `.txt` file. Hosts drop the unreferenced ones that contain no schema. */
 const mayBeTokenFile = ({ path }: SourceFile): boolean => path.toLowerCase().endsWith('.txt')
 
-/** What was judged last, and what happened since. */
-function editsSinceLastPass() {
-  let last: LastPass | undefined
+/** Tracks the last full pass and the edits made since then. */
+function createEditTracker() {
+  let lastPass: FullCheckResult | undefined
   const edited = new Map<string, SourceFile>()
-  let changes = 0
+  let changeCount = 0
   return {
-    /** For a snapshot of this moment: what it says counts unless something changes before it has judged. */
-    whenJudged(): (pass: LastPass) => void {
-      const now = changes
+    /**
+     * Returns a callback that records the pass of a snapshot taken now. The pass is discarded if the workspace changes
+     * before it completes.
+     */
+    createPassRecorder(): (pass: FullCheckResult) => void {
+      const initialCount = changeCount
       return pass => {
-        if (now !== changes) return
-        last = pass
+        if (initialCount !== changeCount) return
+        lastPass = pass
         edited.clear()
       }
     },
-    changed({ set = [], remove = [], options }: Change): void {
-      changes++
-      // Files that come or go may change what any other file is.
-      if (options || remove.length > 0 || !set.every(({ path }) => last?.parsed.has(path))) last = undefined
+    recordChange({ set = [], remove = [], options }: WorkspaceChange): void {
+      changeCount++
+      // Adding or removing a file can change how any other file is interpreted.
+      if (options || remove.length > 0 || !set.every(({ path }) => lastPass?.parsed.has(path))) lastPass = undefined
       for (const file of set) edited.set(file.path, file)
     },
-    judge(parse: Memory['parse']): ReadonlyMap<string, readonly FindingHere[]> | undefined {
-      if (!last) return undefined
-      const { parsed } = last
-      return judgeEdit(
-        last,
+    check(parse: WorkspaceCaches['parse']): ReadonlyMap<string, readonly FindingAtOccurrence[]> | undefined {
+      if (!lastPass) return undefined
+      const { parsed } = lastPass
+      return checkIncrementally(
+        lastPass,
         [...edited.values()].map(file => ({ before: parsed.get(file.path)!, after: parse(file) })),
       )
     },
   }
 }
 
-/** A snapshot whose findings can be worked out in slices, before somebody reads them. */
-interface JudgedSnapshot extends Snapshot {
-  judge(): Slices<void>
+/** A snapshot whose findings can be computed as a task before they are read. */
+interface CheckableSnapshot extends Snapshot {
+  check(): Task<void>
 }
 
-interface Memory {
+interface WorkspaceCaches {
   readonly parse: (file: SourceFile) => ParsedFile
-  readonly model: ModelMemory
+  readonly model: ModelCaches
+  readonly subjects: GenerationalCache
 }
 
-function statedBy({ statedRelease, statedReleases = new Map() }: WorkspaceOptions): StatedRelease {
+function createVersionOverride({
+  versionOverride,
+  folderVersionOverrides = new Map(),
+}: WorkspaceOptions): VersionOverride {
   return path => {
-    for (const [folder, release] of statedReleases) if (path.startsWith(folder)) return release
-    return statedRelease
+    for (const [folder, version] of folderVersionOverrides) if (path.startsWith(folder)) return version
+    return versionOverride
   }
+}
+
+function indexByPath(files: readonly ParsedFile[]): ReadonlyMap<string, ParsedFile> {
+  return new Map(files.map(parsed => [parsed.file.path, parsed]))
 }
 
 function takeSnapshot(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
-  memory: Memory,
-  tellJudged: (pass: LastPass) => void,
-): JudgedSnapshot {
-  const inOrder = [...files].sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0))
-  const parsed = inOrder.map(memory.parse)
-  const config = options.foretellFile && parseForetellYaml(options.foretellFile)
-  const declared = foldersOf(parsed, config, options)
-  const present = keptFiles(parsed, declared, options)
-  const kept = options.isolated ? present : withContext(present)
-  const judged = config ? [...kept, config] : kept
+  caches: WorkspaceCaches,
+  onChecked: (pass: FullCheckResult) => void,
+): CheckableSnapshot {
+  const sorted = [...files].sort((a, b) => compareStrings(a.path, b.path))
+  const parsed = sorted.map(caches.parse)
+  const config = options.configFile && parseForetellYaml(options.configFile)
+  const configs = buildConfigIndex(parsed, config, options)
+  const included = dropExcludedFiles(parsed, configs, options)
+  const workspaceFiles = options.isolated ? included : applyFileContext(included)
+  const checkedFiles = config ? [...workspaceFiles, config] : workspaceFiles
   const model: Model = options.isolated
-    ? isolatedModel(judged, declared.declaredFor(''), statedBy(options))
-    : buildModel(judged, declared, statedBy(options), memory.model)
-  let known: JudgedModel | undefined
-  const findingsByPath = once(() => byPath(judgement().findings))
-  const findingsOf = (path: string) => findingsByPath().get(path) ?? []
-  const byPathOfFile = new Map(kept.map(parsed => [parsed.file.path, parsed]))
-  function* judge(): Slices<JudgedModel> {
-    if (known) return known
-    known = yield* judgeModel(model, judged, options)
+    ? buildIsolatedModel(checkedFiles, configs.getConfig(''), createVersionOverride(options))
+    : buildModel(checkedFiles, configs, createVersionOverride(options), caches.model)
+  let checked: CheckedModel | undefined
+  const getFindingsByPath = lazy(() => groupFindingsByPath(getChecked().findings))
+  const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
+  const filesByPath = indexByPath(workspaceFiles)
+  function* check(): Task<CheckedModel> {
+    if (checked) return checked
+    checked = yield* checkModel(model, checkedFiles, options, caches.subjects)
     yield 'sorting findings by file'
-    findingsByPath()
-    tellJudged({ model, judged: known, parsed: byPathOfFile, options, findingsOf })
-    return known
+    getFindingsByPath()
+    onChecked({ model, checked, parsed: filesByPath, options, getFileFindings })
+    return checked
   }
-  // Rules cost most of the time, and who asks only what a loss does never reads them.
-  const judgement = () => known ?? withoutPause(judge())
-  const leftOut = once(() => leftOutOf(model, kept, without(parsed, present)))
-  const byPathOfAll = once(() => new Map([...kept, ...model.rendered].map(one => [one.file.path, one])))
+  // Findings are computed lazily: rules take most of the time, and a caller that only simulates a failure never reads
+  // them.
+  const getChecked = () => checked ?? runToCompletion(check())
+  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(parsed, included)))
+  const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   return {
-    parsed: byPathOfFile,
+    parsed: filesByPath,
     clusters: model.clusters,
     nodes: model.nodes,
     templates: model.templates,
-    get leftOut() {
-      return leftOut()
+    get omitted() {
+      return getOmitted()
     },
     keyspaces: model.keyspaces,
     unassignedKeyspaces: model.unassignedKeyspaces,
     reportingClusters: model.reportingClusters,
     meshes: model.meshes,
-    declared: model.declared,
+    configs: model.configs,
     deployments: model.deployments,
-    rendered: model.rendered,
-    fileAt: path => byPathOfAll().get(path),
-    releaseOfOthers: model.releaseOfOthers,
+    renderedFiles: model.renderedFiles,
+    findFile: path => getAllFilesByPath().get(path),
+    getFallbackVersion: model.getFallbackVersion,
     get findings() {
-      return judgement().findings
+      return getChecked().findings
     },
     get suppressed() {
-      return judgement().suppressed
+      return getChecked().suppressed
     },
     get failedRules() {
-      return judgement().failedRules
+      return getChecked().failedRules
     },
     get failedFixes() {
-      return [...judgement().names.failedFixes]
+      return [...getChecked().names.failedFixes]
     },
-    findingsOf,
+    getFileFindings,
     *withEdits(edits) {
-      const after = snapshotApart(files, editedFiles(files, edits), options, memory)
-      yield* after.judge()
+      const after = takeForkedSnapshot(files, editFiles(files, edits), options, caches)
+      yield* after.check()
       return after
     },
-    withTexts: texts => snapshotApart(files, writtenFiles(files, texts), options, memory),
-    withPaths: pathAfter => snapshotApart(files, movedFiles(files, pathAfter), options, memory),
-    *judge() {
-      yield* judge()
+    withTexts: texts => takeForkedSnapshot(files, replaceTexts(files, texts), options, caches),
+    withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), options, caches),
+    *check() {
+      yield* check()
     },
   }
 }
 
 /** Revises files whose meaning depends on the files around them. */
-function withContext(files: readonly ParsedFile[]): readonly ParsedFile[] {
-  return withImageScripts(withProvisioningScripts(withoutForeignJvmOptions(files)))
+function applyFileContext(files: readonly ParsedFile[]): readonly ParsedFile[] {
+  return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(files)))
 }
 
-/** Of files that are not there: what is remembered of the others is used, and stays as it is. */
-function snapshotApart(
+/**
+ * Takes a snapshot of hypothetical files. It reuses the cached results for unchanged files without modifying the
+ * workspace's caches.
+ */
+function takeForkedSnapshot(
   before: readonly SourceFile[],
   files: readonly SourceFile[],
   options: WorkspaceOptions,
-  memory: Memory,
-): JudgedSnapshot {
-  const there = new Set(before)
-  const changed = new Set(files.flatMap(file => (there.has(file) ? [] : file.path)))
-  return takeSnapshot(files, options, { ...memory, model: copyOfMemory(memory.model, changed) }, () => undefined)
+  caches: WorkspaceCaches,
+): CheckableSnapshot {
+  const existing = new Set(before)
+  const changed = new Set(files.flatMap(file => (existing.has(file) ? [] : file.path)))
+  const fork = { ...caches, model: forkModelCaches(caches.model, changed), subjects: caches.subjects.fork() }
+  return takeSnapshot(files, options, fork, () => undefined)
 }
 
-function writtenFiles(
+function replaceTexts(
   files: readonly SourceFile[],
   texts: ReadonlyMap<string, string | undefined>,
 ): readonly SourceFile[] {
-  const written = [...texts].flatMap(([path, text]) => (text === undefined ? [] : [{ path, text }]))
-  return [...files.filter(({ path }) => !texts.has(path)), ...written]
+  const replacements = [...texts].flatMap(([path, text]) => (text === undefined ? [] : [{ path, text }]))
+  return [...files.filter(({ path }) => !texts.has(path)), ...replacements]
 }
 
-function movedFiles(files: readonly SourceFile[], pathAfter: (path: string) => string): readonly SourceFile[] {
+function moveFiles(files: readonly SourceFile[], mapPath: (path: string) => string): readonly SourceFile[] {
   return files.map(file => {
-    const path = pathAfter(file.path)
+    const path = mapPath(file.path)
     return path === file.path ? file : { ...file, path }
   })
 }
 
-function editedFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): readonly SourceFile[] {
-  const edited = new Set(edits.map(({ at }) => at.file.path))
+function editFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): readonly SourceFile[] {
+  const edited = new Set(edits.map(({ span }) => span.file.path))
   return files.map(file => (edited.has(file.path) ? { ...file, text: applyEdits(file, edits) } : file))
 }
 
-/** A reader that throws is a fault of Foretell: it costs this one file, and it is said. */
-function parseSafely(file: SourceFile, known: KnownBlocks): ParsedFile {
+/** Parses a file. An exception is a bug in Foretell: it affects only this file, and it is reported as a finding. */
+function parseSafely(file: SourceFile, blockCache: YamlBlockCache): ParsedFile {
   try {
-    return parseFile(file, known)
-  } catch (failure) {
-    return { kind: 'unrecognised', file, problems: [], failure }
+    return parseFile(file, blockCache)
+  } catch (error) {
+    return { kind: 'unrecognised', file, problems: [], error }
   }
 }
 
-/** Each foretell.yaml with what lies below it; with `--config` that one stands over all. */
-function foldersOf(
+/**
+ * Builds the index in which each foretell.yaml applies to the files below it. A file from `--config` applies to all
+ * files instead.
+ */
+function buildConfigIndex(
   files: readonly ParsedFile[],
   config: ParsedForetellYaml | undefined,
   { isolated }: WorkspaceOptions,
-): DeclaredFolders {
-  if (config) return declaredEverywhere(declarationsOf(config))
-  if (isolated) return declaredEverywhere(undeclared)
-  const own = files
+): ProjectConfigIndex {
+  if (config) return createSingleProjectConfigIndex(getProjectConfig(config))
+  if (isolated) return createSingleProjectConfigIndex(emptyConfig)
+  const candidates = files
     .filter((file): file is ParsedForetellYaml => file.kind === 'foretell-yaml')
     .filter(({ file }) => baseName(file.path) === 'foretell.yaml')
     .sort((a, b) => a.file.path.split('/').length - b.file.path.split('/').length)
-    .map(declarationsOf)
-  const counted: Declared[] = []
-  for (const one of own) if (!counted.some(above => isExcludedBy(above, one.file!.path))) counted.push(one)
-  return declaredFolders(counted, undeclared)
+    .map(getProjectConfig)
+  const effective: ProjectConfig[] = []
+  for (const candidate of candidates)
+    if (!effective.some(ancestor => isExcludedByConfig(ancestor, candidate.file!.path))) effective.push(candidate)
+  return createProjectConfigIndex(effective, emptyConfig)
 }
 
-/** Files that no foretell.yaml excludes; those that one names, and those that were named one by one, always. */
-function keptFiles(
+/**
+ * Drops the files that a foretell.yaml excludes. Files that a foretell.yaml references or that the user named
+ * individually are always kept.
+ */
+function dropExcludedFiles(
   files: readonly ParsedFile[],
-  declared: DeclaredFolders,
-  { neverExcluded, foretellFile }: WorkspaceOptions,
+  configs: ProjectConfigIndex,
+  { neverExcluded, configFile }: WorkspaceOptions,
 ): readonly ParsedFile[] {
-  if (declared.all.every(({ exclude }) => exclude.length === 0)) return files
-  const named = new Set(declared.all.flatMap(namedFiles))
+  if (configs.all.every(({ exclude }) => exclude.length === 0)) return files
+  const referenced = new Set(configs.all.flatMap(listReferencedPaths))
   return files.filter(({ file: { path } }) => {
-    if (path === declared.declaredFor(path).file?.path || neverExcluded?.has(path) || named.has(path)) return true
-    return !declared.all.some(one => isExcludedBy(one, path, foretellFile ? '' : undefined))
+    if (path === configs.getConfig(path).file?.path || neverExcluded?.has(path) || referenced.has(path)) return true
+    return !configs.all.some(config => isExcludedByConfig(config, path, configFile ? '' : undefined))
   })
 }
 
-function without<T>(all: readonly T[], some: readonly T[]): readonly T[] {
-  const gone = new Set(some)
-  return all.filter(one => !gone.has(one))
+function subtract<T>(items: readonly T[], removed: readonly T[]): readonly T[] {
+  const removedSet = new Set(removed)
+  return items.filter(item => !removedSet.has(item))
 }
 
-function byPath(findings: readonly Finding[]): ReadonlyMap<string, readonly FindingHere[]> {
-  const grouped = new Map<string, FindingHere[]>()
-  for (const finding of findings.flatMap(placeByPlace)) {
-    const there = grouped.get(finding.span.file.path)
-    if (there) there.push(finding)
-    else grouped.set(finding.span.file.path, [finding])
-  }
-  return grouped
+function groupFindingsByPath(findings: readonly Finding[]): ReadonlyMap<string, readonly FindingAtOccurrence[]> {
+  return groupBy(findings.flatMap(expandOccurrences), finding => finding.span.file.path)
 }

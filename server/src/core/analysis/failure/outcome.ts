@@ -1,12 +1,16 @@
-/** What a loss does to one keyspace, operation and level, from one client datacenter: facts, without words. */
-import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
-import type { Check } from '../requests/request-checks.ts'
-import type { Judgement, Requirement } from '../requests/verdict-of-ranges.ts'
+/**
+ * The outcome of a failure for one keyspace, operation, consistency level and client datacenter. It holds data only,
+ * and no text for users.
+ */
+import type { ConsistencyLevel, RequestOperation } from '../requests/consistency-level.ts'
+import type { RequirementCount, TokenRangeEvaluation } from '../requests/range-evaluation.ts'
+import type { RequestRequirement } from '../requests/request-requirements.ts'
 
-export type Verdict = 'survives' | 'partial' | 'fails' | 'unknown'
+/** Whether all (`survives`), some (`partial`) or no (`fails`) token ranges are available. */
+export type AvailabilityVerdict = 'survives' | 'partial' | 'fails' | 'unknown'
 
-export interface RingShare {
-  /** Of the ring, still served: 0 to 1; null where the partitioner's ring has no known width. */
+export interface RingAvailability {
+  /** The available share of the ring, 0 to 1. Null if the width of the partitioner's ring is unknown. */
   readonly fraction: number | null
   readonly basis: 'exact' | 'bounds' | 'expected' | 'unknown'
   readonly lower: number
@@ -14,54 +18,62 @@ export interface RingShare {
 }
 
 /**
- * Whether some data is unavailable in a typical ring, rather than only with unlucky tokens or for an unknown reason.
+ * Returns whether some data is unavailable in a typical ring, rather than only with unlucky tokens or for an unknown
+ * reason.
  */
-export function isLikelyPartial({ verdict, ring }: Pick<LossOutcome, 'verdict' | 'ring'>): boolean {
+export function isLikelyPartlyUnavailable({ verdict, ring }: Pick<FailureOutcome, 'verdict' | 'ring'>): boolean {
   return verdict === 'partial' || (verdict === 'unknown' && ring.basis === 'expected' && ring.lower < ring.fraction!)
 }
 
-export interface LossOutcome {
+export interface FailureOutcome {
   readonly keyspace: string
-  readonly operation: Operation
+  readonly operation: RequestOperation
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
   readonly clientDatacenter: string
-  readonly verdict: Verdict
-  readonly ring: RingShare
-  readonly required: readonly Requirement[]
+  readonly verdict: AvailabilityVerdict
+  /** The share of the ring that stays available. */
+  readonly ring: RingAvailability
+  /** The needed and the live replicas in the worst range. */
+  readonly required: readonly RequirementCount[]
   readonly dependsOnCoordinator: boolean
-  readonly reason: LossReason
-  /** Joining datacenters whose copies do not count for it. */
-  readonly empty: readonly string[]
+  readonly reason: OutcomeReason
+  /** Joining datacenters whose replicas do not count for this request. */
+  readonly emptyDatacenters: readonly string[]
   /**
-   * Datacenters whose live nodes do not all reach each other: one replica there passes the write on, and the verdict is
-   * that of the best one. The server may choose another, and then wait in vain. The clients' own is one for counters.
+   * Datacenters whose live nodes cannot all reach each other. One replica there forwards the write, and the verdict
+   * assumes the best forwarder. Cassandra may choose another one and then time out. The client's own datacenter is only
+   * listed for counter writes.
    */
-  readonly parted: readonly string[]
+  readonly partitionedDatacenters: readonly string[]
 }
 
-export type LossReason =
-  /** By the states of all ranges of a known ring. */
-  | { readonly kind: 'judged'; readonly judgement: Judgement }
-  /** Whatever the tokens are. */
+export type OutcomeReason =
+  /** Evaluated on the states of all ranges of a known ring. */
+  | { readonly kind: 'judged'; readonly evaluation: TokenRangeEvaluation }
+  /** Proven for every token assignment. */
   | {
       readonly kind: 'bounds'
       readonly verdict: 'survives' | 'fails'
-      readonly check: Check
-      /** In the worst range that any assignment could make; `most` in the best. */
-      readonly required: readonly Requirement[]
-      readonly most: readonly Requirement[]
-      /** Coordinators, by index, of which the first serves every range and the second may not. */
-      readonly differ?: readonly [number, number]
+      readonly requirement: RequestRequirement
+      /**
+       * The counts in the worst range that any token assignment can produce. `bestCase` has those in the best range.
+       */
+      readonly required: readonly RequirementCount[]
+      readonly bestCase: readonly RequirementCount[]
+      /** The indexes of two coordinators. The first serves every range and the second may not. */
+      readonly differingCoordinators?: readonly [number, number]
     }
-  /** By rings drawn from a seed. */
-  | { readonly kind: 'expected'; readonly rings: number; readonly ring: RingShare }
-  /** SimpleStrategy has copies in a joining datacenter: which keys are read from them is not told. */
+  /** Estimated from sampled rings. */
+  | { readonly kind: 'expected'; readonly ringCount: number; readonly ring: RingAvailability }
+  /** SimpleStrategy has replicas in a joining datacenter, and the keys that are read from them are not predicted. */
   | { readonly kind: 'empty copies anywhere' }
-  /** So many copies of joining datacenters are reached that the read may be answered by them alone. */
+  /** Enough replicas in joining datacenters are reachable that they alone may serve the read. */
   | { readonly kind: 'empty copies possible' }
-  /** Nobody is left to ask; what clients would get elsewhere. */
+  /**
+   * The datacenter has no live coordinator. `elsewhere` has the verdicts that clients would get in other datacenters.
+   */
   | {
       readonly kind: 'no coordinator'
-      readonly elsewhere: readonly { readonly datacenter: string; readonly verdict: Verdict }[]
+      readonly elsewhere: readonly { readonly datacenter: string; readonly verdict: AvailabilityVerdict }[]
     }

@@ -1,58 +1,65 @@
-/** What happens when, after a loss: the clock that starts with it. Seconds throughout; the words are others' matter. */
-import { convictionSeconds } from './failure-detection.ts'
+/**
+ * The timeline of events that follow a failure, such as the end of the hint window. All times are in seconds. The text
+ * for each event is written elsewhere.
+ */
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { computeConvictionSeconds } from './failure-detection.ts'
 
 export type TimelineEvent = 'convicted' | 'hints-stop' | 'hints-expire' | 'tombstones-expire'
 
-export interface Moment {
-  /** Seconds after the loss. */
+export interface TimelineEntry {
+  /** Seconds after the failure. */
   readonly after: number
   readonly event: TimelineEvent
-  /** Tables whose gc_grace_seconds decides it; none when no table is known. */
+  /** The tables whose gc_grace_seconds determines the time. Empty if no table is known. */
   readonly tables: readonly string[]
 }
 
-export interface TimelineSettings {
-  /** phi_convict_threshold; 8 when not set. */
+export interface FailureTimelineSettings {
+  /** phi_convict_threshold. Defaults to 8. */
   readonly phiConvictThreshold?: number
-  /** max_hint_window; three hours when not set. */
+  /** max_hint_window. Defaults to three hours. */
   readonly maxHintWindow?: number
-  /** Whether coordinators keep hints for what is lost. */
+  /** Whether coordinators store hints for the failed nodes. */
   readonly hintsEnabled?: boolean
   /** -Dcassandra.maxHintTTL. */
   readonly maxHintTimeToLive?: number
-  /** gc_grace_seconds of the tables that are concerned; ten days for a table that says nothing. */
+  /** The affected tables. gc_grace_seconds is ten days for a table that does not set it. */
   readonly tables?: readonly { readonly name: string; readonly gcGraceSeconds: number }[]
 }
 
-export const usualHintWindow = 3 * 3600
-export const usualGcGrace = 864_000
+export const defaultHintWindowSeconds = 3 * 3600
 
 /**
- * The events of a loss, by time; only those up to `until` when it is given. Tables without any grace lose their hints
- * at once and are an event of their own: they do not hide when the others' grace ends.
+ * Lists the events of a failure in time order, up to `until`. Hints for tables with gc_grace_seconds 0 expire
+ * immediately. These tables get a separate event, so that they do not hide the end of the other tables' grace period.
  */
-export function timelineOf(settings: TimelineSettings, until = Number.POSITIVE_INFINITY): readonly Moment[] {
-  const { phiConvictThreshold = 8, maxHintWindow = usualHintWindow, hintsEnabled = true, tables = [] } = settings
-  const graceless = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds === 0).map(({ name }) => name)
-  const graces = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds > 0)
-  const grace = graces.length > 0 ? Math.min(...graces.map(each => each.gcGraceSeconds)) : usualGcGrace
-  const shortest = graces.filter(({ gcGraceSeconds }) => gcGraceSeconds === grace).map(({ name }) => name)
-  const hintLife = Math.min(grace, settings.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
-  const ofTables = hintLife === grace ? shortest : []
-  const moments: Moment[] = [
-    { after: convictionSeconds(phiConvictThreshold), event: 'convicted', tables: [] },
+export function listFailureTimelineEvents(
+  settings: FailureTimelineSettings,
+  until = Number.POSITIVE_INFINITY,
+): readonly TimelineEntry[] {
+  const {
+    phiConvictThreshold = 8,
+    maxHintWindow = defaultHintWindowSeconds,
+    hintsEnabled = true,
+    tables = [],
+  } = settings
+  const tablesWithoutGrace = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds === 0).map(({ name }) => name)
+  const tablesWithGrace = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds > 0)
+  const minGrace =
+    tablesWithGrace.length > 0 ? Math.min(...tablesWithGrace.map(table => table.gcGraceSeconds)) : defaultGcGraceSeconds
+  const minGraceTables = tablesWithGrace
+    .filter(({ gcGraceSeconds }) => gcGraceSeconds === minGrace)
+    .map(({ name }) => name)
+  const hintLifetime = Math.min(minGrace, settings.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
+  const hintTables = hintLifetime === minGrace ? minGraceTables : []
+  const entries: TimelineEntry[] = [
+    { after: computeConvictionSeconds(phiConvictThreshold), event: 'convicted', tables: [] },
     { after: hintsEnabled ? maxHintWindow : 0, event: 'hints-stop', tables: [] },
-    { after: grace, event: 'tombstones-expire', tables: shortest },
+    { after: minGrace, event: 'tombstones-expire', tables: minGraceTables },
   ]
-  if (hintsEnabled) moments.push({ after: hintLife, event: 'hints-expire', tables: ofTables })
-  if (hintsEnabled && graceless.length > 0) moments.push({ after: 0, event: 'hints-expire', tables: graceless })
-  return moments.filter(({ after }) => after <= until).sort((a, b) => a.after - b.after)
-}
-
-/** `18.4 s`, `27 min`, `3 h`, `10 d`. */
-export function durationText(seconds: number): string {
-  if (seconds < 120) return `${Number.isInteger(seconds) ? seconds : seconds.toFixed(1)} s`
-  if (seconds < 7200 && seconds !== 3600) return `${Math.round(seconds / 60)} min`
-  if (seconds < 172_800) return `${Math.round(seconds / 360) / 10} h`
-  return `${Math.round(seconds / 8640) / 10} d`
+  if (hintsEnabled) entries.push({ after: hintLifetime, event: 'hints-expire', tables: hintTables })
+  if (hintsEnabled && tablesWithoutGrace.length > 0)
+    entries.push({ after: 0, event: 'hints-expire', tables: tablesWithoutGrace })
+  return entries.filter(({ after }) => after <= until).sort((a, b) => a.after - b.after)
 }

@@ -1,347 +1,384 @@
 /**
- * All ranges of a ring as many different coordinators see them. In a sparse mesh every coordinator reaches other nodes,
- * and no two ranges look alike to all of them; but what is asked is only which counts of live replicas some coordinator
- * sees. So ranges with the same set of counts are one state, and a few coordinators stand for all.
+ * Condenses the token ranges of a ring when there are many coordinator classes.
+ *
+ * In a sparse mesh every coordinator reaches different nodes, so no two ranges look the same to all of them. A verdict
+ * only depends on the set of live replica counts that the coordinators see. Ranges with the same set therefore form one
+ * state, and a few coordinators represent all.
  */
 
-import { type ReachWithin, replicasMissed } from '../network/passed-on-writes.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import { countReplicasMissingWrite, type ForwarderReach } from '../network/forwarded-writes.ts'
 import type { RangeState } from '../replicas/range-states.ts'
-import type { PlacementPart } from '../replicas/replica-placement.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
+import type { ReplicaPlacementPart } from '../replicas/replica-placement.ts'
+import type { ClusterTopology } from '../ring/cluster-topology.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { type Deviations, deviations, kindsOfRanges } from './deviating-coordinators.ts'
-import { isPassedOn } from './request-checks.ts'
-import { type TouchedNodes, touchedNodes } from './touched-nodes.ts'
-import type { CoordinatorClass, JudgedRequest } from './verdict-of-ranges.ts'
+import { type AffectedNodeMask, getAffectedNodes } from './affected-nodes.ts'
+import {
+  createTokenRangeClassifier,
+  getReachabilityDeviations,
+  type ReachabilityDeviations,
+} from './deviating-coordinators.ts'
+import type { CoordinatorClass, RequestRequirements } from './range-evaluation.ts'
+import { isForwardedWrite } from './request-requirements.ts'
 
-export interface CondensedRanges {
+export interface CondensedTokenRanges {
   readonly states: readonly RangeState[]
   /** The state of each ring position. */
-  readonly stateOf: Int32Array
-  /** For every state, whatever some coordinator of all sees one of these sees. */
+  readonly stateByPosition: Int32Array
+  /** The representatives. In every state, each count that some coordinator sees is also seen by one of them. */
   readonly groups: readonly CoordinatorClass[]
 }
 
-/** As many coordinators as this are asked one by one. */
-export const fewCoordinators = 12
-
-/** By the coordinators; of writes that are passed on, by who passes them on, which is their own. */
-type KnownRanges = WeakMap<readonly CoordinatorClass[] | ReachWithin, CondensedRanges>
-const known = new WeakMap<readonly PlacementPart[], KnownRanges>()
+/** Up to this many coordinator classes are evaluated individually, without condensing. */
+export const maxUncondensedCoordinatorClasses = 12
 
 /**
- * Undefined where it gains nothing, and where one coordinator must serve the whole ring: then each is asked by itself.
+ * Condenses the ranges for a request. Returns undefined if that gains nothing, or if one coordinator must serve the
+ * whole ring. The caller then evaluates each coordinator class individually.
  */
-export function condensedRanges(
+export function condenseTokenRanges(
   ring: TokenRing,
-  parts: readonly PlacementPart[],
-  { groups, atRest }: Coordinators,
-  request: JudgedRequest,
-): CondensedRanges | undefined {
-  const { operation, checks } = request
-  if (groups.length <= fewCoordinators || operation === 'scan' || operation === 'truncate') return undefined
-  const ofParts: KnownRanges = known.get(parts) ?? new WeakMap()
-  known.set(parts, ofParts)
-  const passesOn = isPassedOn(checks) ? groups[0]!.passesOn : undefined
-  const before = ofParts.get(passesOn ?? groups)
-  if (before) return before
-  const healthy = atRest && atRest !== groups ? condensedRanges(ring, parts, { groups: atRest }, request) : undefined
-  const touched = healthy && touchedByLoss(ring, parts, groups, atRest!)
-  const made = condense(ring, parts, groups, { passesOn, ...(touched ? { healthy, touched } : {}) })
-  if (made) ofParts.set(passesOn ?? groups, made)
-  return made
+  parts: readonly ReplicaPlacementPart[],
+  { groups, healthyGroups }: CoordinatorSets,
+  request: RequestRequirements,
+): CondensedTokenRanges | undefined {
+  const { operation, requirements } = request
+  if (groups.length <= maxUncondensedCoordinatorClasses || operation === 'scan' || operation === 'truncate')
+    return undefined
+  const forwarderReach = isForwardedWrite(requirements) ? groups[0]!.forwarderReach : undefined
+  return condenseAfterFailure(ring, parts, { groups, healthyGroups, forwarderReach }, request)
 }
 
-/** Who is left to coordinate, and who does with nothing lost, where that is known. */
-export interface Coordinators {
+/** Keyed by the coordinators or, for forwarded writes, by their forwarders. `healthyGroups` only saves time. */
+const condenseAfterFailure = memoizeWithKey(
+  (
+    ring: TokenRing,
+    parts: readonly ReplicaPlacementPart[],
+    { groups, healthyGroups, forwarderReach }: CoordinatorSets & Pick<CondenseOptions, 'forwarderReach'>,
+    request: RequestRequirements,
+  ): CondensedTokenRanges | undefined => {
+    const healthy =
+      healthyGroups && healthyGroups !== groups
+        ? condenseTokenRanges(ring, parts, { groups: healthyGroups }, request)
+        : undefined
+    const affected = healthy && findAffectedNodes(ring, parts, groups, healthyGroups!)
+    return buildCondensedRanges(ring, parts, groups, { forwarderReach, ...(affected ? { healthy, affected } : {}) })
+  },
+  (_ring, parts, { groups, forwarderReach }) => [parts, forwarderReach ?? groups],
+)
+
+/** The live coordinators and, if known, the coordinators without the failure. */
+export interface CoordinatorSets {
   readonly groups: readonly CoordinatorClass[]
-  readonly atRest?: readonly CoordinatorClass[] | undefined
+  readonly healthyGroups?: readonly CoordinatorClass[] | undefined
 }
 
-/** Undefined where some range may have no coordinator that sees its replicas as most do: then any may matter. */
-function touchedByLoss(
-  { shape }: TokenRing,
-  parts: readonly PlacementPart[],
+/**
+ * Finds the nodes that the failure affects. Returns undefined if some range may have no coordinator with the majority
+ * view of its replicas, because any node may then matter.
+ */
+function findAffectedNodes(
+  { topology }: TokenRing,
+  parts: readonly ReplicaPlacementPart[],
   groups: readonly CoordinatorClass[],
-  atRest: readonly CoordinatorClass[],
-): TouchedNodes | undefined {
-  const views = [deviations(shape.nodes.length, atRest), deviations(shape.nodes.length, groups)]
-  const copies = parts.reduce((sum, part) => sum + part.copies, 0)
-  const most = Math.max(...views.map(({ mostOthers }) => mostOthers))
-  return copies * most < Math.min(groups.length, atRest.length)
-    ? touchedNodes(atRest, groups, views[0]!.usual)
+  healthyGroups: readonly CoordinatorClass[],
+): AffectedNodeMask | undefined {
+  const views = [
+    getReachabilityDeviations(topology.nodes.length, healthyGroups),
+    getReachabilityDeviations(topology.nodes.length, groups),
+  ]
+  const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
+  const maxDeviations = Math.max(...views.map(({ maxDeviants }) => maxDeviants))
+  return replicaCount * maxDeviations < Math.min(groups.length, healthyGroups.length)
+    ? getAffectedNodes(healthyGroups, groups, views[0]!.majority)
     : undefined
 }
 
-interface Condensing {
-  readonly passesOn: ReachWithin | undefined
-  /** With nothing lost; ranges without a touched node are seen as they were. */
-  readonly healthy?: CondensedRanges | undefined
-  readonly touched?: TouchedNodes
+interface CondenseOptions {
+  readonly forwarderReach: ForwarderReach | undefined
+  /** The result without the failure. Ranges with no affected node keep their state. */
+  readonly healthy?: CondensedTokenRanges | undefined
+  readonly affected?: AffectedNodeMask
 }
 
-function condense(
+function buildCondensedRanges(
   ring: TokenRing,
-  parts: readonly PlacementPart[],
+  parts: readonly ReplicaPlacementPart[],
   groups: readonly CoordinatorClass[],
-  { passesOn, ...before }: Condensing,
-): CondensedRanges | undefined {
-  const codes = countCodes(ring, parts)
-  if (!codes) return undefined
-  const views = deviations(ring.shape.nodes.length, groups)
-  const found = seenStates()
-  const chosen = new Set<number>()
-  const look = lookAt(views, groups, passesOn && missedWeight(ring.shape, passesOn))
-  const kindOf = kindsOfRanges(ring.shape, views, passesOn !== undefined)
-  const stateOfKind = new Map<number, number>()
-  const stateAt = (members: Int32Array, position: number) => {
-    const kind = kindOf(members)
-    const alike = stateOfKind.get(kind)
-    if (alike !== undefined) return alike
-    const seen = look(members, codes)
-    const state = found.numberOf(seen, position)
-    if (found.all[state]!.position === position) for (const group of seen.examples()) chosen.add(group)
-    if (kind >= 0) stateOfKind.set(kind, state)
+  { forwarderReach, ...previous }: CondenseOptions,
+): CondensedTokenRanges | undefined {
+  const encoder = createCountEncoder(ring, parts)
+  if (!encoder) return undefined
+  const views = getReachabilityDeviations(ring.topology.nodes.length, groups)
+  const table = createStateTable()
+  const representatives = new Set<number>()
+  const observe = createObserver(views, groups, forwarderReach && createMissedWeight(ring.topology, forwarderReach))
+  const getKind = createTokenRangeClassifier(ring.topology, views, forwarderReach !== undefined)
+  const stateByKind = new Map<number, number>()
+  const getState = (replicas: Int32Array, position: number) => {
+    const kind = getKind(replicas)
+    const cached = stateByKind.get(kind)
+    if (cached !== undefined) return cached
+    const observation = observe(replicas, encoder)
+    const state = table.intern(observation, position)
+    if (table.states[state]!.position === position)
+      for (const group of observation.listExamples()) representatives.add(group)
+    if (kind >= 0) stateByKind.set(kind, state)
     return state
   }
-  const stateOf = statesByPosition(codes.membersAt, stateAt, before, ring.owners.length)
-  for (let position = 0; position < stateOf.length; position++)
-    found.all[stateOf[position]!]!.share += ring.shares ? ring.shares[position]! : 1 / ring.owners.length
-  const states = found.all.map(({ share, position }): RangeState => {
-    const members = [...codes.membersAt(position)]
-    return { share, position, members, full: members.map((_, i) => codes.full[i]!) }
+  const stateByPosition = assignStates(encoder.getReplicas, getState, previous, ring.owners.length)
+  for (let position = 0; position < stateByPosition.length; position++)
+    table.states[stateByPosition[position]!]!.share += ring.shares ? ring.shares[position]! : 1 / ring.owners.length
+  const states = table.states.map(({ share, position }): RangeState => {
+    const replicas = [...encoder.getReplicas(position)]
+    return { share, position, replicas, isFull: replicas.map((_, i) => encoder.isFull[i]!) }
   })
-  return { states, stateOf, groups: [...chosen].sort((a, b) => a - b).map(group => groups[group]!) }
+  return { states, stateByPosition, groups: [...representatives].sort((a, b) => a - b).map(group => groups[group]!) }
 }
 
-/** Looks only at ranges that may not be seen as they were with nothing lost, and once at each state that is kept. */
-function statesByPosition(
-  membersAt: CountCodes['membersAt'],
-  stateAt: (members: Int32Array, position: number) => number,
-  { healthy, touched }: Omit<Condensing, 'passesOn'>,
+/** Assigns a state to each position. Only examines the affected ranges, and one range for each state that is kept. */
+function assignStates(
+  getReplicas: CountEncoder['getReplicas'],
+  getState: (replicas: Int32Array, position: number) => number,
+  { healthy, affected }: Omit<CondenseOptions, 'forwarderReach'>,
   size: number,
 ): Int32Array {
-  const stateOf = new Int32Array(size)
-  /** States by those that they were. */
-  const kept = new Int32Array(healthy ? healthy.states.length : 0).fill(-1)
+  const stateByPosition = new Int32Array(size)
+  /** Maps each state without the failure to its new state. */
+  const newStates = new Int32Array(healthy ? healthy.states.length : 0).fill(-1)
   for (let position = 0; position < size; position++) {
-    const members = membersAt(position)
-    const was = healthy && touched && !isAnyOf(touched, members) ? healthy.stateOf[position]! : -1
-    const known = was < 0 ? -1 : kept[was]!
-    const state = known < 0 ? stateAt(members, position) : known
-    if (was >= 0) kept[was] = state
-    stateOf[position] = state
+    const replicas = getReplicas(position)
+    const oldState = healthy && affected && !hasMarkedNode(affected, replicas) ? healthy.stateByPosition[position]! : -1
+    const reused = oldState < 0 ? -1 : newStates[oldState]!
+    const state = reused < 0 ? getState(replicas, position) : reused
+    if (oldState >= 0) newStates[oldState] = state
+    stateByPosition[position] = state
   }
-  return stateOf
+  return stateByPosition
 }
 
-function isAnyOf(marked: Uint8Array, nodes: Int32Array): boolean {
+function hasMarkedNode(marked: Uint8Array, nodes: Int32Array): boolean {
   for (let i = 0; i < nodes.length; i++) if (marked[nodes[i]!]) return true
   return false
 }
 
-interface SeenState {
+interface InternedState {
   readonly placed: number
   readonly counts: Float64Array
-  /** The first one. */
+  /** The first ring position in this state. */
   readonly position: number
-  readonly number: number
+  readonly id: number
   share: number
 }
 
-/** Ranges by what is seen of them. Hundreds of thousands are asked for: a text for each would be most of the work. */
-function seenStates() {
-  const all: SeenState[] = []
-  const byHash = new Map<number, SeenState[]>()
+/** Interns states in a hash table. Building a string key for each of hundreds of thousands of ranges would dominate. */
+function createStateTable() {
+  const states: InternedState[] = []
+  const byHash = new Map<number, InternedState[]>()
   return {
-    all: all as readonly SeenState[],
-    numberOf({ placed, counts, length }: Look, position: number): number {
+    states: states as readonly InternedState[],
+    intern({ placed, counts, length }: Observation, position: number): number {
       let hash = placed | 0
       for (let i = 0; i < length; i++) hash = (Math.imul(hash, 31) + counts[i]!) | 0
-      const alike = byHash.get(hash)
-      const same = alike?.find(each => {
-        if (each.placed !== placed || each.counts.length !== length) return false
-        for (let i = 0; i < length; i++) if (each.counts[i] !== counts[i]) return false
+      const bucket = byHash.get(hash)
+      const existing = bucket?.find(candidate => {
+        if (candidate.placed !== placed || candidate.counts.length !== length) return false
+        for (let i = 0; i < length; i++) if (candidate.counts[i] !== counts[i]) return false
         return true
       })
-      if (same) return same.number
-      const made = { placed, counts: counts.slice(0, length), position, share: 0, number: all.length }
-      all.push(made)
-      if (alike) alike.push(made)
-      else byHash.set(hash, [made])
-      return made.number
+      if (existing) return existing.id
+      const state = { placed, counts: counts.slice(0, length), position, share: 0, id: states.length }
+      states.push(state)
+      if (bucket) bucket.push(state)
+      else byHash.set(hash, [state])
+      return state.id
     },
   }
 }
 
-interface CountCodes {
-  /** The same array each time. */
-  membersAt(position: number): Int32Array
-  readonly full: readonly boolean[]
-  /** What a live replica adds to the number that stands for all counts, by its place among the members and its node. */
-  weightOf(place: number, node: number): number
-  /** What one live replica of a datacenter adds, full or not. */
-  weightIn(datacenter: number): number
+interface CountEncoder {
+  /** Returns the replicas of a position. Reuses one array. */
+  getReplicas(position: number): Int32Array
+  readonly isFull: readonly boolean[]
+  /** Returns what a live replica adds to the encoded counts, given its index in the replica set and its node. */
+  getWeight(index: number, node: number): number
+  /** Returns what one live replica in a datacenter adds, not counting the digit for full replicas. */
+  getDatacenterWeight(datacenter: number): number
 }
 
-/** Counts of live and of full live replicas for each datacenter as one number; undefined where that gets too large. */
-function countCodes({ shape }: TokenRing, parts: readonly PlacementPart[]): CountCodes | undefined {
-  const copies = parts.reduce((sum, part) => sum + part.copies, 0)
-  const full = parts.flatMap(part => Array.from({ length: part.copies }, (_, copy) => copy < part.full))
-  const isTransient = full.includes(false)
-  const digits = isTransient ? 2 * shape.datacenters.length : shape.datacenters.length
-  if ((copies + 1) ** digits > 2 ** 50) return undefined
-  const powers = Array.from({ length: digits }, (_, digit) => (copies + 1) ** digit)
-  const members = new Int32Array(copies)
+/**
+ * Encodes the live and the full live replicas of each datacenter as the digits of one number. Returns undefined if that
+ * number would be too large.
+ */
+function createCountEncoder({ topology }: TokenRing, parts: readonly ReplicaPlacementPart[]): CountEncoder | undefined {
+  const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
+  const isFull = parts.flatMap(part =>
+    Array.from({ length: part.replicaCount }, (_, replica) => replica < part.fullCount),
+  )
+  const hasTransient = isFull.includes(false)
+  const digits = hasTransient ? 2 * topology.datacenters.length : topology.datacenters.length
+  if ((replicaCount + 1) ** digits > 2 ** 50) return undefined
+  const powers = Array.from({ length: digits }, (_, digit) => (replicaCount + 1) ** digit)
+  const replicas = new Int32Array(replicaCount)
   return {
-    full,
-    membersAt(position) {
-      let place = 0
+    isFull,
+    getReplicas(position) {
+      let index = 0
       for (const part of parts) {
-        const from = part.indexOf[position]! * part.copies
-        for (let copy = 0; copy < part.copies; copy++) members[place++] = part.members[from + copy]!
+        const offset = part.indexOf[position]! * part.replicaCount
+        for (let replica = 0; replica < part.replicaCount; replica++)
+          replicas[index++] = part.replicas[offset + replica]!
       }
-      return members
+      return replicas
     },
-    weightIn: datacenter => powers[datacenter]!,
-    weightOf(place, node) {
-      const datacenter = shape.datacenterOf[node]!
+    getDatacenterWeight: datacenter => powers[datacenter]!,
+    getWeight(index, node) {
+      const datacenter = topology.datacenterByNode[node]!
       const alive = powers[datacenter]!
-      return isTransient && full[place] ? alive + powers[shape.datacenters.length + datacenter]! : alive
+      return hasTransient && isFull[index] ? alive + powers[topology.datacenters.length + datacenter]! : alive
     },
   }
 }
 
-/** What all groups see of one range. The same object each time: good until the next question. */
-interface Look {
-  /** All replicas, as their weights add up. */
+/** The counts that all groups see for one range. The object is reused, so it is only valid until the next call. */
+interface Observation {
+  /** The total weight of all replicas. */
   placed: number
-  /** The different counts that some group sees, ascending, twice each and one more for groups with the trait. */
+  /** The distinct encoded counts, in ascending order. Each is doubled, plus 1 if the group can store a batchlog. */
   readonly counts: Float64Array
   length: number
-  /** One group for each of the counts. */
-  examples(): readonly number[]
+  /** Returns one group for each of the counts. */
+  listExamples(): readonly number[]
 }
 
-/** What those replicas weigh that a coordinator reaches, and that miss its write as others pass it on. */
-type MissedWeight = (members: Int32Array, reaches: Uint8Array, codes: CountCodes) => number
+/** Returns the total weight of the replicas that a coordinator reaches but that miss its forwarded write. */
+type MissedWeight = (replicas: Int32Array, reaches: Uint8Array, encoder: CountEncoder) => number
 
-function missedWeight({ datacenters, datacenterOf }: ClusterShape, passesOn: ReachWithin): MissedWeight {
-  return (members, reaches, codes) => {
+function createMissedWeight(
+  { datacenters, datacenterByNode }: ClusterTopology,
+  forwarderReach: ForwarderReach,
+): MissedWeight {
+  return (replicas, reaches, encoder) => {
     let weight = 0
     for (let datacenter = 0; datacenter < datacenters.length; datacenter++)
-      weight += codes.weightIn(datacenter) * replicasMissed(datacenter, members, { reaches, passesOn }, datacenterOf)
+      weight +=
+        encoder.getDatacenterWeight(datacenter) *
+        countReplicasMissingWrite(datacenter, replicas, { reaches, forwarderReach }, datacenterByNode)
     return weight
   }
 }
 
-function lookAt(
-  views: Deviations,
+function createObserver(
+  views: ReachabilityDeviations,
   groups: readonly CoordinatorClass[],
-  missed: MissedWeight | undefined,
-): (members: Int32Array, codes: CountCodes) => Look {
-  const { trait, usual } = views
-  const withTrait = trait.reduce((sum, each) => sum + each, 0)
-  const changes = changeCounter(views, groups.length)
-  const { touched, change, times } = changes
-  /** A group that sees the count; -1 and -2 stand for the rest, without the trait and with it. */
+  getMissed: MissedWeight | undefined,
+): (replicas: Int32Array, encoder: CountEncoder) => Observation {
+  const { hasBatchlog, majority } = views
+  const batchlogGroups = hasBatchlog.reduce((sum, flag) => sum + flag, 0)
+  const counter = createDeviationCounter(views, groups.length)
+  const { deviating, delta, hits } = counter
+  /** A group that sees each count. -1 and -2 mean any group with the majority view, without and with a batchlog. */
   const example = new Int32Array(groups.length + 2)
-  const seen: Look = {
+  const observation: Observation = {
     placed: 0,
     counts: new Float64Array(groups.length + 2),
     length: 0,
-    examples() {
-      const taken = new Set(touched.subarray(0, changes.length))
-      return Array.from(example.subarray(0, seen.length), group =>
-        group >= 0 ? group : trait.findIndex((value, other) => value === -1 - group && !taken.has(other)),
+    listExamples() {
+      const taken = new Set(deviating.subarray(0, counter.length))
+      return Array.from(example.subarray(0, observation.length), group =>
+        group >= 0 ? group : hasBatchlog.findIndex((value, other) => value === -1 - group && !taken.has(other)),
       )
     },
   }
-  const { counts } = seen
-  const note = (count: number, group: number) => {
-    let at = seen.length
-    while (at > 0 && counts[at - 1]! > count) at--
-    if (at === 0 || counts[at - 1] !== count) {
-      for (let i = seen.length; i > at; i--) {
+  const { counts } = observation
+  const record = (count: number, group: number) => {
+    let slot = observation.length
+    while (slot > 0 && counts[slot - 1]! > count) slot--
+    if (slot === 0 || counts[slot - 1] !== count) {
+      for (let i = observation.length; i > slot; i--) {
         counts[i] = counts[i - 1]!
         example[i] = example[i - 1]!
       }
-      counts[at] = count
-      seen.length++
-    } else at--
-    example[at] = group
+      counts[slot] = count
+      observation.length++
+    } else slot--
+    example[slot] = group
   }
-  return (members, codes) => {
-    changes.count(members, codes)
-    const { base, length } = changes
-    seen.placed = changes.placed
-    seen.length = 0
-    let touchedWithTrait = 0
+  return (replicas, encoder) => {
+    counter.count(replicas, encoder)
+    const { base, length } = counter
+    observation.placed = counter.placed
+    observation.length = 0
+    let deviatingWithBatchlog = 0
     for (let i = 0; i < length; i++) {
-      const group = touched[i]!
-      touchedWithTrait += trait[group]!
-      // The only replica that is reached passes the write on to itself.
-      const misses = missed && (base > 0 || times[group]! > 1) ? missed(members, groups[group]!.reaches, codes) : 0
-      note((base + change[group]! - misses) * 2 + trait[group]!, group)
+      const group = deviating[i]!
+      deviatingWithBatchlog += hasBatchlog[group]!
+      // If only one replica is reachable, it is the forwarder and cannot miss the write.
+      const misses =
+        getMissed && (base > 0 || hits[group]! > 1) ? getMissed(replicas, groups[group]!.reaches, encoder) : 0
+      record((base + delta[group]! - misses) * 2 + hasBatchlog[group]!, group)
     }
-    // The rest sees what most see.
-    const takingOfRest = base - (missed && base > 0 ? missed(members, usual, codes) : 0)
-    if (groups.length - withTrait > length - touchedWithTrait) note(takingOfRest * 2, -1)
-    if (withTrait > touchedWithTrait) note(takingOfRest * 2 + 1, -2)
-    return seen
+    // All other groups have the majority view.
+    const majorityCount = base - (getMissed && base > 0 ? getMissed(replicas, majority, encoder) : 0)
+    if (groups.length - batchlogGroups > length - deviatingWithBatchlog) record(majorityCount * 2, -1)
+    if (batchlogGroups > deviatingWithBatchlog) record(majorityCount * 2 + 1, -2)
+    return observation
   }
 }
 
-/** Counts for one range after the other, in the same arrays. */
-interface Changes {
-  count(members: Int32Array, codes: CountCodes): void
-  /** All replicas, and those that most groups reach, as their weights add up. */
+/** Computes how each group's counts differ from the majority view. The arrays are reused for each range. */
+interface DeviationCounter {
+  count(replicas: Int32Array, encoder: CountEncoder): void
+  /** The total weight of all replicas, and of those that the majority of groups reach. */
   placed: number
   base: number
-  /** So many groups see some replica otherwise: the first of `touched`. */
+  /** The number of groups that deviate on some replica. They are the first entries of `deviating`. */
   length: number
-  readonly touched: Int32Array
-  /** By group: by how much its sum differs, and how many replicas it sees otherwise. */
-  readonly change: Float64Array
-  readonly times: Uint8Array
+  readonly deviating: Int32Array
+  /** For each group, the difference in total weight and the number of replicas on which it deviates. */
+  readonly delta: Float64Array
+  readonly hits: Uint8Array
 }
 
-function changeCounter({ usual, others, from }: Deviations, size: number): Changes {
-  const touched = new Int32Array(size)
-  const change = new Float64Array(size)
-  const times = new Uint8Array(size)
-  const changes: Changes = {
+function createDeviationCounter(
+  { majority, deviants, starts }: ReachabilityDeviations,
+  size: number,
+): DeviationCounter {
+  const deviating = new Int32Array(size)
+  const delta = new Float64Array(size)
+  const hits = new Uint8Array(size)
+  const counter: DeviationCounter = {
     placed: 0,
     base: 0,
     length: 0,
-    touched,
-    change,
-    times,
-    count(members, codes) {
-      for (let i = 0; i < changes.length; i++) times[touched[i]!] = 0
+    deviating,
+    delta,
+    hits,
+    count(replicas, encoder) {
+      for (let i = 0; i < counter.length; i++) hits[deviating[i]!] = 0
       let placed = 0
       let base = 0
       let length = 0
-      for (let place = 0; place < members.length; place++) {
-        const node = members[place]!
-        const weight = codes.weightOf(place, node)
+      for (let index = 0; index < replicas.length; index++) {
+        const node = replicas[index]!
+        const weight = encoder.getWeight(index, node)
         placed += weight
-        if (usual[node]) base += weight
-        const difference = usual[node] ? -weight : weight
-        for (let at = from[node]!; at < from[node + 1]!; at++) {
-          const group = others[at]!
-          if (times[group] === 0) {
-            touched[length++] = group
-            change[group] = 0
+        if (majority[node]) base += weight
+        const difference = majority[node] ? -weight : weight
+        for (let entry = starts[node]!; entry < starts[node + 1]!; entry++) {
+          const group = deviants[entry]!
+          if (hits[group] === 0) {
+            deviating[length++] = group
+            delta[group] = 0
           }
-          times[group]!++
-          change[group]! += difference
+          hits[group]!++
+          delta[group]! += difference
         }
       }
-      changes.placed = placed
-      changes.base = base
-      changes.length = length
+      counter.placed = placed
+      counter.base = base
+      counter.length = length
     },
   }
-  return changes
+  return counter
 }

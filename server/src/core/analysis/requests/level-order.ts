@@ -2,7 +2,7 @@
 import type { ConsistencyLevel } from './consistency-level.ts'
 
 /** From the level that needs the fewest replicas to the one that needs the most, then the serial ones. */
-export const levelOrder: readonly ConsistencyLevel[] = [
+export const consistencyLevelOrder: readonly ConsistencyLevel[] = [
   'ANY',
   'ONE',
   'LOCAL_ONE',
@@ -16,7 +16,10 @@ export const levelOrder: readonly ConsistencyLevel[] = [
   'SERIAL',
 ]
 
-/** EACH_QUORUM is the same as QUORUM in a single datacenter. */
-export function commonLevels(datacenterCount: number): readonly ConsistencyLevel[] {
+/**
+ * Lists the levels that reports show by default. EACH_QUORUM is left out for a single datacenter, where it equals
+ * QUORUM.
+ */
+export function listCommonLevels(datacenterCount: number): readonly ConsistencyLevel[] {
   return ['LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', ...(datacenterCount > 1 ? (['EACH_QUORUM'] as const) : []), 'ALL']
 }

@@ -1,10 +1,12 @@
 /**
- * Tokens for a node that joins a ring in which a range is held by several groups (racks or nodes): candidates halve
- * every range, and the best by variance of ownership are taken one by one. Follows the server's
- * ReplicationAwareTokenAllocator, ties and rounding included, so that plans are what a bootstrap will do.
+ * Port of Cassandra's ReplicationAwareTokenAllocator, for rings in which several groups (racks or nodes) replicate each
+ * range.
+ *
+ * The midpoint of every range is a candidate token. A greedy algorithm repeatedly takes the candidate that most reduces
+ * the variance of ownership. Ties and rounding match Cassandra, so that a plan predicts what a bootstrap will do.
  */
-import { heaviestFirst } from './java-random.ts'
-import { midpoint, rangeSize } from './token-arithmetic.ts'
+import { createJavaMaxHeap } from './java-util.ts'
+import { computeRangeSize, computeTokenMidpoint } from './token-arithmetic.ts'
 
 interface Group {
   seen: boolean
@@ -15,98 +17,98 @@ interface Unit {
   readonly group: Group
   ownership: number
   tokenCount: number
-  adjusted: number
-  /** Chain of units that a candidate affects; the last points to itself. */
+  adjustedOwnership: number
+  /** Links the units that a candidate affects. The last one points to itself. */
   previous: Unit | undefined
 }
 
-interface Span {
+interface TokenInfo {
   readonly token: bigint
   readonly unit: Unit
-  /** First token of the range that the unit replicates up to this token. */
+  /** The start of the range that the unit replicates up to this token. */
   start: bigint
-  /** The nearest position that a new token can take to become the start. */
+  /** The nearest position at which a new token would become the start. */
   threshold: bigint
   ownership: number
 }
 
-interface Vnode extends Span {
+interface Vnode extends TokenInfo {
   prev: Vnode
   next: Vnode
 }
 
-interface Candidate extends Span {
-  /** The token whose range it halves. */
+interface Candidate extends TokenInfo {
+  /** The vnode whose range the candidate splits in half. */
   readonly split: Vnode
   prev: Candidate
   next: Candidate
 }
 
-export interface NewNode {
+export interface NewNodeTokenOptions {
   readonly newNode: string
-  /** Rack of a node, or the node itself. */
-  readonly groupOf: (node: string) => string
+  /** Returns the rack of a node, or the node itself if racks are ignored. */
+  readonly getGroupName: (node: string) => string
   readonly replicas: number
   readonly numTokens: number
 }
 
 /**
- * New tokens for a node, or undefined when there are too few units or tokens for the method (then ranges are split
- * instead).
+ * Allocates tokens for a new node. Returns undefined if the ring has too few units or tokens for this algorithm, in
+ * which case the caller splits ranges instead.
  */
-export function replicationAwareTokens(
+export function allocateReplicationAwareTokens(
   ring: readonly { readonly token: bigint; readonly node: string }[],
-  { newNode, groupOf, replicas, numTokens }: NewNode,
+  { newNode, getGroupName, replicas, numTokens }: NewNodeTokenOptions,
 ): readonly bigint[] | undefined {
-  if (new Set(ring.map(each => each.node)).size < replicas || numTokens > ring.length) return undefined
+  if (new Set(ring.map(entry => entry.node)).size < replicas || numTokens > ring.length) return undefined
   const optimal = (1.0 * replicas) / (ring.length + numTokens)
   const groups = new Map<string, Group>()
-  const groupFor = (node: string): Group => {
-    const name = groupOf(node)
+  const getGroup = (node: string): Group => {
+    const name = getGroupName(node)
     const group = groups.get(name) ?? { seen: false, populated: false }
     groups.set(name, group)
     return group
   }
   const units = new Map<string, Unit>()
-  const unitOf = (node: string, ownership: number): Unit => ({
-    group: groupFor(node),
+  const createUnit = (node: string, ownership: number): Unit => ({
+    group: getGroup(node),
     ownership,
     tokenCount: 0,
-    adjusted: 0,
+    adjustedOwnership: 0,
     previous: undefined,
   })
   for (const { node } of ring) {
-    const unit = units.get(node) ?? unitOf(node, 0)
+    const unit = units.get(node) ?? createUnit(node, 0)
     units.set(node, unit)
     unit.tokenCount++
   }
   if (groups.size < replicas) return undefined
-  const newUnit = unitOf(newNode, numTokens * optimal)
-  const first = vnodesOf(ring, units)
+  const newUnit = createUnit(newNode, numTokens * optimal)
+  const first = createVnodeList(ring, units)
   for (let vnode = first; ; ) {
-    settle(vnode, vnode.prev, newUnit.group, replicas)
+    updateOwnership(vnode, vnode.prev, newUnit.group, replicas)
     vnode = vnode.next
     if (vnode === first) break
   }
   newUnit.tokenCount = numTokens
-  const candidates = candidatesOf(first, newUnit, optimal, replicas)
-  const improvements = heaviestFirst<Candidate>()
+  const candidates = createCandidates(first, newUnit, optimal, replicas)
+  const improvements = createJavaMaxHeap<Candidate>()
   for (let candidate = candidates; ; ) {
-    improvements.add(improvementOf(candidate, optimal, 1.0 / numTokens, replicas), candidate)
+    improvements.add(evaluateImprovement(candidate, optimal, 1.0 / numTokens, replicas), candidate)
     candidate = candidate.next
     if (candidate === candidates) break
   }
   const tokens: bigint[] = []
-  let best = improvements.take()!.value
+  let best = improvements.poll()!.value
   for (let count = 1; ; count++) {
     best.next.prev = best.prev
     best.prev.next = best.next
-    confirm(best, newUnit, replicas)
+    confirmCandidate(best, newUnit, replicas)
     tokens.push(best.token)
     if (count === numTokens) return tokens
     for (;;) {
-      best = improvements.take()!.value
-      const improvement = improvementOf(best, optimal, (count + 1.0) / numTokens, replicas)
+      best = improvements.poll()!.value
+      const improvement = evaluateImprovement(best, optimal, (count + 1.0) / numTokens, replicas)
       const next = improvements.peek()
       if (!next || improvement >= next.weight) break
       improvements.add(improvement, best)
@@ -114,7 +116,7 @@ export function replicationAwareTokens(
   }
 }
 
-function vnodesOf(
+function createVnodeList(
   ring: readonly { readonly token: bigint; readonly node: string }[],
   units: ReadonlyMap<string, Unit>,
 ): Vnode {
@@ -128,12 +130,12 @@ function vnodesOf(
   return vnodes[0]!
 }
 
-function candidatesOf(first: Vnode, unit: Unit, ownership: number, replicas: number): Candidate {
+function createCandidates(first: Vnode, unit: Unit, ownership: number, replicas: number): Candidate {
   const candidates: Candidate[] = []
   for (let vnode = first; ; ) {
-    const token = midpoint(vnode.prev.token, vnode.token)
+    const token = computeTokenMidpoint(vnode.prev.token, vnode.token)
     const candidate = { token, unit, start: token, threshold: token, ownership, split: vnode } as Candidate
-    populate(candidate, vnode.prev, unit.group, replicas)
+    populateRange(candidate, vnode.prev, unit.group, replicas)
     candidates.push(candidate)
     vnode = vnode.next
     if (vnode === first) break
@@ -146,16 +148,16 @@ function candidatesOf(first: Vnode, unit: Unit, ownership: number, replicas: num
 }
 
 /**
- * Where the span of a token starts: at the first token of the last of `replicas` groups met before it, or of its own
- * group.
+ * Sets the start and the threshold of a token's replicated range. Walking backward, the range starts at the first token
+ * of the `replicas`-th distinct group, or of the token's own group.
  */
-function populate(span: Span, before: Vnode, newGroup: Group, replicas: number): void {
-  const own = span.unit.group
+function populateRange(info: TokenInfo, previous: Vnode, newGroup: Group, replicas: number): void {
+  const ownGroup = info.unit.group
   const visited: Group[] = []
   let start: bigint
-  let threshold = span.token
+  let threshold = info.token
   let group: Group
-  for (let vnode = before; ; vnode = vnode.prev) {
+  for (let vnode = previous; ; vnode = vnode.prev) {
     start = vnode.token
     group = vnode.unit.group
     if (group.populated) continue
@@ -163,25 +165,25 @@ function populate(span: Span, before: Vnode, newGroup: Group, replicas: number):
     visited.push(group)
     if (visited.length >= replicas) break
     threshold = start
-    if (group === own) break
+    if (group === ownGroup) break
   }
-  if (newGroup === own) threshold = span.token
+  if (newGroup === ownGroup) threshold = info.token
   else if (newGroup !== group && newGroup.populated) threshold = start
-  for (const each of visited) each.populated = false
-  span.threshold = threshold
-  span.start = start
+  for (const visitedGroup of visited) visitedGroup.populated = false
+  info.threshold = threshold
+  info.start = start
 }
 
-function settle(vnode: Vnode, before: Vnode, newGroup: Group, replicas: number): void {
-  populate(vnode, before, newGroup, replicas)
-  const ownership = rangeSize(vnode.start, vnode.token)
-  const old = vnode.ownership
+function updateOwnership(vnode: Vnode, previous: Vnode, newGroup: Group, replicas: number): void {
+  populateRange(vnode, previous, newGroup, replicas)
+  const ownership = computeRangeSize(vnode.start, vnode.token)
+  const oldOwnership = vnode.ownership
   vnode.ownership = ownership
-  vnode.unit.ownership += ownership - old
+  vnode.unit.ownership += ownership - oldOwnership
 }
 
-/** Puts a candidate into the ring and brings the spans behind it up to date. */
-function confirm(chosen: Candidate, newUnit: Unit, replicas: number): void {
+/** Inserts a candidate into the ring and updates the replicated ranges of the tokens after it. */
+function confirmCandidate(chosen: Candidate, newUnit: Unit, replicas: number): void {
   const { split } = chosen
   const prev = split.prev
   const vnode: Vnode = {
@@ -195,37 +197,42 @@ function confirm(chosen: Candidate, newUnit: Unit, replicas: number): void {
   }
   prev.next = vnode
   split.prev = vnode
-  settle(vnode, prev, newUnit.group, replicas)
+  updateOwnership(vnode, prev, newUnit.group, replicas)
   const visited: Group[] = []
   let candidate = chosen
   for (let current = vnode.next; visited.length < replicas; current = current.next) {
     candidate = candidate.next
-    populate(candidate, candidate.split.prev, newUnit.group, replicas)
+    populateRange(candidate, candidate.split.prev, newUnit.group, replicas)
     const { group } = current.unit
     if (group.seen) continue
     group.seen = true
     visited.push(group)
-    settle(current, current.prev, newUnit.group, replicas)
+    updateOwnership(current, current.prev, newUnit.group, replicas)
   }
   for (const group of visited) group.seen = false
 }
 
 const square = (x: number) => x * x
 
-/** How much the variance of ownership, by token and by unit, falls when the candidate is taken. */
-function improvementOf(candidate: Candidate, optimal: number, newUnitMultiplier: number, replicas: number): number {
+/** Returns how much the variance of ownership, per token and per unit, decreases if the candidate is taken. */
+function evaluateImprovement(
+  candidate: Candidate,
+  optimal: number,
+  newUnitMultiplier: number,
+  replicas: number,
+): number {
   let chain = candidate.unit
-  const adjust = (span: Span, start: bigint): number => {
-    const { unit } = span
-    const old = span.ownership
-    const ownership = rangeSize(start, span.token)
-    const difference = ownership - old
+  const adjust = (info: TokenInfo, start: bigint): number => {
+    const { unit } = info
+    const oldOwnership = info.ownership
+    const ownership = computeRangeSize(start, info.token)
+    const difference = ownership - oldOwnership
     if (unit.previous === undefined) {
-      unit.adjusted = unit.ownership + difference
+      unit.adjustedOwnership = unit.ownership + difference
       unit.previous = chain
       chain = unit
-    } else unit.adjusted += difference
-    return (square(ownership - optimal) - square(old - optimal)) / square(unit.tokenCount)
+    } else unit.adjustedOwnership += difference
+    return (square(ownership - optimal) - square(oldOwnership - optimal)) / square(unit.tokenCount)
   }
   let tokenChange = adjust(candidate, candidate.start)
   const visited: Group[] = []
@@ -234,13 +241,14 @@ function improvementOf(candidate: Candidate, optimal: number, newUnitMultiplier:
     if (group.seen) continue
     group.seen = true
     visited.push(group)
-    tokenChange += adjust(vnode, further(vnode.threshold, candidate.token, vnode.token))
+    tokenChange += adjust(vnode, pickFurthest(vnode.threshold, candidate.token, vnode.token))
   }
   for (const group of visited) group.seen = false
   let unitChange = 0
   for (;;) {
     const change =
-      square(chain.adjusted / chain.tokenCount - optimal) - square(chain.ownership / chain.tokenCount - optimal)
+      square(chain.adjustedOwnership / chain.tokenCount - optimal) -
+      square(chain.ownership / chain.tokenCount - optimal)
     const previous = chain.previous!
     chain.previous = undefined
     if (chain === previous) {
@@ -253,9 +261,12 @@ function improvementOf(candidate: Candidate, optimal: number, newUnitMultiplier:
   return -(tokenChange + unitChange)
 }
 
-/** Whichever of two tokens is further before the third; one that equals it is not. */
-function further(a: bigint, b: bigint, towards: bigint): bigint {
-  if (a === towards) return b
-  if (b === towards) return a
-  return rangeSize(a, towards) > rangeSize(b, towards) ? a : b
+/**
+ * Returns whichever of `a` and `b` is further before `target`. A token that equals `target` is never chosen over
+ * another.
+ */
+function pickFurthest(a: bigint, b: bigint, target: bigint): bigint {
+  if (a === target) return b
+  if (b === target) return a
+  return computeRangeSize(a, target) > computeRangeSize(b, target) ? a : b
 }

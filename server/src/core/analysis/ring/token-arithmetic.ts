@@ -1,39 +1,39 @@
 /**
- * Murmur3Partitioner's arithmetic on tokens, to the bit: the width of a range as a double, its midpoint, and a split at
- * a ratio in decimal.
+ * Bit-exact token arithmetic of Murmur3Partitioner: the width of a range as a double, its midpoint, and a split at a
+ * decimal ratio.
  */
 
-const minimum = -(1n << 63n)
-const maximum = (1n << 63n) - 1n
+const minToken = -(1n << 63n)
+const maxToken = (1n << 63n) - 1n
 
 /**
- * Share of the ring of the range from one token to another, as the server computes it; a token to itself is the whole
- * ring.
+ * Returns the share of the ring between two tokens, as Cassandra computes it. The range from a token to itself is the
+ * whole ring.
  */
-export function rangeSize(from: bigint, to: bigint): number {
+export function computeRangeSize(from: bigint, to: bigint): number {
   const share = Number(BigInt.asIntN(64, to - from)) / 2 ** 64
   return share > 0 ? share : share + 1
 }
 
-export function midpoint(left: bigint, right: bigint): bigint {
+export function computeTokenMidpoint(left: bigint, right: bigint): bigint {
   if (left < right) return (left + right) >> 1n
-  const middle = (maximum - minimum + left + right) >> 1n
-  return middle > maximum ? minimum + (middle - maximum) : middle
+  const middle = (maxToken - minToken + left + right) >> 1n
+  return middle > maxToken ? minToken + (middle - maxToken) : middle
 }
 
 /**
- * The token at a ratio of the way from left to right. The ratio counts as its shortest decimal text, as
- * BigDecimal.valueOf(double) takes it.
+ * Returns the token at `ratio` of the distance from `left` to `right`. The ratio is read as its shortest decimal
+ * representation, like BigDecimal.valueOf(double).
  */
-export function splitRange(left: bigint, right: bigint, ratio: number): bigint {
-  const { digits, scale } = decimalOf(ratio)
-  const width = left < right ? right - left : maximum - minimum + right - left
+export function splitTokenRange(left: bigint, right: bigint, ratio: number): bigint {
+  const { digits, scale } = toDecimal(ratio)
+  const width = left < right ? right - left : maxToken - minToken + right - left
   const token = (width * digits + left * scale) / scale
-  if (left < right || token <= maximum) return BigInt.asIntN(64, token)
-  return BigInt.asIntN(64, minimum + (token - maximum))
+  if (left < right || token <= maxToken) return BigInt.asIntN(64, token)
+  return BigInt.asIntN(64, minToken + (token - maxToken))
 }
 
-function decimalOf(value: number): { readonly digits: bigint; readonly scale: bigint } {
+function toDecimal(value: number): { readonly digits: bigint; readonly scale: bigint } {
   const [mantissa = '0', exponent = '0'] = String(value).split('e')
   const [whole = '0', fraction = ''] = mantissa.split('.')
   const places = fraction.length - Number(exponent)
@@ -46,7 +46,7 @@ export function compareTokens(a: bigint, b: bigint): number {
   return a < b ? -1 : 1
 }
 
-/** The ranges of a ring are (previous, token]: tokens ascending. */
+/** Sorts tokens in place, in ascending order. The ranges of the ring are then (previous, token]. */
 export function sortTokens(tokens: bigint[]): bigint[] {
   return tokens.sort(compareTokens)
 }

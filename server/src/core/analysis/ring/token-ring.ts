@@ -1,157 +1,162 @@
 /**
- * A ring of tokens: who owns which position, and how wide each range is. Ranges are (previous token, token], the first
- * one wraps.
+ * The token ring: the owner of each position and the width of each range. Ranges are (previous token, token], and the
+ * first one wraps around.
  */
-import { type ClusterShape, clusterShape, type Partitioner, type RingNode } from './cluster-shape.ts'
+import { type ClusterTopology, createTopology, type Partitioner, type RingNode } from './cluster-topology.ts'
 import { compareTokens } from './token-arithmetic.ts'
 
 export interface TokenRing {
-  readonly shape: ClusterShape
+  readonly topology: ClusterTopology
   readonly partitioner: Partitioner
-  /** Ascending, without duplicates. */
+  /** In ascending order, without duplicates. */
   readonly tokens: BigInt64Array | readonly bigint[]
-  /** The node index that owns each position. */
+  /** The index of the node that owns each position. */
   readonly owners: Int32Array
   /**
-   * Share of the ring, 0 to 1, of the range that ends at each position; undefined where the partitioner's width is not
-   * known.
+   * The share of the ring, 0 to 1, of the range that ends at each position. Undefined if the partitioner's width is
+   * unknown.
    */
   readonly shares: Float64Array | undefined
-  /** Tokens that more than one node claims: the first in node order keeps it here, the server refuses the second. */
-  readonly clashes: readonly { readonly token: bigint; readonly nodes: readonly [number, number] }[]
+  /**
+   * Tokens that several nodes claim. Here the first node in index order keeps the token. Cassandra rejects the second.
+   */
+  readonly collisions: readonly { readonly token: bigint; readonly nodes: readonly [number, number] }[]
 }
 
-const littleEndian = new Uint8Array(new Uint32Array([1]).buffer)[0] === 1
+const isLittleEndian = new Uint8Array(new Uint32Array([1]).buffer)[0] === 1
 
 export const ringWidth = { murmur3: 1n << 64n, random: 1n << 127n } as const
 
-/** The ring, or the names of the token owners whose tokens are not known. */
-export function tokenRing(
-  nodes: readonly RingNode[] | ClusterShape,
+/** Returns the ring, or the names of the token owners whose tokens are unknown. */
+export function resolveTokenRing(
+  nodes: readonly RingNode[] | ClusterTopology,
   partitioner: Partitioner = 'murmur3',
 ):
   | { readonly kind: 'ring'; readonly ring: TokenRing }
   | { readonly kind: 'unknown'; readonly nodes: readonly string[] } {
-  const shape = 'nodes' in nodes ? nodes : clusterShape(nodes)
-  const missing = shape.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)
+  const topology = 'nodes' in nodes ? nodes : createTopology(nodes)
+  const missing = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)
   if (missing.length > 0) return { kind: 'unknown', nodes: missing }
-  return { kind: 'ring', ring: ringOf(shape, partitioner) }
+  return { kind: 'ring', ring: buildTokenRing(topology, partitioner) }
 }
 
-/** Tokens node by node, and who claims each. */
+/** All tokens, listed node by node (`claimed`), and the index of the node that claims each one (`claimants`). */
 export interface ClaimedTokens {
   readonly claimed: BigInt64Array | readonly bigint[]
   readonly claimants: Int32Array
 }
 
-function tokensOfNodes({ nodes }: ClusterShape, partitioner: Partitioner): ClaimedTokens {
+function collectTokens({ nodes }: ClusterTopology, partitioner: Partitioner): ClaimedTokens {
   let size = 0
   for (const node of nodes) size += node.tokens?.length ?? 0
   const claimed: bigint[] | BigInt64Array =
     partitioner === 'murmur3' ? new BigInt64Array(size) : new Array<bigint>(size)
   const claimants = new Int32Array(size)
-  let at = 0
+  let offset = 0
   nodes.forEach((node, index) => {
     for (const token of node.tokens ?? []) {
-      claimed[at] = token
-      claimants[at++] = index
+      claimed[offset] = token
+      claimants[offset++] = index
     }
   })
   return { claimed, claimants }
 }
 
-/** As `tokenRing`, for nodes that are known to have tokens, or whose tokens are given: nodes without own nothing. */
-export function ringOf(
-  shape: ClusterShape,
+/**
+ * Builds the ring from the nodes' tokens, or from the given ones. Unlike in `resolveTokenRing`, a node without tokens
+ * owns nothing.
+ */
+export function buildTokenRing(
+  topology: ClusterTopology,
   partitioner: Partitioner = 'murmur3',
-  { claimed, claimants } = tokensOfNodes(shape, partitioner),
+  { claimed, claimants } = collectTokens(topology, partitioner),
 ): TokenRing {
   const size = claimants.length
   const order =
     claimed instanceof BigInt64Array
-      ? ascendingOrder(claimed)
+      ? radixSortIndexes(claimed)
       : Uint32Array.from(claimed.keys()).sort((a, b) => compareTokens(claimed[a]!, claimed[b]!) || a - b)
-  const isSame = equalityIn(claimed)
+  const isSame = createEqualityTest(claimed)
   const owners = new Int32Array(size)
-  const clashes: { token: bigint; nodes: readonly [number, number] }[] = []
+  const collisions: { token: bigint; nodes: readonly [number, number] }[] = []
   let count = 0
   for (let i = 0; i < size; i++) {
     const claim = order[i]!
     const owner = claimants[claim]!
     if (count > 0 && isSame(order[count - 1]!, claim)) {
       const first = owners[count - 1]!
-      if (first !== owner) clashes.push({ token: claimed[claim]!, nodes: [first, owner] })
+      if (first !== owner) collisions.push({ token: claimed[claim]!, nodes: [first, owner] })
       continue
     }
     order[count] = claim
     owners[count++] = owner
   }
-  const distinct = chosenTokens(claimed, order.subarray(0, count))
+  const distinct = selectTokens(claimed, order.subarray(0, count))
   return {
-    shape,
+    topology,
     partitioner,
     tokens: distinct,
     owners: owners.subarray(0, count),
-    shares: sharesOf(distinct, partitioner),
-    clashes,
+    shares: computeRangeShares(distinct, partitioner),
+    collisions,
   }
 }
 
-/** Each number as two of 32 bits: to read it as a bigint makes an object of it. */
-export interface Halves {
+/** A view of 64-bit integers as pairs of 32-bit words, because reading one as a bigint allocates an object. */
+export interface Int64Halves {
   readonly words: Uint32Array
-  /** Where the halves stand in a pair of words. */
+  /** The offsets of the low and the high half within a pair of words. */
   readonly low: number
   readonly high: number
 }
 
-export function halvesOf(values: BigInt64Array): Halves {
+export function viewAsInt64Halves(values: BigInt64Array): Int64Halves {
   const words = new Uint32Array(values.buffer, values.byteOffset, values.length * 2)
-  return littleEndian ? { words, low: 0, high: 1 } : { words, low: 1, high: 0 }
+  return isLittleEndian ? { words, low: 0, high: 1 } : { words, low: 1, high: 0 }
 }
 
-/** Whether the tokens at two places are the same. */
-function equalityIn(tokens: ClaimedTokens['claimed']): (a: number, b: number) => boolean {
+/** Returns a test for whether the tokens at two indexes are equal. */
+function createEqualityTest(tokens: ClaimedTokens['claimed']): (a: number, b: number) => boolean {
   if (!(tokens instanceof BigInt64Array)) return (a, b) => tokens[a] === tokens[b]
-  const { words } = halvesOf(tokens)
+  const { words } = viewAsInt64Halves(tokens)
   return (a, b) => words[2 * a] === words[2 * b] && words[2 * a + 1] === words[2 * b + 1]
 }
 
-function chosenTokens(tokens: ClaimedTokens['claimed'], places: Uint32Array): TokenRing['tokens'] {
-  if (!(tokens instanceof BigInt64Array)) return Array.from(places, place => tokens[place]!)
-  const chosen = new BigInt64Array(places.length)
-  const [from, to] = [halvesOf(tokens).words, halvesOf(chosen).words]
-  for (let i = 0; i < places.length; i++) {
-    to[2 * i] = from[2 * places[i]!]!
-    to[2 * i + 1] = from[2 * places[i]! + 1]!
+function selectTokens(tokens: ClaimedTokens['claimed'], indexes: Uint32Array): TokenRing['tokens'] {
+  if (!(tokens instanceof BigInt64Array)) return Array.from(indexes, index => tokens[index]!)
+  const selected = new BigInt64Array(indexes.length)
+  const [from, to] = [viewAsInt64Halves(tokens).words, viewAsInt64Halves(selected).words]
+  for (let i = 0; i < indexes.length; i++) {
+    to[2 * i] = from[2 * indexes[i]!]!
+    to[2 * i + 1] = from[2 * indexes[i]! + 1]!
   }
-  return chosen
+  return selected
 }
 
 /**
- * Indexes in ascending order of value, equal values by index: a radix sort, because comparing 256,000 bigints is what
- * would take longest.
+ * Returns the indexes in ascending order of value, with ties in index order. Uses an LSD radix sort, because comparing
+ * 256,000 bigints would be the slowest step.
  */
-function ascendingOrder(values: BigInt64Array): Uint32Array {
+function radixSortIndexes(values: BigInt64Array): Uint32Array {
   const size = values.length
-  const { words, low, high } = halvesOf(values)
+  const { words, low, high } = viewAsInt64Halves(values)
   let order = new Uint32Array(size)
   for (let i = 0; i < size; i++) order[i] = i
   let next = new Uint32Array(size)
-  const digits = size < 4096 ? 8 : 16
-  const buckets = new Uint32Array(1 << digits)
-  const mask = (1 << digits) - 1
-  for (let shift = 0; shift < 64; shift += digits) {
+  const digitBits = size < 4096 ? 8 : 16
+  const buckets = new Uint32Array(1 << digitBits)
+  const mask = (1 << digitBits) - 1
+  for (let shift = 0; shift < 64; shift += digitBits) {
     const word = shift < 32 ? low : high
     const bits = shift & 31
-    const flip = shift + digits === 64 ? 1 << (digits - 1) : 0
+    const flip = shift + digitBits === 64 ? 1 << (digitBits - 1) : 0
     buckets.fill(0)
     for (let i = 0; i < size; i++) buckets[((words[2 * i + word]! >>> bits) & mask) ^ flip]!++
     let sum = 0
     for (let digit = 0; digit <= mask; digit++) {
-      const here = buckets[digit]!
+      const count = buckets[digit]!
       buckets[digit] = sum
-      sum += here
+      sum += count
     }
     for (let i = 0; i < size; i++) {
       const index = order[i]!
@@ -163,22 +168,25 @@ function ascendingOrder(values: BigInt64Array): Uint32Array {
 }
 
 /**
- * width / 2^64 (Murmur3) or / 2^127 (Random) of the range that ends at each token. A ring of one token is one range of
- * the whole width.
+ * Returns the width of the range that ends at each token, divided by 2^64 (Murmur3) or 2^127 (Random). A ring with one
+ * token has a single range of the full width.
  */
-function sharesOf(tokens: BigInt64Array | readonly bigint[], partitioner: Partitioner): Float64Array | undefined {
+function computeRangeShares(
+  tokens: BigInt64Array | readonly bigint[],
+  partitioner: Partitioner,
+): Float64Array | undefined {
   if (partitioner === 'other') return undefined
   const shares = new Float64Array(tokens.length)
   if (tokens.length === 0) return shares
-  const whole = ringWidth[partitioner]
-  const scale = Number(whole)
+  const width = ringWidth[partitioner]
+  const scale = Number(width)
   if (tokens.length === 1) {
     shares[0] = 1
     return shares
   }
-  shares[0] = Number(tokens[0]! - tokens[tokens.length - 1]! + whole) / scale
+  shares[0] = Number(tokens[0]! - tokens[tokens.length - 1]! + width) / scale
   if (tokens instanceof BigInt64Array) {
-    const { words, low, high } = halvesOf(tokens)
+    const { words, low, high } = viewAsInt64Halves(tokens)
     for (let i = 2; i < words.length; i += 2) {
       const upper = (words[i + high]! | 0) - (words[i - 2 + high]! | 0)
       shares[i / 2] = (upper * 2 ** 32 + (words[i + low]! - words[i - 2 + low]!)) / scale
@@ -190,10 +198,10 @@ function sharesOf(tokens: BigInt64Array | readonly bigint[], partitioner: Partit
 }
 
 /**
- * The position whose range holds the token: the first position at or after it, or the first of the ring. -1 for an
- * empty ring.
+ * Finds the position whose range contains the token, by binary search: the first at or after the token, wrapping around
+ * to 0. Returns -1 for an empty ring.
  */
-export function positionOfToken(ring: TokenRing, token: bigint): number {
+export function findRingPosition(ring: TokenRing, token: bigint): number {
   const { tokens } = ring
   if (tokens.length === 0) return -1
   let low = 0

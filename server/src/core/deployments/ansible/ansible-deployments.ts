@@ -1,89 +1,98 @@
-/** Ansible inventories with the templates that their hosts are given. Each inventory is a cluster of its own. */
+/**
+ * Reads Ansible inventories, and the templates that plays render for their hosts, as deployments. Each inventory is a
+ * separate cluster.
+ */
 
-import { isRendered } from '../../text/rendered-file.ts'
-import { folderOf } from '../../text/source-file.ts'
+import { isRendered } from '../../source/rendered-file.ts'
+import { dirName } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
-import { readWithinLimit } from '../node-limit.ts'
-import { nodeOfHost } from './host-nodes.ts'
-import { type AnsibleFiles, gatherAnsibleFiles, homeOf } from './inventory/ansible-files.ts'
-import { chosenHosts } from './inventory/host-choice.ts'
+import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import { buildAnsibleHostNode } from './host-nodes.ts'
+import { type AnsibleFiles, collectAnsibleFiles, getAnsibleTemplateRoot } from './inventory/ansible-files.ts'
+import { matchHostPattern } from './inventory/host-patterns.ts'
 import type { Inventory, InventoryHost } from './inventory/inventory.ts'
-import { type InventorySource, inventorySources, readInventory } from './inventory/inventory-sources.ts'
-import { makeSite, type Site } from './inventory/site.ts'
-import { filled } from './jinja/filling.ts'
-import { undefinedValue } from './jinja/value.ts'
-import { conventionalFiles, likelyNodes } from './plays/conventions.ts'
-import { type Play, playsOf } from './plays/playbooks.ts'
-import type { Repository } from './plays/roles.ts'
-import { filesWrittenBy, type WrittenFile } from './plays/written-files.ts'
+import { type InventorySource, listInventorySources, readInventory } from './inventory/inventory-sources.ts'
+import { type AnsibleVariableStore, createAnsibleVariableStore } from './inventory/variable-store.ts'
+import { jinjaUndefinedValue } from './jinja/value.ts'
+import { renderJinjaValue } from './jinja/value-rendering.ts'
+import { guessCassandraInventoryHosts, inferAnsibleFileTasks } from './plays/conventions.ts'
+import { type AnsibleFileTask, collectAnsibleFileTasks } from './plays/file-tasks.ts'
+import { type Play, parsePlaybook } from './plays/playbooks.ts'
+import type { AnsibleRepository } from './plays/roles.ts'
 
-export function ansibleDeployments(sources: DeploymentSources): readonly Deployment[] {
-  const files = gatherAnsibleFiles(sources)
+export function readAnsibleDeployments(sources: DeploymentSources): readonly Deployment[] {
+  const files = collectAnsibleFiles(sources)
   if (!files || files.inventories.length === 0) return []
-  return sources.recall('inventories of Ansible', files.all, () => {
-    const repository: Repository = { ...files, byPath: sources.byPath, recall: sources.recall }
-    const plans = files.playbooks
-      .flatMap(playsOf)
-      .map(play => ({ play, written: filesWrittenBy(play, repository) }))
-      .filter(({ written }) => written.length > 0)
-    return readWithinLimit(inventorySources(files.inventories), source => deploymentOf(source, plans, repository))
-  }) as readonly Deployment[]
+  return sources.cache.getOrCompute('inventories of Ansible', files.all, () => {
+    const repository: AnsibleRepository = { ...files, byPath: sources.byPath, cache: sources.cache }
+    const plays = files.playbooks
+      .flatMap(parsePlaybook)
+      .map(play => ({ play, tasks: collectAnsibleFileTasks(play, repository) }))
+      .filter(({ tasks }) => tasks.length > 0)
+    return readDeploymentsWithinNodeLimit(listInventorySources(files.inventories), source =>
+      readDeployment(source, plays, repository),
+    )
+  })
 }
 
-/** What a play writes for its hosts. */
-interface Plan {
+/** A play and the file tasks that it runs on its hosts. */
+interface PlayTasks {
   readonly play: Play
-  readonly written: readonly WrittenFile[]
+  readonly tasks: readonly AnsibleFileTask[]
 }
 
-/** What is written for a host, with the variables beside the playbook that does it. */
-interface Work {
+/** File tasks with the hosts they run on. The playbook's folder supplies additional `group_vars` and `host_vars`. */
+interface PlayRun {
   readonly playbook: string
   readonly playbookFolder: string
   readonly hosts: readonly InventoryHost[]
-  readonly written: readonly WrittenFile[]
+  readonly tasks: readonly AnsibleFileTask[]
 }
 
-function deploymentOf(source: InventorySource, plans: readonly Plan[], repository: Repository): Deployment | undefined {
-  const inventory = readInventory(source, repository)
+function readDeployment(
+  source: InventorySource,
+  plays: readonly PlayTasks[],
+  repository: AnsibleRepository,
+): Deployment | undefined {
+  const inventory = readInventory(source, repository.cache)
   if (inventory.hosts.size === 0) return undefined
-  const sites = new Map<string, Site>()
-  const siteFor = (playbookFolder: string): Site => {
-    const there = sites.get(playbookFolder)
-    if (there) return there
+  const storesByFolder = new Map<string, AnsibleVariableStore>()
+  const getVariableStore = (playbookFolder: string): AnsibleVariableStore => {
+    const cached = storesByFolder.get(playbookFolder)
+    if (cached) return cached
     const folders = [...new Set([source.folder, playbookFolder])].map(
       folder => (kind: string, name: string) => repository.variables.get(`${folder}/${kind}/${name}`) ?? [],
     )
-    const site = makeSite(source.path, inventory, folders, repository)
-    sites.set(playbookFolder, site)
-    return site
+    const store = createAnsibleVariableStore(source.path, inventory, folders, repository.cache)
+    storesByFolder.set(playbookFolder, store)
+    return store
   }
-  const nodesOf = (works: readonly Work[]) =>
+  const buildNodes = (runs: readonly PlayRun[]) =>
     [...inventory.hosts.values()].flatMap(host => {
-      const own = works.filter(({ hosts }) => hosts.includes(host))
-      const first = own[0]
+      const hostRuns = runs.filter(({ hosts }) => hosts.includes(host))
+      const first = hostRuns[0]
       if (!first) return []
-      const playbooks = [...new Set(own.map(work => work.playbook))].map(playbook =>
-        own.filter(work => work.playbook === playbook).flatMap(work => work.written),
+      const tasksByPlaybook = [...new Set(hostRuns.map(run => run.playbook))].map(playbook =>
+        hostRuns.filter(run => run.playbook === playbook).flatMap(run => run.tasks),
       )
-      const site = siteFor(first.playbookFolder)
-      return nodeOfHost({ site, host, playHosts: first.hosts, repository }, playbooks) ?? []
+      const store = getVariableStore(first.playbookFolder)
+      return buildAnsibleHostNode({ store, host, playHosts: first.hosts, repository }, tasksByPlaybook) ?? []
     })
-  const byPlays = nodesOf(worksOfPlays(source, inventory, plans))
-  const nodes = byPlays.length > 0 ? byPlays : nodesOf(worksByConvention(source, inventory, repository))
-  return nodes.length === 0 ? undefined : deploymentWith(source, nodes, repository)
+  const nodesFromPlays = buildNodes(listPlayRuns(source, inventory, plays))
+  const nodes = nodesFromPlays.length > 0 ? nodesFromPlays : buildNodes(inferPlayRuns(source, inventory, repository))
+  return nodes.length === 0 ? undefined : createDeployment(source, nodes, repository)
 }
 
-function deploymentWith(source: InventorySource, nodes: readonly DeployedNode[], files: AnsibleFiles): Deployment {
-  const uses = new Set([...files.variablesFiles, ...files.playbooks, ...source.files].map(({ path }) => path))
-  const homes = new Set(nodes.flatMap(templatesOf).map(({ path }) => homeOf(path)))
-  for (const { path } of files.templates) if (homes.has(homeOf(path))) uses.add(path)
-  for (const home of homes) for (const { path } of files.roles.get(home) ?? []) uses.add(path)
-  return { form: 'ansible', scope: source.path, nodes, noNodes: [], schemas: [], uses }
+function createDeployment(source: InventorySource, nodes: readonly DeployedNode[], files: AnsibleFiles): Deployment {
+  const usedPaths = new Set([...files.variableFiles, ...files.playbooks, ...source.files].map(({ path }) => path))
+  const templateRoots = new Set(nodes.flatMap(listTemplates).map(({ path }) => getAnsibleTemplateRoot(path)))
+  for (const { path } of files.templates) if (templateRoots.has(getAnsibleTemplateRoot(path))) usedPaths.add(path)
+  for (const root of templateRoots) for (const { path } of files.roles.get(root) ?? []) usedPaths.add(path)
+  return { kind: 'ansible', scope: source.path, nodes, nonNodes: [], schemas: [], usedPaths }
 }
 
-/** The files that a node's own are filled in from. */
-function templatesOf({
+/** Lists the templates that a node's files are rendered from. */
+function listTemplates({
   cassandraYaml,
   rackdc,
   topology,
@@ -92,47 +101,56 @@ function templatesOf({
   wireguard = [],
 }: DeployedNode) {
   return [cassandraYaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].flatMap(file =>
-    file && isRendered(file) ? (file.pieces[0]?.from[0].file ?? []) : [],
+    file && isRendered(file) ? (file.segments[0]?.origins[0].file ?? []) : [],
   )
 }
 
 /** The number of leading folders that two folders share, plus one if they are the same folder. */
-function nearness(a: string, b: string): number {
-  const [x, y] = [a.split('/'), b.split('/')]
+function scoreProximity(a: string, b: string): number {
+  const [partsA, partsB] = [a.split('/'), b.split('/')]
   let depth = 0
-  while (depth < x.length && x[depth] !== '' && x[depth] === y[depth]) depth++
+  while (depth < partsA.length && partsA[depth] !== '' && partsA[depth] === partsB[depth]) depth++
   return a === b ? depth + 1 : depth
 }
 
-/** Only the playbooks nearest to the inventory are run on it. */
-function worksOfPlays(source: InventorySource, inventory: Inventory, plans: readonly Plan[]): readonly Work[] {
-  const works = plans.flatMap(({ play, written }) => {
-    const hosts = hostsOfPlay(play, inventory)
+/** Matches plays to the hosts of an inventory. Only the playbooks closest to the inventory are applied to it. */
+function listPlayRuns(source: InventorySource, inventory: Inventory, plays: readonly PlayTasks[]): readonly PlayRun[] {
+  const runs = plays.flatMap(({ play, tasks }) => {
+    const hosts = resolvePlayHosts(play, inventory)
     const playbook = play.playbook.path
-    return hosts.length > 0 ? [{ playbook, playbookFolder: folderOf(playbook), hosts, written }] : []
+    return hosts.length > 0 ? [{ playbook, playbookFolder: dirName(playbook), hosts, tasks }] : []
   })
-  const nearest = Math.max(0, ...works.map(({ playbookFolder }) => nearness(playbookFolder, source.folder)))
-  return works.filter(({ playbookFolder }) => nearness(playbookFolder, source.folder) === nearest)
+  const maxProximity = Math.max(0, ...runs.map(({ playbookFolder }) => scoreProximity(playbookFolder, source.folder)))
+  return runs.filter(({ playbookFolder }) => scoreProximity(playbookFolder, source.folder) === maxProximity)
 }
 
-/** A pattern with variables is filled in with those of the play; what only a run tells may be any host. */
-function hostsOfPlay(play: Play, inventory: Inventory): readonly InventoryHost[] {
-  const pattern = filled(play.hosts, {
+/**
+ * Resolves the host pattern of a play. Variables in the pattern are rendered with the play's variables; a part that is
+ * only known at run time may match any host.
+ */
+function resolvePlayHosts(play: Play, inventory: Inventory): readonly InventoryHost[] {
+  const pattern = renderJinjaValue(play.hosts, {
     budget: { steps: 1000, depth: 0 },
-    lookup: name => play.variables.get(name) ?? undefinedValue,
+    lookup: name => play.variables.get(name) ?? jinjaUndefinedValue,
   })
-  const words = pattern.kind === 'list' ? pattern.items : [pattern]
-  const texts = words.flatMap(word => (word.kind === 'text' ? [word.text] : []))
-  if (texts.length > 0) return chosenHosts(texts.join(','), inventory)
-  const given = play.hosts.kind === 'template' ? play.hosts.text.replace(/\{\{[^{}]*\}\}/g, 'all') : 'all'
-  return given === 'all' ? likelyNodes(inventory, []) : chosenHosts(given, inventory)
+  const items = pattern.kind === 'list' ? pattern.items : [pattern]
+  const patterns = items.flatMap(item => (item.kind === 'text' ? [item.text] : []))
+  if (patterns.length > 0) return matchHostPattern(patterns.join(','), inventory)
+  const fallbackPattern = play.hosts.kind === 'template' ? play.hosts.text.replace(/\{\{[^{}]*\}\}/g, 'all') : 'all'
+  return fallbackPattern === 'all'
+    ? guessCassandraInventoryHosts(inventory, [])
+    : matchHostPattern(fallbackPattern, inventory)
 }
 
-function worksByConvention(source: InventorySource, inventory: Inventory, repository: Repository): readonly Work[] {
-  const found = conventionalFiles(repository, folder => nearness(folder, source.folder))
-  if (!found) return []
-  const hosts = likelyNodes(inventory, found.templates)
+function inferPlayRuns(
+  source: InventorySource,
+  inventory: Inventory,
+  repository: AnsibleRepository,
+): readonly PlayRun[] {
+  const inferred = inferAnsibleFileTasks(repository, folder => scoreProximity(folder, source.folder))
+  if (!inferred) return []
+  const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
   return hosts.length === 0
     ? []
-    : [{ playbook: '', playbookFolder: found.projectFolder, hosts, written: found.written }]
+    : [{ playbook: '', playbookFolder: inferred.projectFolder, hosts, tasks: inferred.tasks }]
 }

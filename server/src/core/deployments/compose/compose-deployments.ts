@@ -1,58 +1,60 @@
-/** Compose projects, and images that are built beside their configuration. */
+/** Reads deployments from Compose projects, and from Dockerfiles that copy Cassandra configuration into an image. */
 
-import { memoByKey } from '../../text/memo.ts'
-import type { PlacedText } from '../../text/placed-text.ts'
-import { writtenAt } from '../../text/rendered-file.ts'
-import { schemaFiles } from '../cql-inside/schemas-in-scripts.ts'
+import { memoizeByKey } from '../../cache/memoize.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
-import { readWithinLimit } from '../node-limit.ts'
-import { type ComposeProject, composeProjects, filesOfProject } from './compose-projects.ts'
-import { servicesOf } from './compose-service.ts'
-import { type FilesAround, recallWhileSame } from './files-around.ts'
-import { imageDeployments } from './image-deployments.ts'
-import { linksOf } from './service-networks.ts'
-import { declaredService } from './service-nodes.ts'
+import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
+import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import { type ComposeProject, findComposeProjects, loadComposeProjectFiles } from './compose-projects.ts'
+import { collectComposeServices } from './compose-service.ts'
+import { readDockerfileDeployments } from './image-deployments.ts'
+import { readServiceLinks } from './service-networks.ts'
+import { buildComposeServiceNodes } from './service-nodes.ts'
+import { type ComposeWorkspaceFiles, cacheWithFileReads } from './tracked-sources.ts'
 
-export function composeDeployments(sources: DeploymentSources): readonly Deployment[] {
-  const projects = readWithinLimit(composeProjects(sources), project => {
+export function readComposeDeployments(sources: DeploymentSources): readonly Deployment[] {
+  const projects = readDeploymentsWithinNodeLimit(findComposeProjects(sources), project => {
     const paths = project.files.map(({ path }) => path).join(' ')
-    return recallWhileSame(sources, { key: `compose ${paths}` }, files => readProject(files, project))
+    return cacheWithFileReads(sources, { key: `compose ${paths}` }, files => readProject(files, project))
   })
-  return [...projects, ...imageDeployments(sources)]
+  return [...projects, ...readDockerfileDeployments(sources)]
 }
 
-function readProject(sources: FilesAround, project: ComposeProject): Deployment | undefined {
-  const files = filesOfProject(sources, project)
-  const services = servicesOf(sources, files)
-  const links = services.flatMap(linksOf)
+function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): Deployment | undefined {
+  const files = loadComposeProjectFiles(sources, project)
+  const services = collectComposeServices(sources, files)
+  const links = services.flatMap(readServiceLinks)
   const seedWords = new Set(files.flatMap(({ file }) => listSeedWords(file.text)))
-  const declared = readWithinLimit(services, service => {
+  const results = readDeploymentsWithinNodeLimit(services, service => {
     const isSeed = seedWords.has(service.name)
-    const linkedAs = links.filter(link => link.service === service.name).map(({ alias }) => alias)
-    const question = {
+    const linkAliases = links.filter(link => link.service === service.name).map(({ alias }) => alias)
+    const cacheKey = {
       key: `service ${service.name} of ${project.main.path}`,
       inputs: [
         service.span,
-        ...service.layers.flatMap(({ mapping, of }) => [mapping, of.environment, of.folder]),
-        ...files.map(({ around }) => around),
-        ...linkedAs,
+        ...service.layers.flatMap(({ mapping, composeFile }) => [mapping, composeFile.environment, composeFile.folder]),
+        ...files.map(({ changeToken }) => changeToken),
+        ...linkAliases,
         isSeed,
       ],
     }
-    return recallWhileSame(sources, question, around => declaredService(around, { service, files, linkedAs, isSeed }))
+    return cacheWithFileReads(sources, cacheKey, tracked =>
+      buildComposeServiceNodes(tracked, { service, files, linkAliases, isSeed }),
+    )
   })
-  const nodes = withoutRepeatedFaults(declared.flatMap(one => one.nodes))
-  const cql: readonly PlacedText[] = declared.flatMap(one => one.cql)
-  const uses = new Set(declared.flatMap(one => one.uses))
-  const noNodes = declared.flatMap(({ noNode }) => noNode ?? [])
-  if (nodes.length === 0 && noNodes.length === 0 && cql.length === 0) return undefined
+  const nodes = deduplicateFaults(results.flatMap(result => result.nodes))
+  const cql: readonly MappedText[] = results.flatMap(result => result.cql)
+  const usedPaths = new Set(results.flatMap(result => result.usedPaths))
+  const nonNodes = results.flatMap(({ nonNode }) => nonNode ?? [])
+  if (nodes.length === 0 && nonNodes.length === 0 && cql.length === 0) return undefined
   return {
-    form: 'compose',
+    kind: 'compose',
     scope: project.main.path,
     nodes,
-    noNodes,
-    schemas: schemaFiles(cql, project.main.path),
-    uses,
+    nonNodes,
+    schemas: toSchemaFiles(cql, project.main.path),
+    usedPaths,
   }
 }
 
@@ -61,22 +63,22 @@ function listSeedWords(text: string): readonly string[] {
   return [...text.matchAll(/SEEDS?[=:]([^\n]*)/g)].flatMap(match => match[1]!.split(/[^\w-]/))
 }
 
-/** What is written once, and shared by an anchor or an extended service, is wrong once. */
-function withoutRepeatedFaults(nodes: readonly DeployedNode[]): readonly DeployedNode[] {
+/** Removes duplicate faults, so that a mistake shared through an anchor or an extended service is reported once. */
+function deduplicateFaults(nodes: readonly DeployedNode[]): readonly DeployedNode[] {
   const seen = new Set<string>()
-  const isNew = ({ kind, at }: DeploymentFault) => {
-    const { file, start } = writtenAt(at)
-    const place = `${kind} ${file.path} ${start}`
-    return !seen.has(place) && seen.add(place)
+  const isNew = ({ kind, span }: DeploymentFault) => {
+    const { file, start } = resolveOrigin(span)
+    const key = `${kind} ${file.path} ${start}`
+    return !seen.has(key) && seen.add(key)
   }
   return nodes.map(node => {
     const faults = node.faults ?? []
-    const repeated = faults.flatMap((fault, i) => (isNew(fault) ? [] : [i]))
-    return repeated.length === 0 ? node : withoutFaults(node, repeated.join())
+    const duplicates = faults.flatMap((fault, i) => (isNew(fault) ? [] : [i]))
+    return duplicates.length === 0 ? node : removeFaults(node, duplicates.join())
   })
 }
 
-const withoutFaults = memoByKey((node: DeployedNode, numbers: string): DeployedNode => {
-  const left = new Set(numbers.split(',').map(Number))
-  return { ...node, faults: (node.faults ?? []).filter((_, i) => !left.has(i)) }
+const removeFaults = memoizeByKey((node: DeployedNode, indexList: string): DeployedNode => {
+  const removed = new Set(indexList.split(',').map(Number))
+  return { ...node, faults: (node.faults ?? []).filter((_, i) => !removed.has(i)) }
 })

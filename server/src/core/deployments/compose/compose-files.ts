@@ -1,73 +1,73 @@
-/** Compose files with what they need to be read: the folder of their relative paths, and the variables around them. */
+/** Loads a Compose file with its context: the base folder for relative paths, and the variables for interpolation. */
+
+import { memoize } from '../../cache/memoize.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
-import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import type { PlacedText } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { environmentFile } from './environment-file.ts'
-import type { FilesAround } from './files-around.ts'
-import type { Environment } from './interpolation.ts'
-import { type SettledTree, settledTree } from './settled-tree.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { parseEnvFile } from './env-file.ts'
+import type { ComposeInterpolationVariables } from './interpolation.ts'
+import { buildStableComposeTree } from './stable-tree.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ComposeFile {
   readonly root: YamlMapping
   readonly file: SourceFile
-  /** Where relative paths in it begin. */
+  /** The folder that relative paths are resolved against. */
   readonly folder: string
-  readonly environment: Environment
-  /** The same object as long as nothing changes beside the services. */
-  readonly around: object
+  readonly environment: ComposeInterpolationVariables
+  /** A token that stays the same object until something outside `services` changes. */
+  readonly changeToken: object
 }
 
-/** More than any compose file has, and few enough to be harmless. */
-const mostAliases = 5000
+/** More YAML aliases than any real Compose file has, yet few enough to expand safely. */
+const maxAliases = 5000
 
-export const composeRoot: (file: SourceFile) => YamlMapping | undefined = memo(file => {
-  const { root } = parseYamlDocument(file, { mostAliases })
+export const parseComposeRoot: (file: SourceFile) => YamlMapping | undefined = memoize(file => {
+  const { root } = parseYamlDocument(file, { maxAliases })
   return root?.kind === 'mapping' ? root : undefined
 })
 
-/** A compose file of the workspace, each service of which stays the same object while its text does. */
-export function composeFile(
-  { byPath, recall }: FilesAround,
+/** Loads a Compose file of the workspace. Each service keeps its object identity while its text is unchanged. */
+export function loadComposeFile(
+  { byPath, cache }: ComposeWorkspaceFiles,
   path: string,
   { folder, environment }: Pick<ComposeFile, 'folder' | 'environment'>,
 ): ComposeFile | undefined {
   const file = byPath.get(path)
-  const root = file && composeRoot(file)
-  return file && root && { ...settledOnce(file, () => settledTree(file, root, { recall })), file, folder, environment }
+  const root = file && parseComposeRoot(file)
+  if (!file || !root) return undefined
+  const tree = cache.getOrCompute(`tree of ${path}`, [file], () => buildStableComposeTree(file, root, cache))
+  return { ...tree, file, folder, environment }
 }
 
-/** Many services may extend one file. */
-const settled = new WeakMap<SourceFile, SettledTree>()
-
-function settledOnce(file: SourceFile, make: () => SettledTree): SettledTree {
-  const tree = settled.get(file) ?? make()
-  settled.set(file, tree)
-  return tree
-}
-
-export function blockAt(mapping: YamlMapping | undefined, key: string): YamlMapping | undefined {
-  const value = entryOf(mapping, key)?.value
+export function findChildMapping(mapping: YamlMapping | undefined, key: string): YamlMapping | undefined {
+  const value = findYamlEntry(mapping, key)?.value
   return value?.kind === 'mapping' ? value : undefined
 }
 
-export function itemsOf(node: YamlNode | undefined): readonly YamlNode[] {
+export function getYamlSequenceItems(node: YamlNode | undefined): readonly YamlNode[] {
   return node?.kind === 'sequence' ? node.items.flatMap(item => item ?? []) : []
 }
 
-/** Variables of a `.env` file; of a name alone the caller's value is not known. */
-export function variablesOfFile(file: SourceFile | undefined, outside: Environment): Environment {
-  return file ? variablesBelow(outside)(file) : outside
+/**
+ * Adds the variables of a `.env` file to an environment, which takes precedence. A name without a value is skipped,
+ * because its value in the caller's shell is unknown.
+ */
+export function loadDotEnv(
+  file: SourceFile | undefined,
+  outer: ComposeInterpolationVariables,
+): ComposeInterpolationVariables {
+  return file ? getDotEnvLoader(outer)(file) : outer
 }
 
-const variablesBelow = memo((outside: Environment) =>
-  memo((file: SourceFile): Environment => {
-    const inside = environmentFile(file, outside).flatMap(({ name, value }) =>
+const getDotEnvLoader = memoize((outer: ComposeInterpolationVariables) =>
+  memoize((file: SourceFile): ComposeInterpolationVariables => {
+    const fileVariables = parseEnvFile(file, outer).flatMap(({ name, value }) =>
       value ? [[name.text, value] as const] : [],
     )
-    return new Map<string, PlacedText>([...inside, ...outside])
+    return new Map<string, MappedText>([...fileVariables, ...outer])
   }),
 )
 
-export const noVariables: Environment = new Map()
+export const emptyComposeEnvironment: ComposeInterpolationVariables = new Map()

@@ -1,150 +1,173 @@
-/** A service with its replicas as nodes, or why it is none. */
+/** Builds one node for each replica of a Compose service, or gives the reason why the service is not a node. */
 
-import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { noText, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import { joinPath } from '../../text/source-file.ts'
-import { cqlInWords } from '../cql-inside/cql-in-shell.ts'
-import type { DeployedNode, NoNode } from '../deployment.ts'
+import { emptyMappedText, findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
+import { joinPath } from '../../source/source-file.ts'
+import { joinShellWordSegments, scanShellWord } from '../../syntax/shell/shell-words.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import type { DeployedNode, NonCassandraService } from '../deployment.ts'
+import { findCqlInArgv } from '../embedded-cql/cql-in-shell.ts'
 import type { Container } from '../image/container.ts'
-import { startContainer } from '../image/start-container.ts'
-import { readWord } from '../shell/shell-words.ts'
-import { type ComposeFile, itemsOf } from './compose-files.ts'
-import { type ComposeService, scalarOf, valuesOf } from './compose-service.ts'
-import { textOf } from './compose-value.ts'
-import type { FilesAround } from './files-around.ts'
-import { type BuiltImage, builtImage } from './image-build.ts'
-import { mountsOf } from './service-mounts.ts'
-import { networksOf } from './service-networks.ts'
-import { listContainerPorts, reachOf } from './service-reach.ts'
-import { variablesOfService, written } from './service-variables.ts'
+import { simulateContainerStart } from '../image/start-container.ts'
+import { getYamlSequenceItems } from './compose-files.ts'
+import { readComposeScalar } from './compose-scalar.ts'
+import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
+import { type BuiltImage, simulateImageBuild } from './image-build.ts'
+import { getComposeServiceExposure, listContainerPorts } from './service-exposure.ts'
+import type { ServiceInProject } from './service-in-project.ts'
+import { readServiceMounts } from './service-mounts.ts'
+import { readServiceNetworks } from './service-networks.ts'
+import { parseComposeVariableEntries, readServiceVariables } from './service-variables.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
-export interface ServiceInProject {
-  readonly service: ComposeService
-  readonly files: readonly ComposeFile[]
-  /** Names by which `links` of other services call it. */
-  readonly linkedAs: readonly string[]
-  /** A seed list in the project names it. */
-  readonly isSeed?: boolean
-}
-
-export interface DeclaredService {
+export interface ComposeServiceNodes {
   readonly nodes: readonly DeployedNode[]
-  readonly noNode?: NoNode
-  /** CQL that its commands run. */
-  readonly cql: readonly PlacedText[]
-  readonly uses: readonly string[]
+  readonly nonNode?: NonCassandraService
+  /** The CQL that the service's commands run. */
+  readonly cql: readonly MappedText[]
+  readonly usedPaths: readonly string[]
 }
 
-/** More replicas than anybody declares by hand. */
-const mostReplicas = 200
+/** More replicas than any real Compose file declares. */
+const maxReplicas = 200
 
-export function declaredService(sources: FilesAround, given: ServiceInProject): DeclaredService {
-  const { service } = given
-  const base = containerOf(sources, given)
-  if (!base) return { nodes: [], cql: [], uses: [] }
-  const cql = [...cqlInWords([...(base.entryPoint ?? []), ...(base.command ?? [])]), ...startupCql(base)]
-  const replicas = replicasOf(service)
-  const { names, addresses } = networksOf(given)
+export function buildComposeServiceNodes(
+  sources: ComposeWorkspaceFiles,
+  projectService: ServiceInProject,
+): ComposeServiceNodes {
+  const { service } = projectService
+  const base = createContainer(sources, projectService)
+  if (!base) return { nodes: [], cql: [], usedPaths: [] }
+  const cql = [...findCqlInArgv([...(base.entryPoint ?? []), ...(base.command ?? [])]), ...getStartupCql(base)]
+  const replicas = getReplicaCount(service)
+  const { names, addresses } = readServiceNetworks(projectService)
   const nodes: DeployedNode[] = []
-  const uses: string[] = []
+  const usedPaths: string[] = []
   for (let index = 1; index <= replicas; index++) {
     const name = replicas === 1 ? service.name : `${service.name}-${index}`
-    const ownName = name.toLowerCase()
-    const started = startContainer({ ...base, path: `${service.span.file.path}/${name}`, ownName })
+    const uniqueName = name.toLowerCase()
+    const started = simulateContainerStart({ ...base, path: `${service.span.file.path}/${name}`, uniqueName })
     if (!started) break
     if (started.kind === 'no-node')
-      return { nodes: [], noNode: { name: service.name, span: service.span, why: started.why }, cql, uses }
-    const { kind: _, uses: used, faults, ...files } = started
-    uses.push(...used)
-    const hostNames = [...new Set([...names, ownName])]
-    const found = index === 1 ? { faults } : {}
-    nodes.push({ name, span: service.span, ...files, addresses, hostNames, ...reachOf(given), ...found })
+      return { nodes: [], nonNode: { name: service.name, span: service.span, reason: started.reason }, cql, usedPaths }
+    const { kind: _, usedPaths: used, faults, ...files } = started
+    usedPaths.push(...used)
+    const hostNames = [...new Set([...names, uniqueName])]
+    const faultFields = index === 1 ? { faults } : {}
+    nodes.push({
+      name,
+      span: service.span,
+      ...files,
+      addresses,
+      hostNames,
+      ...getComposeServiceExposure(projectService),
+      ...faultFields,
+    })
   }
-  return { nodes, cql, uses }
+  return { nodes, cql, usedPaths }
 }
 
-/** Bitnami's image runs it once on the first node. */
-function startupCql({ variables }: Container): readonly PlacedText[] {
-  const value = variables.get('CASSANDRA_STARTUP_CQL')?.value ?? noText
+/** Returns the CQL that the Bitnami image runs once on the first node. */
+function getStartupCql({ variables }: Container): readonly MappedText[] {
+  const value = variables.get('CASSANDRA_STARTUP_CQL')?.value ?? emptyMappedText
   return value.text === '' ? [] : [value]
 }
 
-function replicasOf(service: ComposeService): number {
-  const text = (scalarOf(service, 'deploy', 'replicas') ?? scalarOf(service, 'scale'))?.text
-  return text !== undefined && /^\d{1,6}$/.test(text) ? Math.min(Number(text), mostReplicas) : 1
+function getReplicaCount(service: ComposeService): number {
+  const text = (getServiceScalar(service, 'deploy', 'replicas') ?? getServiceScalar(service, 'scale'))?.text
+  return text !== undefined && /^\d{1,6}$/.test(text) ? Math.min(Number(text), maxReplicas) : 1
 }
 
-function containerOf(
-  sources: FilesAround,
+function createContainer(
+  sources: ComposeWorkspaceFiles,
   { service, files, isSeed = false }: ServiceInProject,
 ): Container | undefined {
-  const built = imageBuiltFor(sources, service)
-  const stated = scalarOf(service, 'image')
-  const image = built?.image ?? (stated && { value: stated.text, span: placeOf(stated) ?? service.span })
+  const built = buildServiceImage(sources, service)
+  const imageName = getServiceScalar(service, 'image')
+  const image =
+    built?.image ?? (imageName && { value: imageName.text, span: findMappedSpan(imageName) ?? service.span })
   if (!image) return undefined
-  const { variables, mayBeElsewhere } = variablesOfService(sources, service, built?.variables ?? new Map())
-  const [entryPoint, command] = [wordsOf(service, 'entrypoint'), wordsOf(service, 'command')]
-  const { address } = networksOf({ service, files, linkedAs: [] })
+  const { variables, hasMissingEnvFile } = readServiceVariables(sources, service, built?.variables ?? new Map())
+  const [entryPoint, command] = [
+    readComposeServiceCommand(service, 'entrypoint'),
+    readComposeServiceCommand(service, 'command'),
+  ]
+  const { address } = readServiceNetworks({ service, files, linkAliases: [] })
   return {
     path: '',
-    ownName: '',
+    uniqueName: '',
     declaration: service.span,
     image,
     variables,
-    variablesMayBeElsewhere: mayBeElsewhere,
+    mayHaveMoreVariables: hasMissingEnvFile,
     ports: listContainerPorts(service),
     isSeed,
-    ...onlyGiven({ entryPoint: entryPoint ?? built?.entryPoint }),
-    // An entry point of its own takes the image's command away.
-    ...onlyGiven({ command: command ?? (entryPoint ? undefined : built?.command), address }),
-    ...onlyGiven({ rewritten: built?.rewritten }),
-    mounts: [...(built?.mounts ?? []), ...mountsOf(sources, service, files)],
+    ...omitUndefined({ entryPoint: entryPoint ?? built?.entryPoint }),
+    // Overriding the entrypoint also clears the image's command.
+    ...omitUndefined({ command: command ?? (entryPoint ? undefined : built?.command), address }),
+    ...omitUndefined({ rewrittenSettings: built?.rewrittenSettings }),
+    mounts: [...(built?.mounts ?? []), ...readServiceMounts(sources, service, files)],
   }
 }
 
-function onlyGiven<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+function omitUndefined<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as never
 }
 
-/** A text is cut into words as a shell does it, and nothing in it is expanded; an empty value is none. */
-export function wordsOf(service: ComposeService, key: 'entrypoint' | 'command'): readonly PlacedText[] | undefined {
-  const value = valuesOf(service, key).at(-1)
+/**
+ * Reads `entrypoint` or `command`. A string is split into words as a shell would, without expansion. An empty value
+ * counts as not set.
+ */
+export function readComposeServiceCommand(
+  service: ComposeService,
+  key: 'entrypoint' | 'command',
+): readonly MappedText[] | undefined {
+  const value = getComposeLayerValues(service, key).at(-1)
   if (!value) return undefined
-  const { node, of } = value
-  if (node.kind === 'sequence') return itemsOf(node).map(item => textOf(item, of.environment) ?? noText)
-  const text = textOf(node, of.environment)
-  return text && composeWords(text)
+  const { node, composeFile } = value
+  if (node.kind === 'sequence')
+    return getYamlSequenceItems(node).map(item => readComposeScalar(item, composeFile.environment) ?? emptyMappedText)
+  const text = readComposeScalar(node, composeFile.environment)
+  return text && splitComposeCommand(text)
 }
 
-/** As Compose cuts a command: it ends at the first sign that a shell would act on. */
-export function composeWords(text: PlacedText): readonly PlacedText[] {
-  const words: PlacedText[] = []
-  const blank = /\s+/y
-  for (let at = 0; at < text.text.length; ) {
-    blank.lastIndex = at
-    at += blank.exec(text.text)?.[0].length ?? 0
-    if (at >= text.text.length || ';&|<>'.includes(text.text[at]!)) break
-    const { word, end } = readWord(text, at, 'compose')
-    words.push(word.value)
-    at = end
+/** Splits a command as Compose does: the command ends at the first shell operator. */
+export function splitComposeCommand(text: MappedText): readonly MappedText[] {
+  const words: MappedText[] = []
+  const whitespacePattern = /\s+/y
+  for (let offset = 0; offset < text.text.length; ) {
+    whitespacePattern.lastIndex = offset
+    offset += whitespacePattern.exec(text.text)?.[0].length ?? 0
+    if (offset >= text.text.length || ';&|<>'.includes(text.text[offset]!)) break
+    const word = scanShellWord(text.text, offset, 'compose')
+    words.push(joinShellWordSegments(text, word.segments))
+    offset = word.end
   }
   return words
 }
 
-function imageBuiltFor(sources: FilesAround, service: ComposeService): BuiltImage | undefined {
-  const value = valuesOf(service, 'build').at(-1)
+function buildServiceImage(sources: ComposeWorkspaceFiles, service: ComposeService): BuiltImage | undefined {
+  const value = getComposeLayerValues(service, 'build').at(-1)
   if (!value) return undefined
-  const { node, of } = value
-  const long = node.kind === 'mapping' ? node : undefined
-  const text = (key: string) => textOf(long && entryOf(long, key)?.value, of.environment)?.text
-  const context = joinPath(of.folder, (long ? text('context') : textOf(node, of.environment)?.text) ?? '.')
-  const inline = long && entryOf(long, 'dockerfile_inline')?.value
-  const path = joinPath(context, text('dockerfile') ?? 'Dockerfile')
+  const { node, composeFile } = value
+  const longSyntax = node.kind === 'mapping' ? node : undefined
+  const readField = (key: string) =>
+    readComposeScalar(longSyntax && findYamlEntry(longSyntax, key)?.value, composeFile.environment)?.text
+  const context = joinPath(
+    composeFile.folder,
+    (longSyntax ? readField('context') : readComposeScalar(node, composeFile.environment)?.text) ?? '.',
+  )
+  const inline = longSyntax && findYamlEntry(longSyntax, 'dockerfile_inline')?.value
+  const path = joinPath(context, readField('dockerfile') ?? 'Dockerfile')
   const dockerfile = inline ? undefined : sources.byPath.get(path)
   if (!dockerfile) return undefined
-  const stated = long && entryOf(long, 'args')?.value
-  const given = stated ? written(stated, of.environment) : []
-  const known = given.flatMap(({ name, value: argument }) => (argument ? [[name.text, argument] as const] : []))
-  const target = text('target')?.toLowerCase()
-  return builtImage(sources, { dockerfile, context, arguments: new Map(known), ...(target ? { target } : {}) })
+  const argsNode = longSyntax && findYamlEntry(longSyntax, 'args')?.value
+  const args = argsNode ? parseComposeVariableEntries(argsNode, composeFile.environment) : []
+  const buildArgs = args.flatMap(({ name, value: argument }) => (argument ? [[name.text, argument] as const] : []))
+  const target = readField('target')?.toLowerCase()
+  return simulateImageBuild(sources, {
+    dockerfile,
+    context,
+    buildArgs: new Map(buildArgs),
+    ...(target ? { target } : {}),
+  })
 }

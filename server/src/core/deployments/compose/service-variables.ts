@@ -1,74 +1,93 @@
-/** Variables of a service: `environment` in both of its forms over `env_file`, over those of its image. */
+/**
+ * Reads the environment variables of a Compose service. `environment`, as a mapping or a list, overrides `env_file`,
+ * which overrides the image's variables.
+ */
 
-import { entryOf, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { cut, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import { joinPath } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
+import { createComputedMappedText, findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
+import { joinPath } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
-import { itemsOf } from './compose-files.ts'
-import { type ComposeService, type LayeredValue, valuesOf } from './compose-service.ts'
-import { textOf } from './compose-value.ts'
-import { environmentFile } from './environment-file.ts'
-import type { FilesAround } from './files-around.ts'
-import type { Environment } from './interpolation.ts'
+import { getYamlSequenceItems } from './compose-files.ts'
+import { readComposeScalar } from './compose-scalar.ts'
+import { type ComposeLayerValue, type ComposeService, getComposeLayerValues } from './compose-service.ts'
+import { parseEnvFile } from './env-file.ts'
+import type { ComposeInterpolationVariables } from './interpolation.ts'
+import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ServiceVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>
-  /** A file of variables is not here. */
-  readonly mayBeElsewhere: boolean
+  /** An `env_file` is missing from the workspace, so more variables may be set. */
+  readonly hasMissingEnvFile: boolean
 }
 
-export function variablesOfService(
-  { byPath }: FilesAround,
+export function readServiceVariables(
+  { byPath }: ComposeWorkspaceFiles,
   service: ComposeService,
-  ofImage: ReadonlyMap<string, ContainerVariable>,
+  imageVariables: ReadonlyMap<string, ContainerVariable>,
 ): ServiceVariables {
-  const own = new Map<string, ContainerVariable>()
-  for (const { node, of } of valuesOf(service, 'environment'))
-    for (const { name, value } of written(node, of.environment))
-      own.set(name.text, variable(name, value, of.environment))
-  const known = [...own].flatMap(([name, { value }]) => (value.text === `\${${name}}` ? [] : [[name, value] as const]))
-  const variables = new Map(ofImage)
-  let mayBeElsewhere = false
-  for (const { path, environment } of valuesOf(service, 'env_file').flatMap(filesNamed)) {
+  const inline = new Map<string, ContainerVariable>()
+  for (const { node, composeFile } of getComposeLayerValues(service, 'environment'))
+    for (const { name, value } of parseComposeVariableEntries(node, composeFile.environment))
+      inline.set(name.text, createVariable(name, value, composeFile.environment))
+  const resolved = [...inline].flatMap(([name, { value }]) =>
+    value.text === `\${${name}}` ? [] : [[name, value] as const],
+  )
+  const variables = new Map(imageVariables)
+  let hasMissingEnvFile = false
+  for (const { path, environment } of getComposeLayerValues(service, 'env_file').flatMap(listEnvFiles)) {
     const file = byPath.get(path)
-    mayBeElsewhere ||= file === undefined
-    // Values in such a file may name variables of the service, but those of the project come first.
-    const around = new Map([...known, ...environment])
-    for (const { name, value } of file ? environmentFile(file, around) : [])
-      variables.set(name.text, variable(name, value, environment))
+    hasMissingEnvFile ||= file === undefined
+    // Values in an env file may refer to the service's variables, but the project's variables take precedence.
+    const scope = new Map([...resolved, ...environment])
+    for (const { name, value } of file ? parseEnvFile(file, scope) : [])
+      variables.set(name.text, createVariable(name, value, environment))
   }
-  return { variables: new Map([...variables, ...own]), mayBeElsewhere }
+  return { variables: new Map([...variables, ...inline]), hasMissingEnvFile }
 }
 
-/** The caller's value for a name alone. */
-function variable(name: PlacedText, value: PlacedText | undefined, environment: Environment): ContainerVariable {
-  const at: Span = placeOf(name)!
-  return { value: value ?? environment.get(name.text) ?? made(`\${${name.text}}`, at), name: at }
+/** Creates a container variable. A name without a value takes its value from the caller's environment. */
+function createVariable(
+  name: MappedText,
+  value: MappedText | undefined,
+  environment: ComposeInterpolationVariables,
+): ContainerVariable {
+  const span: Span = findMappedSpan(name)!
+  return {
+    value: value ?? environment.get(name.text) ?? createComputedMappedText(`\${${name.text}}`, span),
+    name: span,
+  }
 }
 
-function filesNamed({ node, of }: LayeredValue) {
-  const items = node.kind === 'sequence' ? itemsOf(node) : [node]
+function listEnvFiles({ node, composeFile }: ComposeLayerValue) {
+  const items = node.kind === 'sequence' ? getYamlSequenceItems(node) : [node]
   return items.flatMap(item => {
-    const path = textOf(item.kind === 'mapping' ? entryOf(item, 'path')?.value : item, of.environment)
-    return path ? [{ path: joinPath(of.folder, path.text), environment: of.environment }] : []
+    const path = readComposeScalar(
+      item.kind === 'mapping' ? findYamlEntry(item, 'path')?.value : item,
+      composeFile.environment,
+    )
+    return path ? [{ path: joinPath(composeFile.folder, path.text), environment: composeFile.environment }] : []
   })
 }
 
-/** `NAME: value` and `- NAME=value`. */
-export function written(node: YamlNode, environment: Environment) {
+/** Parses both `NAME: value` and `- NAME=value`. */
+export function parseComposeVariableEntries(node: YamlNode, environment: ComposeInterpolationVariables) {
   if (node.kind === 'mapping')
     return node.entries.flatMap(({ key, value }) => {
-      const name = textOf(key, new Map())
+      const name = readComposeScalar(key, new Map())
       const isEmpty = value?.kind === 'scalar' && value.text === '' && value.style !== 'plain'
-      return name ? [{ name, value: isEmpty ? made('', key.span) : textOf(value, environment) }] : []
+      return name
+        ? [{ name, value: isEmpty ? createComputedMappedText('', key.span) : readComposeScalar(value, environment) }]
+        : []
     })
-  return itemsOf(node).flatMap(item => {
-    const text = textOf(item, environment)
+  return getYamlSequenceItems(node).flatMap(item => {
+    const text = readComposeScalar(item, environment)
     if (!text || text.text === '') return []
     const equals = text.text.indexOf('=')
     return [
-      equals < 0 ? { name: text, value: undefined } : { name: cut(text, 0, equals), value: cut(text, equals + 1) },
+      equals < 0
+        ? { name: text, value: undefined }
+        : { name: sliceMappedText(text, 0, equals), value: sliceMappedText(text, equals + 1) },
     ]
   })
 }

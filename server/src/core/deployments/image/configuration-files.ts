@@ -1,95 +1,124 @@
 /**
- * Cassandra's configuration files in a container before its entry point runs: the image's, or what lies over them.
+ * Resolves Cassandra's configuration files in a container before its entrypoint runs: the image's own files, or the
+ * mounts that cover them.
  */
 
-import { parseRelease } from '../../catalog/release.ts'
-import { newestStableLine, type ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { shippedYaml } from '../../catalog/shipped-files.ts'
-import { joined, made, noText, type PlacedText, shipped, wholeFile } from '../../text/placed-text.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
+import { getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
+import { latestStableSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
+import {
+  concatMappedText,
+  createBuiltInDefaultText,
+  createComputedMappedText,
+  emptyMappedText,
+  type MappedText,
+  mapWholeFile,
+} from '../../source/mapped-text.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import type { Container, ContainerMount } from './container.ts'
 
-export interface FileInContainer {
-  /** Missing where only the machine has it. */
+export interface ContainerFile {
+  /** Undefined if the content only exists on the machine. */
   readonly file?: SourceFile
-  /** In the container. */
+  /** The path in the container. */
   readonly path: string
   readonly mount: ContainerMount
 }
 
-/** What lies over a file of the image; `image` where nothing does, undefined where a folder without it does. */
-export function fileInContainer(
+/**
+ * Finds the mount that covers a file of the image. Returns `image` if none does, and undefined if a mounted folder
+ * hides the file.
+ */
+export function findContainerFile(
   { mounts }: Container,
   folders: readonly string[],
   name: string,
-): FileInContainer | 'image' | undefined {
+): ContainerFile | 'image' | undefined {
   const paths = folders.map(folder => `${folder}/${name}`)
-  const covers = ({ target }: ContainerMount) => paths.find(path => path === target || path.startsWith(`${target}/`))
-  const volumes = mounts.filter(mount => !mount.isLayer && covers(mount))
-  const nearest = volumes.reduce<ContainerMount | undefined>(
+  const findCoveredPath = ({ target }: ContainerMount) =>
+    paths.find(path => path === target || path.startsWith(`${target}/`))
+  const volumes = mounts.filter(mount => !mount.isLayer && findCoveredPath(mount))
+  const innermost = volumes.reduce<ContainerMount | undefined>(
     (best, mount) => (best && best.target.length > mount.target.length ? best : mount),
     undefined,
   )
-  if (nearest && nearest.holds !== 'as-image') return found(nearest, covers(nearest)!)
-  for (const layer of mounts.filter(mount => mount.isLayer && covers(mount)).reverse()) {
-    const inLayer = found(layer, covers(layer)!)
+  if (innermost && innermost.content !== 'as-image') return findInMount(innermost, findCoveredPath(innermost)!)
+  for (const layer of mounts.filter(mount => mount.isLayer && findCoveredPath(mount)).reverse()) {
+    const inLayer = findInMount(layer, findCoveredPath(layer)!)
     if (inLayer) return inLayer
   }
   return 'image'
 }
 
-function found(mount: ContainerMount, path: string): FileInContainer | undefined {
-  const { holds, target } = mount
-  if (holds === 'unknown' || holds === 'as-image') return { path, mount }
-  if (!(holds instanceof Map)) return path === target ? { file: holds as SourceFile, path, mount } : undefined
-  const file = holds.get(path.slice(target.length + 1))
+function findInMount(mount: ContainerMount, path: string): ContainerFile | undefined {
+  const { content, target } = mount
+  if (content === 'unknown' || content === 'as-image') return { path, mount }
+  if (!(content instanceof Map)) return path === target ? { file: content as SourceFile, path, mount } : undefined
+  const file = content.get(path.slice(target.length + 1))
   return file && { file, path, mount }
 }
 
-/** The text of a configuration file before the entry point changes it. */
-export function textBefore(found: FileInContainer | 'image' | undefined, ofImage: PlacedText): PlacedText {
-  if (found === 'image') return ofImage
-  if (!found) return noText
-  return found.file ? wholeFile(found.file) : unknownFile(baseName(found.path), found.mount.span)
+/** Returns the text of a configuration file before the entrypoint edits it. */
+export function getTextBeforeEntrypoint(
+  containerFile: ContainerFile | 'image' | undefined,
+  imageText: MappedText,
+): MappedText {
+  if (containerFile === 'image') return imageText
+  if (!containerFile) return emptyMappedText
+  return containerFile.file
+    ? mapWholeFile(containerFile.file)
+    : createUnknownFileText(baseName(containerFile.path), containerFile.mount.span)
 }
 
-/** Each value that an entry point may write is unknown, and so is whatever else stands there. */
-export function unknownFile(name: string, at: Span): PlacedText {
+/**
+ * Creates a stand-in for an unavailable file. Every value that an entrypoint may write is unknown, as is the rest of
+ * the file.
+ */
+export function createUnknownFileText(name: string, span: Span): MappedText {
   return name.endsWith('.yaml')
-    ? unknownYaml('a cassandra.yaml that is not here', at)
-    : made('dc=${datacenter}\nrack=${rack}\n', at)
+    ? createUnknownYaml('a cassandra.yaml that is not here', span)
+    : createComputedMappedText('dc=${datacenter}\nrack=${rack}\n', span)
 }
 
-/** The cassandra.yaml of an image; where its release is not known, only what all releases have in common is. */
-export function yamlOfImage({ image }: Container, release: string | undefined): PlacedText {
-  const line = release === undefined ? undefined : parseRelease(release)?.line
-  if (line) return shipped(shippedYaml(line).usual, image.span)
-  const common = commonSettings(newestStableLine)
-  return joined([shipped(common, image.span), unknownYaml('the cassandra.yaml of the image', image.span, common)])
+/**
+ * Returns the cassandra.yaml of an image. If the version is unknown, only the settings common to all versions are
+ * known.
+ */
+export function getImageCassandraYaml({ image }: Container, version: string | undefined): MappedText {
+  const series = version === undefined ? undefined : parseCassandraVersion(version)?.series
+  if (series) return createBuiltInDefaultText(getDefaultYamlFiles(series).usual, image.span)
+  const common = getCommonSettings(latestStableSeries)
+  return concatMappedText([
+    createBuiltInDefaultText(common, image.span),
+    createUnknownYaml('the cassandra.yaml of the image', image.span, common),
+  ])
 }
 
-const isCommon = /^(?:cluster_name|listen_address|rpc_address|endpoint_snitch|seed_provider|# broadcast\w*):/
+const commonSettingPattern =
+  /^(?:cluster_name|listen_address|rpc_address|endpoint_snitch|seed_provider|# broadcast\w*):/
 
-/** Settings that entry points write, and that every stable release ships alike. */
-function commonSettings(line: ReleaseLine): string {
-  return shippedYaml(line)
+/** Returns the settings that entrypoints write and that have the same default in every stable version. */
+function getCommonSettings(series: VersionSeries): string {
+  return getDefaultYamlFiles(series)
     .usual.split(/^(?=\S)/m)
-    .filter(entry => isCommon.test(entry))
+    .filter(entry => commonSettingPattern.test(entry))
     .join('')
 }
 
 /**
- * A file that is not here: each line that an entry point may write is there with an unknown value, and any other
- * setting may be.
+ * Creates a stand-in for an unavailable cassandra.yaml. It has each line that an entrypoint may write, with an unknown
+ * value, and it may contain any other setting.
  */
-function unknownYaml(whose: string, at: Span, known = ''): PlacedText {
-  const written = ['cluster_name', 'num_tokens', 'listen_address', 'rpc_address', 'endpoint_snitch']
-  const lines = written.filter(name => !known.includes(`${name}:`)).map(name => `${name}: \${${name} of ${whose}}\n`)
-  const seeds = known.includes('- seeds:')
+function createUnknownYaml(description: string, span: Span, knownText = ''): MappedText {
+  const writableSettings = ['cluster_name', 'num_tokens', 'listen_address', 'rpc_address', 'endpoint_snitch']
+  const lines = writableSettings
+    .filter(name => !knownText.includes(`${name}:`))
+    .map(name => `${name}: \${${name} of ${description}}\n`)
+  const seeds = knownText.includes('- seeds:')
     ? ''
     : 'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n' +
-      `    parameters:\n      - seeds: "\${seeds of ${whose}}"\n`
-  const others = known.includes('# broadcast') ? '' : '# broadcast_address:\n# broadcast_rpc_address:\n'
-  return shipped(`${lines.join('')}${seeds}${others}{% include "${whose}" %}\n`, at)
+      `    parameters:\n      - seeds: "\${seeds of ${description}}"\n`
+  const broadcastLines = knownText.includes('# broadcast') ? '' : '# broadcast_address:\n# broadcast_rpc_address:\n'
+  return createBuiltInDefaultText(`${lines.join('')}${seeds}${broadcastLines}{% include "${description}" %}\n`, span)
 }

@@ -1,13 +1,16 @@
-/** Variables that images read, with the setting that each becomes: for people who write them. */
+/**
+ * The environment variables that Cassandra images read, with the setting that each one controls. Used to help users
+ * write them.
+ */
 import type { CassandraImage } from './image-name.ts'
 
 export interface ImageVariable {
   readonly name: string
-  /** A setting of cassandra.yaml, `dc` or `rack` of cassandra-rackdc.properties, or a variable of the start script. */
-  readonly becomes: string
+  /** A cassandra.yaml setting, `dc` or `rack` in cassandra-rackdc.properties, or a variable of the start script. */
+  readonly target: string
 }
 
-const shared = {
+const sharedVariables = {
   CASSANDRA_BROADCAST_ADDRESS: 'broadcast_address',
   CASSANDRA_CLUSTER_NAME: 'cluster_name',
   CASSANDRA_ENDPOINT_SNITCH: 'endpoint_snitch',
@@ -19,16 +22,16 @@ const shared = {
   MAX_HEAP_SIZE: 'MAX_HEAP_SIZE',
 }
 
-const official = {
-  ...shared,
+const officialVariables = {
+  ...sharedVariables,
   CASSANDRA_BROADCAST_RPC_ADDRESS: 'broadcast_rpc_address',
   CASSANDRA_DC: 'dc',
   CASSANDRA_LISTEN_ADDRESS: 'listen_address',
   CASSANDRA_RPC_ADDRESS: 'rpc_address',
 }
 
-const bitnami = {
-  ...shared,
+const bitnamiVariables = {
+  ...sharedVariables,
   CASSANDRA_AUTHENTICATOR: 'authenticator',
   CASSANDRA_AUTHORIZER: 'authorizer',
   CASSANDRA_CQL_PORT_NUMBER: 'native_transport_port',
@@ -38,12 +41,12 @@ const bitnami = {
   CASSANDRA_TRANSPORT_PORT_NUMBER: 'storage_port',
 }
 
-/** By name. Other images are taken to read those of the official one. */
-export function variablesReadBy(entryPoint: CassandraImage['entryPoint']): readonly ImageVariable[] {
-  return Object.entries(entryPoint === 'bitnami' ? bitnami : official)
-    .map(([name, becomes]) => ({ name, becomes }))
+/** Lists the variables of an image, sorted by name. Other images are assumed to read those of the official image. */
+export function listImageVariables(entryPoint: CassandraImage['entryPoint']): readonly ImageVariable[] {
+  return Object.entries(entryPoint === 'bitnami' ? bitnamiVariables : officialVariables)
+    .map(([name, target]) => ({ name, target }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-export const settingsWithVariables = (entryPoint: CassandraImage['entryPoint']): ReadonlySet<string> =>
-  new Set(variablesReadBy(entryPoint).map(({ becomes }) => (becomes === 'seeds' ? 'seed_provider' : becomes)))
+export const getSettingsWithImageVariables = (entryPoint: CassandraImage['entryPoint']): ReadonlySet<string> =>
+  new Set(listImageVariables(entryPoint).map(({ target }) => (target === 'seeds' ? 'seed_provider' : target)))

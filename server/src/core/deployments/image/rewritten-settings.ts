@@ -1,27 +1,34 @@
-/**
- * Settings of a cassandra.yaml that scripts write in ways that cannot be followed: whatever stands there is unknown.
- */
-import { newestName } from '../../catalog/settings-catalogue.ts'
-import { cut, joined, type PlacedText, shipped } from '../../text/placed-text.ts'
-import type { Span } from '../../text/span.ts'
+/** Marks cassandra.yaml settings as unknown when a script modifies them in a way that cannot be analyzed. */
+import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
+import {
+  concatMappedText,
+  createBuiltInDefaultText,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
+import type { Span } from '../../source/span.ts'
 
-/** Each setting, by its newest name, with an unknown value, whether the file has it or not. */
-export function withUnknownSettings(yaml: PlacedText, names: ReadonlySet<string>, at: Span): PlacedText {
+/**
+ * Gives each named setting an unknown value, adding the setting if the file lacks it. `names` holds the newest name of
+ * each setting.
+ */
+export function markSettingsUnknown(yaml: MappedText, names: ReadonlySet<string>, span: Span): MappedText {
   if (names.size === 0) return yaml
-  const unknownLine = (name: string) => shipped(`${name}: \${${name} as a script writes it}\n`, at)
-  const parts: PlacedText[] = []
+  const createUnknownLine = (name: string) =>
+    createBuiltInDefaultText(`${name}: \${${name} as a script writes it}\n`, span)
+  const parts: MappedText[] = []
   const missing = new Set(names)
-  let from = 0
-  // A setting with all lines that are indented below it.
-  for (const { 0: whole, 1: name, index } of yaml.text.matchAll(
+  let offset = 0
+  // Match a setting together with all lines indented below it.
+  for (const { 0: match, 1: name, index } of yaml.text.matchAll(
     /(?<![^\n])([\w-]+):[^\n]*\n?(?:(?:[ \t#-][^\n]*)?\n)*/g,
   )) {
-    if (!names.has(newestName(name!))) continue
-    parts.push(cut(yaml, from, index), unknownLine(name!))
-    missing.delete(newestName(name!))
-    from = index + whole.length
+    if (!names.has(getLatestSettingName(name!))) continue
+    parts.push(sliceMappedText(yaml, offset, index), createUnknownLine(name!))
+    missing.delete(getLatestSettingName(name!))
+    offset = index + match.length
   }
-  const rest = cut(yaml, from)
-  const ending = rest.text === '' || rest.text.endsWith('\n') ? [] : [shipped('\n', at)]
-  return joined([...parts, rest, ...ending, ...[...missing].map(unknownLine)])
+  const rest = sliceMappedText(yaml, offset)
+  const finalNewline = rest.text === '' || rest.text.endsWith('\n') ? [] : [createBuiltInDefaultText('\n', span)]
+  return concatMappedText([...parts, rest, ...finalNewline, ...[...missing].map(createUnknownLine)])
 }

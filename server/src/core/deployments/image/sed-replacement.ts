@@ -1,43 +1,59 @@
 /**
- * What GNU sed makes of a value that a script pastes between the slashes of `s/…/VALUE/`: `&` and `\1` stand for what
- * was matched, a slash ends the value too early.
+ * Simulates how GNU sed interprets a value that a script pastes into `s/…/VALUE/`. `&` and `\1` expand to the matched
+ * text, and a slash ends the value early.
  */
-import { cut, joined, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  findMappedSpan,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
 
-/** `stops`: sed refuses the script. `unknown`: changes of case, and characters by number. */
-export type SedReplacement = PlacedText | 'stops' | 'unknown'
+/**
+ * The expanded value. `stops` means that sed rejects the script; `unknown` covers case conversion and numeric escapes.
+ */
+export type SedReplacement = MappedText | 'stops' | 'unknown'
 
-export interface SedScript {
-  /** The script's parts are divided by slashes. */
-  readonly slashEnds: boolean
-  /** It has a quote behind the value. */
+export interface SedScriptSyntax {
+  /** The script uses slashes as delimiters. */
+  readonly isSlashDelimited: boolean
+  /** The script has a quote after the value. */
   readonly isQuoted: boolean
 }
 
 const namedCharacters: Readonly<Record<string, string>> = { n: '\n', t: '\t', a: '\x07', f: '\f', v: '\v', r: '\r' }
 
-/** `groups`: what was matched as a whole, then its groups. */
-export function sedReplacement(value: PlacedText, groups: readonly string[], script: SedScript): SedReplacement {
+/** Expands a replacement. `groups` holds the whole match, followed by its capture groups. */
+export function expandSedReplacement(
+  value: MappedText,
+  groups: readonly string[],
+  script: SedScriptSyntax,
+): SedReplacement {
   const { text } = value
-  const parts: PlacedText[] = []
-  let from = 0
-  for (const { 0: sign, index } of text.matchAll(/\\[\s\S]?|[&/\n]/g)) {
-    if (sign === '/' && !script.slashEnds) continue
-    // What follows a slash are options of sed, which no value is; or a comment.
-    if (sign === '/' && /^[gIi]*\s*#/.test(text.slice(index + 1))) return joined([...parts, cut(value, from, index)])
-    const replacement = replacementOf(sign, groups, script.isQuoted)
+  const parts: MappedText[] = []
+  let offset = 0
+  for (const { 0: token, index } of text.matchAll(/\\[\s\S]?|[&/\n]/g)) {
+    if (token === '/' && !script.isSlashDelimited) continue
+    // After a slash, sed expects flags or a comment. No real value consists of flags.
+    if (token === '/' && /^[gIi]*\s*#/.test(text.slice(index + 1)))
+      return concatMappedText([...parts, sliceMappedText(value, offset, index)])
+    const replacement = expandToken(token, groups, script.isQuoted)
     if (replacement === 'stops' || replacement === 'unknown') return replacement
-    const end = index + sign.length
-    parts.push(cut(value, from, index), made(replacement.text, placeOf(cut(value, index, end))!))
-    from = end
+    const end = index + token.length
+    parts.push(
+      sliceMappedText(value, offset, index),
+      createComputedMappedText(replacement.text, findMappedSpan(sliceMappedText(value, index, end))!),
+    )
+    offset = end
   }
-  return joined([...parts, cut(value, from)])
+  return concatMappedText([...parts, sliceMappedText(value, offset)])
 }
 
-function replacementOf(sign: string, groups: readonly string[], isQuoted: boolean) {
-  if (sign === '/' || sign === '\n') return 'stops'
-  if (sign === '&') return { text: groups[0]! }
-  const escaped = sign[1]
+function expandToken(token: string, groups: readonly string[], isQuoted: boolean) {
+  if (token === '/' || token === '\n') return 'stops'
+  if (token === '&') return { text: groups[0]! }
+  const escaped = token[1]
   if (escaped === undefined) return isQuoted ? { text: '' } : 'stops'
   if (/\d/.test(escaped)) return escaped in groups ? { text: groups[Number(escaped)]! } : 'stops'
   return /[LUluEcdox]/.test(escaped) ? 'unknown' : { text: namedCharacters[escaped] ?? escaped }

@@ -1,90 +1,93 @@
-/** ConfigMaps by their names: what pods take variables and files from. */
-import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
+/** Resolves the ConfigMaps that pods take variables and files from. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { type MappedText, toRenderedFile } from '../../source/mapped-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlEntry, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import { type PlacedText, renderedFrom } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
-import { blockOf, textOf } from './fields.ts'
-import { type KubernetesObject, type Manifest, objectsOf } from './objects.ts'
+import { type KubernetesManifest, type KubernetesObject, parseKubernetesManifest } from './objects.ts'
+import { findManifestMapping, readManifestString } from './resource-fields.ts'
 
 export interface ConfigMapEntry {
   readonly key: Span
-  readonly value: PlacedText
+  readonly value: MappedText
 }
 
-/** References stand no deeper in any manifest. */
-const deepest = 12
+/** No real manifest nests references more deeply. */
+const maxDepth = 12
 
-/** What a ConfigMap holds, by its keys. */
+/** The data of a ConfigMap, by key. */
 export type ConfigMap = ReadonlyMap<string, ConfigMapEntry>
 
-/** The ConfigMaps that a manifest may speak of, by their names. */
+/** The ConfigMaps that a manifest can refer to, by name. */
 export type ConfigMaps = ReadonlyMap<string, KubernetesObject>
 
-/** Those that somebody names. Only documents that hold such a name are read. */
-export function configMapsFor(
-  asker: KubernetesObject,
-  manifests: readonly Manifest[],
+/** Finds the ConfigMaps that an object refers to. Only documents that contain a referenced name are parsed. */
+export function resolveConfigMaps(
+  referrer: KubernetesObject,
+  manifests: readonly KubernetesManifest[],
   generated: readonly KubernetesObject[],
 ): ConfigMaps {
-  const names = new Set(namedMaps(asker.root))
+  const names = new Set(listReferencedNames(referrer.root))
   return new Map(
     [...names].flatMap((name): [string, KubernetesObject][] => {
-      const written = manifests
+      const fromManifests = manifests
         .filter(({ kind, file, part }) => kind !== 'Service' && file.text.slice(part.start, part.end).includes(name))
-        .flatMap(objectsOf)
-      const named = [...written, ...generated].filter(
-        object => object.kind === 'ConfigMap' && object.name.value === name && isVisible(object, asker),
+        .flatMap(parseKubernetesManifest)
+      const candidates = [...fromManifests, ...generated].filter(
+        object => object.kind === 'ConfigMap' && object.name.value === name && isVisible(object, referrer),
       )
-      const nearest = nearestTo(asker.file.path, named)
+      const nearest = findClosest(referrer.file.path, candidates)
       return nearest ? [[name, nearest]] : []
     }),
   )
 }
 
-const references = new Set(['configMap', 'configMapRef', 'configMapKeyRef'])
+const referenceKeys = new Set(['configMap', 'configMapRef', 'configMapKeyRef'])
 
-function namedMaps(node: YamlNode | undefined, depth = 0): readonly string[] {
-  if (depth > deepest || !node || node.kind === 'scalar') return []
-  if (node.kind === 'sequence') return node.items.flatMap(item => namedMaps(item, depth + 1))
+function listReferencedNames(node: YamlNode | undefined, depth = 0): readonly string[] {
+  if (depth > maxDepth || !node || node.kind === 'scalar') return []
+  if (node.kind === 'sequence') return node.items.flatMap(item => listReferencedNames(item, depth + 1))
   return node.entries.flatMap(({ key, value }) => {
-    const name = references.has(key.text) ? textOf(value, 'name') : undefined
-    return name ? [name.value] : namedMaps(value, depth + 1)
+    const name = referenceKeys.has(key.text) ? readManifestString(value, 'name') : undefined
+    return name ? [name.value] : listReferencedNames(value, depth + 1)
   })
 }
 
-function isVisible({ namespace }: KubernetesObject, asker: KubernetesObject): boolean {
-  return namespace === undefined || asker.namespace === undefined || namespace === asker.namespace
+function isVisible({ namespace }: KubernetesObject, referrer: KubernetesObject): boolean {
+  return namespace === undefined || referrer.namespace === undefined || namespace === referrer.namespace
 }
 
-/** Environments have ConfigMaps of the same name: the one counts that shares most folders. */
-function nearestTo(path: string, objects: readonly KubernetesObject[]): KubernetesObject | undefined {
-  const shared = (one: KubernetesObject) => sharedLength(one.file.path, path)
-  const [first, second] = objects.toSorted((a, b) => shared(b) - shared(a))
-  return first && second && shared(first) === shared(second) ? undefined : first
+/**
+ * Chooses the object that shares the most folders with a path, because environments have ConfigMaps with the same name.
+ */
+function findClosest(path: string, objects: readonly KubernetesObject[]): KubernetesObject | undefined {
+  const score = (object: KubernetesObject) => countSharedParts(object.file.path, path)
+  const [first, second] = objects.toSorted((a, b) => score(b) - score(a))
+  return first && second && score(first) === score(second) ? undefined : first
 }
 
-function sharedLength(one: string, other: string): number {
-  const [mine, others] = [one.split('/'), other.split('/')]
-  const parted = mine.findIndex((part, at) => part !== others[at])
-  return parted < 0 ? mine.length : parted
+function countSharedParts(a: string, b: string): number {
+  const [partsA, partsB] = [a.split('/'), b.split('/')]
+  const firstDifference = partsA.findIndex((part, index) => part !== partsB[index])
+  return firstDifference < 0 ? partsA.length : firstDifference
 }
 
-/** What an object holds. */
-export const dataOf = memo((object: KubernetesObject): ConfigMap => {
-  const entries = blockOf(object.root, 'data')?.entries ?? []
-  return new Map(entries.flatMap(entry => (entry.value?.kind === 'scalar' ? [[entry.key.text, placed(entry)]] : [])))
+/** Returns the `data` entries of a ConfigMap. */
+export const getConfigMapData = memoize((object: KubernetesObject): ConfigMap => {
+  const entries = findManifestMapping(object.root, 'data')?.entries ?? []
+  return new Map(entries.flatMap(entry => (entry.value?.kind === 'scalar' ? [[entry.key.text, toEntry(entry)]] : [])))
 })
 
-function placed({ key, value }: YamlEntry): ConfigMapEntry {
+function toEntry({ key, value }: YamlEntry): ConfigMapEntry {
   return {
     key: key.span,
-    value: value?.kind === 'scalar' ? placedScalar(value) : { text: '', pieces: [] },
+    value: value?.kind === 'scalar' ? toMappedScalar(value) : { text: '', segments: [] },
   }
 }
 
-/** An entry as the file that a volume makes of it. */
-export function fileOfEntry({ key, value }: ConfigMapEntry, name: string): SourceFile {
-  return renderedFrom(value, `${key.file.path}/${key.start}/${name}`, key)
+/** Converts an entry to the file that a volume mounts. */
+export function toConfigMapFile({ key, value }: ConfigMapEntry, name: string): SourceFile {
+  return toRenderedFile(value, `${key.file.path}/${key.start}/${name}`, key)
 }

@@ -1,21 +1,21 @@
 /**
- * The files that pods of cass-operator start with: its config builder lays the resource's settings over those of the
- * image, and sets by itself what only it can know.
+ * Renders the files that cass-operator pods start with. The operator's config builder merges the resource's settings
+ * over the image's, and sets the values that only it can know.
  */
-import { isSince, parseRelease } from '../../catalog/release.ts'
-import { newestStableLine } from '../../catalog/releases/release-lines.ts'
-import { shippedYaml } from '../../catalog/shipped-files.ts'
-import { implicitType } from '../../syntax/yaml/snake-yaml.ts'
-import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type RenderedFile, type RenderedText, renderedText } from '../../text/rendered-file.ts'
-import { type Located, textAt } from '../../text/span.ts'
-import { broughtSettings, withBrought } from './brought-settings.ts'
-import { type Datacenter, seedServices } from './datacenter.ts'
-import { isZeroOfGo, mergedBlocks } from './merged-yaml.ts'
-import { printEntries } from './printed-yaml.ts'
+import { isSince, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
+import { getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
+import { latestStableSeries } from '../../catalog/versions/version-series.ts'
+import { createRenderedFileBuilder, type RenderedFile, type RenderedFileBuilder } from '../../source/rendered-file.ts'
+import { getSpanText, type Located } from '../../source/span.ts'
+import { resolveImplicitType } from '../../syntax/yaml/snake-yaml.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { parseImplicitSettingsYaml, trackImplicitSettings } from './implicit-settings.ts'
+import { isGoZeroValue, mergeYamlMappings } from './merge-mappings.ts'
+import { getSeedServices, type OperatorDatacenter } from './operator-datacenter.ts'
+import { printYamlEntries } from './yaml-printer.ts'
 
-/** Set by the builder, whatever the resource says. */
-const overwritten = new Set([
+/** Settings that the builder sets, whatever the resource specifies. */
+const overwrittenSettings = new Set([
   'cluster_name',
   'seed_provider',
   'listen_address',
@@ -24,83 +24,96 @@ const overwritten = new Set([
 ])
 const seedProvider = 'org.apache.cassandra.locator.K8SeedProvider'
 
-/** The entries of a resource's settings that the builder replaces by its own. */
-export function isOverwritten(name: string, settings: YamlMapping): boolean {
-  return overwritten.has(name) || (name === 'endpoint_snitch' && !entryOf(settings, 'node_proximity'))
+/** Checks whether the builder replaces a setting of the resource with its own value. */
+export function isOverwrittenByConfigBuilder(name: string, settings: YamlMapping): boolean {
+  return overwrittenSettings.has(name) || (name === 'endpoint_snitch' && !findYamlEntry(settings, 'node_proximity'))
 }
 
-/** The builder of 4.1 and later begins with the image's files; what an older one begins with is not known here. */
-export function beginsWithImage({ serverVersion, hasNewBuilder }: Datacenter): boolean {
-  const release = serverVersion && parseRelease(serverVersion.value)
-  return hasNewBuilder || (release !== undefined && isSince(release.line, '4.1'))
+/**
+ * Checks whether the builder starts from the image's files, as it does from 4.1. The base files of the older builder
+ * are unknown.
+ */
+export function startsFromImageConfig({ serverVersion, hasNewBuilder }: OperatorDatacenter): boolean {
+  const version = serverVersion && parseCassandraVersion(serverVersion.value)
+  return hasNewBuilder || (version !== undefined && isSince(version.series, '4.1'))
 }
 
-/** cassandra.yaml as every pod of the datacenter gets it, but for its path. */
-export function datacenterYaml(datacenter: Datacenter): RenderedFile {
+/** Renders the cassandra.yaml for a datacenter. It is the same for every pod, except for its path. */
+export function renderOperatorCassandraYaml(datacenter: OperatorDatacenter): RenderedFile {
   const { objectName, serverVersion, clusterName } = datacenter
-  const text = renderedText()
-  const by = serverVersion?.span ?? objectName.span
-  const to = withBrought(text, by)
-  const settings = settingsUnderneath(datacenter)
-  // The older builder leaves a snitch that is written.
+  const builder = createRenderedFileBuilder()
+  const origin = serverVersion?.span ?? objectName.span
+  const output = trackImplicitSettings(builder, origin)
+  const settings = mergeWithDefaults(datacenter)
+  // The older builder keeps an explicitly set snitch.
   const isReplaced = (name: string) =>
-    isOverwritten(name, settings) && (name !== 'endpoint_snitch' || beginsWithImage(datacenter))
-  if (!beginsWithImage(datacenter) || !datacenter.settings) text.ship("{% include 'what the builder has' %}\n", by)
-  printEntries(to, {
+    isOverwrittenByConfigBuilder(name, settings) && (name !== 'endpoint_snitch' || startsFromImageConfig(datacenter))
+  if (!startsFromImageConfig(datacenter) || !datacenter.settings)
+    builder.appendDefault("{% include 'what the builder has' %}\n", origin)
+  printYamlEntries(output, {
     ...settings,
     entries: settings.entries.filter(({ key }) => key.text !== 'rpc_address' && !isReplaced(key.text)),
   })
-  text.make('cluster_name: ', clusterName.span)
-  printText(text, clusterName)
-  const seeds = seedServices(datacenter).join(',')
-  text.ship(`\nseed_provider:\n  - class_name: ${seedProvider}\n    parameters:\n      - seeds: "${seeds}"\n`, by)
-  text.ship('listen_address: ${address of the pod}\nbroadcast_rpc_address: ${address of the pod}\n', by)
-  printListenerOfClients(to, settings)
-  if (entryOf(settings, 'node_proximity')) text.ship('initial_location_provider: RackDCFileLocationProvider\n', by)
-  else if (beginsWithImage(datacenter) || !entryOf(settings, 'endpoint_snitch'))
-    text.ship('endpoint_snitch: GossipingPropertyFileSnitch\n', by)
-  for (const word of datacenter.unfinished) {
-    text.copy(word)
-    text.make('\n', word)
+  builder.appendComputed('cluster_name: ', clusterName.span)
+  printVerbatim(builder, clusterName)
+  const seeds = getSeedServices(datacenter).join(',')
+  builder.appendDefault(
+    `\nseed_provider:\n  - class_name: ${seedProvider}\n    parameters:\n      - seeds: "${seeds}"\n`,
+    origin,
+  )
+  builder.appendDefault('listen_address: ${address of the pod}\nbroadcast_rpc_address: ${address of the pod}\n', origin)
+  printRpcAddress(output, settings)
+  if (findYamlEntry(settings, 'node_proximity'))
+    builder.appendDefault('initial_location_provider: RackDCFileLocationProvider\n', origin)
+  else if (startsFromImageConfig(datacenter) || !findYamlEntry(settings, 'endpoint_snitch'))
+    builder.appendDefault('endpoint_snitch: GossipingPropertyFileSnitch\n', origin)
+  for (const keySpan of datacenter.incompleteKeys) {
+    builder.appendVerbatim(keySpan)
+    builder.appendComputed('\n', keySpan)
   }
-  return text.finish('cassandra.yaml', objectName.span)
+  return builder.build('cassandra.yaml', objectName.span)
 }
 
-/** Ports stand in every builder's defaults. */
-const portsOfOldBuilder = 'storage_port: 7000\nnative_transport_port: 9042\n'
+/** The defaults of every builder include the ports. */
+const oldBuilderPorts = 'storage_port: 7000\nnative_transport_port: 9042\n'
 
-function settingsUnderneath(datacenter: Datacenter): YamlMapping {
+function mergeWithDefaults(datacenter: OperatorDatacenter): YamlMapping {
   const { serverVersion, settings } = datacenter
-  const line = (serverVersion && parseRelease(serverVersion.value)?.line) ?? newestStableLine
-  const shipped = shippedYaml(line)
+  const series = (serverVersion && parseCassandraVersion(serverVersion.value)?.series) ?? latestStableSeries
+  const defaults = getDefaultYamlFiles(series)
   // A secret may set anything.
-  if (!settings) return broughtSettings('')
-  const base = broughtSettings(beginsWithImage(datacenter) ? (shipped.latest ?? shipped.usual) : portsOfOldBuilder)
-  return mergedBlocks(base, settings, standsOver)
+  if (!settings) return parseImplicitSettingsYaml('')
+  const base = parseImplicitSettingsYaml(
+    startsFromImageConfig(datacenter) ? (defaults.latest ?? defaults.usual) : oldBuilderPorts,
+  )
+  return mergeYamlMappings(base, settings, overridesDefault)
 }
 
-/** Values arrive as JSON, numbers as texts; only at the top `false` and null stand over what the image says. */
-function standsOver(value: YamlNode | undefined, depth: number): boolean {
-  if (depth === 0 || value?.kind !== 'scalar') return !isEmptyText(value)
-  const type = value.style === 'plain' ? implicitType(value.text, 'snake-2') : 'str'
-  return type === 'int' || type === 'float' || !isZeroOfGo(value)
+/**
+ * Checks whether a value overrides the image's. Values reach the builder as JSON, with numbers as strings. `false` and
+ * null only override at the top level.
+ */
+function overridesDefault(value: YamlNode | undefined, depth: number): boolean {
+  if (depth === 0 || value?.kind !== 'scalar') return !isEmptyString(value)
+  const type = value.style === 'plain' ? resolveImplicitType(value.text, 'snake-2') : 'str'
+  return type === 'int' || type === 'float' || !isGoZeroValue(value)
 }
 
-function isEmptyText(value: YamlNode | undefined): boolean {
+function isEmptyString(value: YamlNode | undefined): boolean {
   return value?.kind === 'scalar' && value.style !== 'plain' && value.text === ''
 }
 
-/** The resource's own address stays, unless it is that of the machine itself. */
-function printListenerOfClients(to: RenderedText, settings: YamlMapping): void {
-  const entry = entryOf(settings, 'rpc_address')
+/** Prints `rpc_address`. The resource's value is kept unless it is `localhost`. */
+function printRpcAddress(output: RenderedFileBuilder, settings: YamlMapping): void {
+  const entry = findYamlEntry(settings, 'rpc_address')
   const value = entry?.value?.kind === 'scalar' ? entry.value : undefined
   if (entry && value && value.text !== '' && value.text !== 'localhost')
-    printEntries(to, { ...settings, entries: [entry] })
-  else to.make('rpc_address: 0.0.0.0\n', entry?.span ?? settings.span)
+    printYamlEntries(output, { ...settings, entries: [entry] })
+  else output.appendComputed('rpc_address: 0.0.0.0\n', entry?.span ?? settings.span)
 }
 
-/** As it is written, quotes included. */
-function printText(text: RenderedText, { value, span }: Located<string>): void {
-  if (textAt(span).includes('\n')) text.make(JSON.stringify(value), span)
-  else text.copy(span)
+/** Prints a value as written, including its quotes. */
+function printVerbatim(builder: RenderedFileBuilder, { value, span }: Located<string>): void {
+  if (getSpanText(span).includes('\n')) builder.appendComputed(JSON.stringify(value), span)
+  else builder.appendVerbatim(span)
 }

@@ -1,49 +1,57 @@
-/** CQL inside of manifests: texts of ConfigMaps, scripts, and commands of containers that hand it to cqlsh. */
+/** Extracts CQL from manifests: ConfigMap values, scripts, and container commands that pass it to cqlsh. */
+
+import { findMappedSpan, type MappedText, toRenderedFile } from '../../source/mapped-text.ts'
+import type { RenderedFile } from '../../source/rendered-file.ts'
 import { isSqlOrText } from '../../syntax/cql/schema-candidates.ts'
-import { isCqlScript } from '../../syntax/cql/script-recognition.ts'
-import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
+import { isCqlScript } from '../../syntax/cql/script-detection.ts'
+import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type PlacedText, placeOf, renderedFrom } from '../../text/placed-text.ts'
-import type { RenderedFile } from '../../text/rendered-file.ts'
-import { cqlInShell, cqlInWords } from '../cql-inside/cql-in-shell.ts'
-import { dataOf } from './config-maps.ts'
-import { itemsOf } from './fields.ts'
-import { type KubernetesObject, type Manifest, objectsOfKinds } from './objects.ts'
-import { kindsOfWorkloads, templateOf } from './workloads.ts'
+import { findCqlInArgv, findCqlInShell } from '../embedded-cql/cql-in-shell.ts'
+import { getConfigMapData } from './config-maps.ts'
+import { findKubernetesObjectsByKind, type KubernetesManifest, type KubernetesObject } from './objects.ts'
+import { readKubernetesListField } from './resource-fields.ts'
+import { findPodTemplate, kubernetesWorkloadKinds } from './workloads.ts'
 
-const kindsWithSchemas: ReadonlySet<string> = new Set(['ConfigMap', ...kindsOfWorkloads])
-const statement = /\b(?:create|alter|drop)\s+(?:keyspace|table|columnfamily|type|materialized|index|role)\b/i
+const kindsWithSchemas: ReadonlySet<string> = new Set(['ConfigMap', ...kubernetesWorkloadKinds])
+const statementPattern = /\b(?:create|alter|drop)\s+(?:keyspace|table|columnfamily|type|materialized|index|role)\b/i
 
-/** Documents without a statement are not read. Paths lie below the declaring file: what stands nearest has the CQL. */
-export function schemasOf(manifests: readonly Manifest[]): readonly RenderedFile[] {
-  const speaking = manifests.filter(({ file, part }) => statement.test(file.text.slice(part.start, part.end)))
-  return objectsOfKinds(speaking, kindsWithSchemas).flatMap(object => {
-    const texts = object.kind === 'ConfigMap' ? textsOfData(object) : textsOfCommands(object)
-    return texts.flatMap((text, at) => {
-      const place = placeOf(text)
-      const path = `${object.file.path}/${object.name.value}/${at + 1}.cql`
-      return place ? [renderedFrom(text, path, place)] : []
+/**
+ * Skips documents without a CQL statement. The rendered paths are under the declaring file, so the CQL belongs to the
+ * closest cluster.
+ */
+export function extractCqlFromManifests(manifests: readonly KubernetesManifest[]): readonly RenderedFile[] {
+  const candidates = manifests.filter(({ file, part }) => statementPattern.test(file.text.slice(part.start, part.end)))
+  return findKubernetesObjectsByKind(candidates, kindsWithSchemas).flatMap(object => {
+    const texts = object.kind === 'ConfigMap' ? findCqlInData(object) : findCqlInCommands(object)
+    return texts.flatMap((text, index) => {
+      const span = findMappedSpan(text)
+      const path = `${object.file.path}/${object.name.value}/${index + 1}.cql`
+      return span ? [toRenderedFile(text, path, span)] : []
     })
   })
 }
 
-/** By their names or by what calls them: any other text that looks like CQL may be another program's. */
-function textsOfData(object: KubernetesObject): readonly PlacedText[] {
-  return [...dataOf(object)].flatMap(([name, { value }]) => {
+/**
+ * Finds CQL by its key's file name or by a call to cqlsh. Other text that looks like CQL may belong to another program.
+ */
+function findCqlInData(object: KubernetesObject): readonly MappedText[] {
+  return [...getConfigMapData(object)].flatMap(([name, { value }]) => {
     const isScript = /\.cql$/i.test(name) || (isSqlOrText(name) && isCqlScript(value.text))
-    return isScript ? [value] : cqlInShell(value)
+    return isScript ? [value] : findCqlInShell(value)
   })
 }
 
-function textsOfCommands(object: KubernetesObject): readonly PlacedText[] {
-  const template = templateOf(object)
-  const containers = ['initContainers', 'containers'].flatMap(key => itemsOf(template, 'spec', key))
+function findCqlInCommands(object: KubernetesObject): readonly MappedText[] {
+  const template = findPodTemplate(object)
+  const containers = ['initContainers', 'containers'].flatMap(key => readKubernetesListField(template, 'spec', key))
   return containers.flatMap(container => [
-    ...cqlInWords([...wordsOf(container, 'command'), ...wordsOf(container, 'args')]),
-    ...cqlInWords(wordsOf(container, 'lifecycle', 'postStart', 'exec', 'command')),
+    ...findCqlInArgv([...readArgv(container, 'command'), ...readArgv(container, 'args')]),
+    ...findCqlInArgv(readArgv(container, 'lifecycle', 'postStart', 'exec', 'command')),
   ])
 }
 
-function wordsOf(container: YamlNode, ...path: readonly string[]): readonly PlacedText[] {
-  return itemsOf(container, ...path).flatMap(item => (item.kind === 'scalar' ? [placedScalar(item)] : []))
+function readArgv(container: YamlNode, ...path: readonly string[]): readonly MappedText[] {
+  return readKubernetesListField(container, ...path).flatMap(item =>
+    item.kind === 'scalar' ? [toMappedScalar(item)] : [],
+  )
 }

@@ -1,23 +1,24 @@
 /**
- * Options of Java as cass-operator's config builder writes them: sections of a resource become files, names become
- * flags. Switches without a value are not in the table: the builder leaves them out, whatever they say.
+ * Translates JVM options as cass-operator's config builder does: resource sections become files, and option names
+ * become flags. Switches without a value are not in the table, because the builder omits them however they are set.
  */
-import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { Span } from '../../text/span.ts'
-import { fieldOf, itemsOf } from './fields.ts'
 
-export interface OptionLine {
-  /** `jvm-server.options`, `cassandra-env.sh`. */
+import type { Span } from '../../source/span.ts'
+import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { findManifestField, readKubernetesListField } from './resource-fields.ts'
+
+export interface JvmOptionLine {
+  /** The target file, such as `jvm-server.options` or `cassandra-env.sh`. */
   readonly file: string
-  /** What stands before the value. */
+  /** The text before the value. */
   readonly flag: string
-  /** Undefined where the value stands at its place as it is. */
-  readonly computed: string | undefined
-  readonly at: Span
+  /** Undefined if the value appears verbatim at `span`. */
+  readonly computedValue: string | undefined
+  readonly span: Span
 }
 
-/** Sections of a resource's `config`, and the files that they become. */
-export const optionFiles: { readonly [section: string]: string } = {
+/** The file for each section of a resource's `config`. */
+export const jvmOptionFilesBySection: { readonly [section: string]: string } = {
   'jvm-options': 'jvm.options',
   'jvm-server-options': 'jvm-server.options',
   'jvm8-server-options': 'jvm8-server.options',
@@ -27,7 +28,7 @@ export const optionFiles: { readonly [section: string]: string } = {
   'cassandra-env-sh': 'cassandra-env.sh',
 }
 
-const flags: { readonly [name: string]: string } = {
+const flagsByName: { readonly [name: string]: string } = {
   initial_heap_size: '-Xms',
   max_heap_size: '-Xmx',
   per_thread_stack_size: '-Xss',
@@ -48,35 +49,38 @@ const flags: { readonly [name: string]: string } = {
   conc_gc_threads: '-XX:ConcGCThreads=',
 }
 
-/** Whole options, each as it is written. */
-const wholeOptions = 'additional-jvm-opts'
+/** The field that lists complete options, which are copied as written. */
+const additionalOptionsField = 'additional-jvm-opts'
 
-/** The lines that the sections of a `config` come to. */
-export function optionLines(config: YamlMapping | undefined): readonly OptionLine[] {
-  return Object.entries(optionFiles).flatMap(([section, file]) => {
-    const options = fieldOf(config, section)
+/** Translates the sections of a `config` to option lines. */
+export function readOperatorJvmOptionLines(config: YamlMapping | undefined): readonly JvmOptionLine[] {
+  return Object.entries(jvmOptionFilesBySection).flatMap(([section, file]) => {
+    const options = findManifestField(config, section)
     if (options?.kind !== 'mapping') return []
-    const named = options.entries.flatMap(({ key, value }) => namedOption(file, key.text, value))
-    return [...itemsOf(options, wholeOptions).flatMap(item => wholeOption(file, item)), ...named]
+    const named = options.entries.flatMap(({ key, value }) => translateOperatorJvmOption(file, key.text, value))
+    return [
+      ...readKubernetesListField(options, additionalOptionsField).flatMap(item => translateRawJvmOption(file, item)),
+      ...named,
+    ]
   })
 }
 
-/** An option by the name that a section gives it. */
-export function namedOption(
+/** Translates an option by its name in a section. */
+export function translateOperatorJvmOption(
   file: string,
   name: string,
   value: YamlNode | undefined,
-  computed?: string,
-): readonly OptionLine[] {
-  const flag = Object.hasOwn(flags, name) ? flags[name]! : undefined
+  computedValue?: string,
+): readonly JvmOptionLine[] {
+  const flag = Object.hasOwn(flagsByName, name) ? flagsByName[name]! : undefined
   if (flag === undefined || value?.kind !== 'scalar') return []
-  return [{ file, flag, computed: computed ?? unquoted(value), at: value.span }]
+  return [{ file, flag, computedValue: computedValue ?? unquote(value), span: value.span }]
 }
 
-export function wholeOption(file: string, item: YamlNode): readonly OptionLine[] {
-  return item.kind === 'scalar' ? [{ file, flag: '', computed: unquoted(item), at: item.span }] : []
+export function translateRawJvmOption(file: string, item: YamlNode): readonly JvmOptionLine[] {
+  return item.kind === 'scalar' ? [{ file, flag: '', computedValue: unquote(item), span: item.span }] : []
 }
 
-function unquoted({ style, text }: YamlNode & { readonly kind: 'scalar' }): string | undefined {
+function unquote({ style, text }: YamlNode & { readonly kind: 'scalar' }): string | undefined {
   return style === 'plain' ? undefined : text
 }

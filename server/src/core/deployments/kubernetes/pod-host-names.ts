@@ -1,71 +1,96 @@
 /**
- * Names by which pods are reached inside of a Kubernetes cluster. A namespace that no manifest states is whatever
- * somebody names who asks for the pod.
+ * Resolves the DNS names of pods inside a Kubernetes cluster. If no manifest specifies a pod's namespace, any namespace
+ * used to refer to the pod is accepted.
  */
-import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import type { DeployedNode } from '../deployment.ts'
-import { blockOf, fieldOf, itemsOf, textOf, truthOf } from './fields.ts'
-import type { KubernetesObject } from './objects.ts'
-import type { WorkloadNode } from './workloads.ts'
 
-/** Answers all names of a pod that any of the pods asks for, and those that are always there. */
-export function hostNamesIn(
-  nodes: readonly WorkloadNode[],
+import { memoize } from '../../cache/memoize.ts'
+import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import type { DeployedNode } from '../deployment.ts'
+import type { KubernetesObject } from './objects.ts'
+import {
+  findManifestField,
+  findManifestMapping,
+  readKubernetesListField,
+  readManifestBoolean,
+  readManifestString,
+} from './resource-fields.ts'
+import type { KubernetesWorkloadNode } from './workloads.ts'
+
+/**
+ * Returns a function that lists a pod's host names: those that always exist, and the qualified forms that any pod uses
+ * as a seed.
+ */
+export function createPodNameResolver(
+  nodes: readonly KubernetesWorkloadNode[],
   services: readonly KubernetesObject[],
-): (one: WorkloadNode) => readonly string[] {
-  const asked = [...new Set(nodes.flatMap(({ node }) => seedNames(node)))]
-  const selecting = memo(({ object, service, template }: WorkloadNode): readonly string[] => {
+): (pod: KubernetesWorkloadNode) => readonly string[] {
+  const seeds = [...new Set(nodes.flatMap(({ node }) => listSeedHostNames(node)))]
+  const listServiceNames = memoize(({ object, service, template }: KubernetesWorkloadNode): readonly string[] => {
     const names = services
-      .filter(one => isSameNamespace(one.namespace, object.namespace) && selects(one, template))
-      .map(one => one.name.value)
+      .filter(candidate => isSameNamespace(candidate.namespace, object.namespace) && selects(candidate, template))
+      .map(candidate => candidate.name.value)
     return [...new Set(service === undefined ? names : [service, ...names])]
   })
-  return one => {
-    const { node, object } = one
-    const own = selecting(one).flatMap(name => [name, `${node.name}.${name}`])
-    const complete = asked.filter(name => own.some(known => isCompletedBy(known, name, object.namespace)))
-    return [...new Set([node.name, ...own, ...complete].map(name => name.toLowerCase()))]
+  return pod => {
+    const { node, object } = pod
+    const shortNames = listServiceNames(pod).flatMap(name => [name, `${node.name}.${name}`])
+    const qualifiedNames = seeds.filter(name =>
+      shortNames.some(shortName => isQualifiedForm(shortName, name, object.namespace)),
+    )
+    return [...new Set([node.name, ...shortNames, ...qualifiedNames].map(name => name.toLowerCase()))]
   }
 }
 
-/** Whether only other pods reach a pod: it has no port of its machine, and no service that leads in from outside. */
-export function isInside({ object, template }: WorkloadNode, services: readonly KubernetesObject[]): boolean {
-  const ports = itemsOf(template, 'spec', 'containers').flatMap(container => itemsOf(container, 'ports'))
-  const hasHostPort = truthOf(template, 'spec', 'hostNetwork') === true || ports.some(port => fieldOf(port, 'hostPort'))
-  const published = services.filter(({ root }) =>
-    /^(?:LoadBalancer|NodePort)$/.test(textOf(root, 'spec', 'type')?.value ?? ''),
+/** Checks whether only other pods can reach a pod: it has no host port, and no service exposes it externally. */
+export function isInternalPod(
+  { object, template }: KubernetesWorkloadNode,
+  services: readonly KubernetesObject[],
+): boolean {
+  const ports = readKubernetesListField(template, 'spec', 'containers').flatMap(container =>
+    readKubernetesListField(container, 'ports'),
   )
-  const leadsIn = (one: KubernetesObject) => isSameNamespace(one.namespace, object.namespace) && selects(one, template)
-  return !hasHostPort && !published.some(leadsIn)
+  const hasHostPort =
+    readManifestBoolean(template, 'spec', 'hostNetwork') === true ||
+    ports.some(port => findManifestField(port, 'hostPort'))
+  const published = services.filter(({ root }) =>
+    /^(?:LoadBalancer|NodePort)$/.test(readManifestString(root, 'spec', 'type')?.value ?? ''),
+  )
+  const exposesPod = (service: KubernetesObject) =>
+    isSameNamespace(service.namespace, object.namespace) && selects(service, template)
+  return !hasHostPort && !published.some(exposesPod)
 }
 
-/** Seeds of a node, in lower case and without ports. */
-export function seedNames({ cassandraYaml }: DeployedNode): readonly string[] {
+/** Lists the seeds of a node, in lower case and without ports. */
+export function listSeedHostNames({ cassandraYaml }: DeployedNode): readonly string[] {
   const line = cassandraYaml && /- seeds:([^\n]*)/.exec(cassandraYaml.text)?.[1]
   const names = line?.split(/[\s"',]+/).map(name => name.replace(/:\d+$/, '').toLowerCase())
   return names?.filter(name => name !== '') ?? []
 }
 
-function isSameNamespace(one: string | undefined, other: string | undefined): boolean {
-  return one === undefined || other === undefined || one === other
+function isSameNamespace(a: string | undefined, b: string | undefined): boolean {
+  return a === undefined || b === undefined || a === b
 }
 
 function selects(service: KubernetesObject, template: YamlNode): boolean {
-  const selector = blockOf(service.root, 'spec', 'selector')
-  const labels = fieldOf(template, 'metadata', 'labels')
-  const wanted = selector?.entries ?? []
+  const selector = findManifestMapping(service.root, 'spec', 'selector')
+  const labels = findManifestField(template, 'metadata', 'labels')
+  const requiredLabels = selector?.entries ?? []
   return (
-    wanted.length > 0 &&
-    wanted.every(({ key }) => textOf(selector, key.text)?.value === textOf(labels, key.text)?.value)
+    requiredLabels.length > 0 &&
+    requiredLabels.every(
+      ({ key }) => readManifestString(selector, key.text)?.value === readManifestString(labels, key.text)?.value,
+    )
   )
 }
 
-/** `db-0.db` is also `db-0.db.NAMESPACE`, `….svc` and `….svc.DOMAIN`. */
-function isCompletedBy(own: string, asked: string, namespace: string | undefined): boolean {
-  const name = asked.replace(/\.$/, '')
-  if (!name.startsWith(`${own.toLowerCase()}.`)) return false
-  const [space, service, ...domain] = name.slice(own.length + 1).split('.')
-  if (namespace !== undefined && space !== namespace) return false
+/**
+ * Checks whether a name is a qualified form of a short name. `db-0.db` is also `db-0.db.NAMESPACE`, `….svc` and
+ * `….svc.DOMAIN`.
+ */
+function isQualifiedForm(shortName: string, seed: string, namespace: string | undefined): boolean {
+  const name = seed.replace(/\.$/, '')
+  if (!name.startsWith(`${shortName.toLowerCase()}.`)) return false
+  const [seedNamespace, service, ...domain] = name.slice(shortName.length + 1).split('.')
+  if (namespace !== undefined && seedNamespace !== namespace) return false
   return service === undefined || (service === 'svc' && domain.every(part => part !== ''))
 }

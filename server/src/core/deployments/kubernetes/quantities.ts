@@ -1,6 +1,6 @@
-/** Amounts as Kubernetes writes them: `8Gi`, `2000M`, `1.5Gi`. */
+/** Parser for Kubernetes quantities, such as `8Gi`, `2000M` and `1.5Gi`. */
 
-const factors: { readonly [suffix: string]: number } = {
+const multipliers: { readonly [suffix: string]: number } = {
   '': 1,
   k: 1e3,
   M: 1e6,
@@ -14,11 +14,11 @@ const factors: { readonly [suffix: string]: number } = {
   Pi: 2 ** 50,
 }
 
-/** The whole number that an amount comes to; undefined where it is none. */
-export function wholeAmount(text: string): number | undefined {
+/** Parses a quantity. Returns undefined unless its value is an integer. */
+export function parseKubernetesQuantity(text: string): number | undefined {
   const [, digits, suffix] = /^\+?(\d{1,15}(?:\.\d{0,9})?|\.\d{1,9})([kMGTP]i?|Ki)?$/.exec(text) ?? []
-  const factor = factors[suffix ?? '']
-  if (digits === undefined || factor === undefined) return undefined
-  const amount = Number(digits) * factor
+  const multiplier = multipliers[suffix ?? '']
+  if (digits === undefined || multiplier === undefined) return undefined
+  const amount = Number(digits) * multiplier
   return Number.isSafeInteger(amount) ? amount : undefined
 }

@@ -1,28 +1,33 @@
 /**
- * k8ssandra-operator gives Cassandra's own replicated keyspaces copies in every datacenter, those included that it is
- * only told of.
+ * Renders the CQL with which k8ssandra-operator gives Cassandra's replicated system keyspaces replicas in every
+ * datacenter, including external ones.
  */
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { type RenderedFile, renderedText } from '../../text/rendered-file.ts'
-import { joinPath } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
-import type { Datacenter } from './datacenter.ts'
+import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
+import { joinPath } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import type { OperatorDatacenter } from './operator-datacenter.ts'
 
-const mostCopies = 3
+const maxReplicationFactor = 3
 
-export function systemKeyspaces(
-  datacenters: readonly Datacenter[],
+export function renderSystemKeyspaces(
+  datacenters: readonly OperatorDatacenter[],
   otherDatacenters: readonly string[],
-  at: Span,
+  span: Span,
 ): RenderedFile {
-  const copies = [
-    ...datacenters.map(({ datacenterName, size }) => [datacenterName.value, Math.min(mostCopies, size.value)] as const),
-    ...otherDatacenters.map(name => [name, mostCopies] as const),
+  const replication = [
+    ...datacenters.map(
+      ({ datacenterName, size }) => [datacenterName.value, Math.min(maxReplicationFactor, size.value)] as const,
+    ),
+    ...otherDatacenters.map(name => [name, maxReplicationFactor] as const),
   ]
-  const map = copies.map(([name, count]) => `, '${name.replaceAll("'", "''")}': ${count}`).join('')
-  const text = renderedText()
+  const map = replication.map(([name, rf]) => `, '${name.replaceAll("'", "''")}': ${rf}`).join('')
+  const builder = createRenderedFileBuilder()
   for (const name of replicatedSystemKeyspaces)
-    text.ship(`ALTER KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy'${map}};\n`, at)
-  const folder = joinPath(at.file.path, datacenters[0]?.namespace ?? '')
-  return text.finish(`${folder}/${at.start}/system-keyspaces.cql`, at)
+    builder.appendDefault(
+      `ALTER KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy'${map}};\n`,
+      span,
+    )
+  const folder = joinPath(span.file.path, datacenters[0]?.namespace ?? '')
+  return builder.build(`${folder}/${span.start}/system-keyspaces.cql`, span)
 }

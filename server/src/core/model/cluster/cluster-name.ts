@@ -1,11 +1,11 @@
-/** The default cluster name, which unrelated clusters share, and names that somebody chose. */
-import { knownValue } from '../../text/fact.ts'
+/** Distinguishes custom cluster names from the default name, which unrelated clusters share. */
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 
-export const stockClusterName = 'Test Cluster'
+export const defaultClusterName = 'Test Cluster'
 
-/** Undefined if the name is the default or unknown. */
-export function customClusterName({ clusterName }: Node): string | undefined {
+/** Returns the node's cluster name, or undefined if the name is the default or unknown. */
+export function findCustomClusterName({ clusterName }: Node): string | undefined {
   const name = knownValue(clusterName)
-  return name === stockClusterName ? undefined : name
+  return name === defaultClusterName ? undefined : name
 }

@@ -1,36 +1,102 @@
-/** A cluster: nodes that gossip with each other, its datacenters, keyspaces and network. */
-import type { Release } from '../../catalog/release.ts'
-import type { Declared } from '../declared/declared.ts'
-import type { Keyspace } from '../keyspace/keyspace.ts'
+/** The cluster and its datacenters, racks and keyspaces. They refer to each other, so they are declared together. */
+
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { Located, Span } from '../../source/span.ts'
+import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
+import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
+import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Mesh } from '../mesh/mesh.ts'
+import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import type { Datacenter } from './datacenter.ts'
+import type { DatacenterProjectConfig, ProjectConfig } from '../project-config/project-config.ts'
 
 export interface Cluster {
   readonly kind: 'cluster'
-  /** cluster_name, with its folder where that repeats. */
+  /** The `cluster_name`, followed by the cluster's folder if several clusters have that name. */
   readonly name: string
-  /** Counted nodes, in path order. */
+  /** The counted nodes, in path order. */
   readonly nodes: readonly Node[]
   readonly datacenters: readonly Datacenter[]
-  /** Counted nodes whose datacenter is unknown. */
+  /** The counted nodes whose datacenter is unknown. */
   readonly nodesWithoutDatacenter: readonly Node[]
-  /** Templates and shared files in its folder: nodes of unknown number. */
+  /** Templates and shared files in the cluster's folder. Each represents an unknown number of nodes. */
   readonly templates: readonly Node[]
   /**
-   * Some seed, peer or topology entry belongs to no node here: the cluster may have nodes elsewhere, so "nobody has X"
-   * is unknown.
+   * Some seed, peer or topology entry matches no node in the workspace. The cluster may have more nodes, so a claim
+   * such as "no node has X" cannot be proven.
    */
-  readonly mayHaveNodesElsewhere: boolean
-  /** No other cluster is in the workspace: what foretell.yaml names is meant to be here. */
-  readonly isOnlyOne: boolean
+  readonly mayHaveExternalNodes: boolean
+  /** The workspace has no other cluster, so every name in foretell.yaml is expected to be in this one. */
+  readonly isOnlyCluster: boolean
   readonly keyspaces: readonly Keyspace[]
   readonly mesh: Mesh | undefined
-  readonly release: Release
-  readonly declared: Declared
+  readonly version: CassandraVersion
+  readonly config: ProjectConfig
 }
 
-/** No node of the cluster is left out: counts of nodes and racks are what they seem. */
-export function isComplete(cluster: Cluster): boolean {
-  return !cluster.mayHaveNodesElsewhere && cluster.templates.length === 0 && cluster.nodesWithoutDatacenter.length === 0
+/** Checks whether every node of the cluster is known, so that node and rack counts are exact. */
+export function isClusterComplete(cluster: Cluster): boolean {
+  return !cluster.mayHaveExternalNodes && cluster.templates.length === 0 && cluster.nodesWithoutDatacenter.length === 0
+}
+
+export interface Rack {
+  readonly kind: 'rack'
+  readonly datacenter: Datacenter
+  readonly name: RackName
+  readonly nodes: readonly Node[]
+}
+
+export interface Datacenter {
+  readonly kind: 'datacenter'
+  readonly name: DatacenterName
+  readonly cluster: Cluster
+  readonly nodes: readonly Node[]
+  readonly racks: readonly Rack[]
+  /** The rack of some node is unknown, so the number of racks is unknown too. */
+  readonly racksUnknown: boolean
+  readonly config: DatacenterProjectConfig | undefined
+  /** The first occurrence of the name, in path order. */
+  readonly span: Span
+}
+
+export interface Table {
+  readonly name: Located<string>
+  /** In seconds. Defaults to 864,000. */
+  readonly gcGraceSeconds: Fact<number>
+  /** The last value of every option that was set, as written. */
+  readonly options: ReadonlyMap<string, Located<string>>
+  /** The table's CREATE and ALTER statements, in order. */
+  readonly statements: readonly CqlTableStatement[]
+}
+
+/** A keyspace statement and the state in which it is executed. */
+export interface KeyspaceStatementExecution {
+  readonly statement: CqlKeyspaceStatement
+  /** The replication before the statement: `none` if the keyspace did not exist, and undefined if it is unknown. */
+  readonly before: CqlReplication | 'none' | undefined
+  /** Whether Cassandra accepts the statement, as far as the file alone shows. A rejected statement changes nothing. */
+  readonly applied: boolean
+}
+
+/** A keyspace after the last statement that changes it. */
+export interface Keyspace {
+  readonly kind: 'keyspace'
+  readonly name: KeyspaceName
+  readonly nameSpan: Span
+  /** The statement that set the final replication. */
+  readonly statement: Span
+  readonly replication: CqlReplication
+  readonly durableWrites: Fact<boolean>
+  readonly tables: readonly Table[]
+  readonly isSystem: boolean
+  /** The statements that use a feature that cassandra.yaml has to enable, in order. */
+  readonly features: readonly GatedFeatureUse[]
+  /** Every CREATE and ALTER KEYSPACE statement for this keyspace in execution order, including rejected ones. */
+  readonly statements: readonly KeyspaceStatementExecution[]
+  /** DROP KEYSPACE statements for a system keyspace, which Cassandra rejects. */
+  readonly refusedDrops: readonly Span[]
+  /** Undefined if the file is checked in isolation, or if the keyspace belongs to no cluster. */
+  readonly cluster: Cluster | undefined
+  readonly version: CassandraVersion
 }

@@ -1,46 +1,48 @@
-/** One seed list for a whole cluster, made of what its lists already say. */
+/** Proposes one seed list for a whole cluster, based on the nodes' existing seed lists. */
 
-import { knownValue } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
-import type { Cluster } from './cluster.ts'
-import type { Datacenter } from './datacenter.ts'
-import { seedCandidates, seedMap, seedNodes, seedTextOf } from './seed-map.ts'
+import type { Cluster, Datacenter } from './cluster.ts'
+import { formatSeedAddress, getResolvedSeedMap, getSeedNodes, listSeedCandidates } from './seed-map.ts'
 
-/** How many lists name a node. */
-const votesForSeeds: (cluster: Cluster) => ReadonlyMap<Node, number> = memo(cluster => {
+/** Counts the seed lists that name each node. */
+const countSeedVotes: (cluster: Cluster) => ReadonlyMap<Node, number> = memoize(cluster => {
   const votes = new Map<Node, number>()
-  for (const list of seedMap(cluster).listOf.values())
-    for (const node of seedNodes(list)) votes.set(node, (votes.get(node) ?? 0) + 1)
+  for (const seedList of getResolvedSeedMap(cluster).editableLists.values())
+    for (const node of getSeedNodes(seedList)) votes.set(node, (votes.get(node) ?? 0) + 1)
   return votes
 })
 
-/** The node stands in its own list by the address that it announces, and in nobody else's. */
+/** Checks whether a node lists its own broadcast address as a seed while no other node lists it. */
 export function isSeedForItselfOnly(cluster: Cluster, node: Node): boolean {
-  const list = seedMap(cluster).listOf.get(node)
-  if (!list || votesForSeeds(cluster).get(node) !== 1 || seedNodes(list).size < 2) return false
+  const seedList = getResolvedSeedMap(cluster).editableLists.get(node)
+  if (!seedList || countSeedVotes(cluster).get(node) !== 1 || getSeedNodes(seedList).size < 2) return false
   const address = knownValue(node.addresses.effectiveBroadcast)
-  return address !== undefined && list.some(({ entry }) => entry.value.address === address)
+  return address !== undefined && seedList.some(({ entry }) => entry.value.address === address)
 }
 
 /**
- * Two seeds of each datacenter, in different racks where it has several: those that most lists name, then others. Fewer
- * where all nodes of a datacenter would be seeds. Empty when some node's datacenter is not known.
+ * Chooses two seeds for each datacenter, in different racks if it has several. Prefers the nodes that the most lists
+ * already name.
+ *
+ * Chooses fewer if all nodes of a datacenter would be seeds. Returns an empty list if the datacenter of some node is
+ * unknown.
  */
-export function commonSeeds(cluster: Cluster): readonly string[] {
+export function chooseCommonSeeds(cluster: Cluster): readonly string[] {
   if (cluster.nodesWithoutDatacenter.length > 0) return []
-  const votes = votesForSeeds(cluster)
-  const seeds = cluster.datacenters.map(datacenter => twoOf(datacenter, votes))
-  return seeds.some(own => own.length === 0) ? [] : seeds.flat()
+  const votes = countSeedVotes(cluster)
+  const seeds = cluster.datacenters.map(datacenter => chooseDatacenterSeeds(datacenter, votes))
+  return seeds.some(localSeeds => localSeeds.length === 0) ? [] : seeds.flat()
 }
 
-function twoOf(datacenter: Datacenter, votes: ReadonlyMap<Node, number>): readonly string[] {
-  const named = datacenter.nodes
-    .filter(node => votes.has(node) && seedTextOf(node) !== undefined)
+function chooseDatacenterSeeds(datacenter: Datacenter, votes: ReadonlyMap<Node, number>): readonly string[] {
+  const listedNodes = datacenter.nodes
+    .filter(node => votes.has(node) && formatSeedAddress(node) !== undefined)
     .sort((a, b) => votes.get(b)! - votes.get(a)!)
-  const first = named[0] ?? seedCandidates(datacenter, new Set())[0]
+  const first = listedNodes[0] ?? listSeedCandidates(datacenter, new Set())[0]
   if (!first) return []
-  const inAnotherRack = (node: Node) => knownValue(node.location.rack) !== knownValue(first.location.rack)
-  const second = named.slice(1).find(inAnotherRack) ?? seedCandidates(datacenter, new Set([first]))[0]
-  return [first, ...(second && datacenter.nodes.length > 2 ? [second] : [])].map(node => seedTextOf(node)!)
+  const isInAnotherRack = (node: Node) => knownValue(node.location.rack) !== knownValue(first.location.rack)
+  const second = listedNodes.slice(1).find(isInAnotherRack) ?? listSeedCandidates(datacenter, new Set([first]))[0]
+  return [first, ...(second && datacenter.nodes.length > 2 ? [second] : [])].map(node => formatSeedAddress(node)!)
 }

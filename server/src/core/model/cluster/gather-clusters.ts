@@ -1,34 +1,34 @@
 /**
  * Groups nodes into clusters, from the strongest evidence to the weakest: foretell.yaml, a shared file, a shared
- * deployment, seed lists, and finally the cluster name. docs/clusters.md describes the rules.
+ * deployment, seed lists, and finally the cluster name. docs/inputs.md describes the rules.
  */
 
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
-import { mergeByName } from './merge-by-name.ts'
-import { type Grouping, mergeBySeeds } from './merge-by-seeds.ts'
-import { createNodeGroups } from './node-groups.ts'
-import { commonDepth, locateNodes, nodePath } from './node-layout.ts'
+import { mergeNodesByClusterName } from './merge-by-name.ts'
+import { mergeBySeeds, type NodeClusteringState } from './merge-by-seeds.ts'
+import { createNodeUnionFind } from './node-groups.ts'
+import { computeNodeFolderPositions, countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 
-export { commonDepth, nodePath }
+export { countCommonFolders, getNodeCassandraYamlPath }
 
 /** Partitions the nodes. Clusters and their nodes keep the given order. */
-export function gatherClusters(nodes: readonly Node[]): readonly (readonly Node[])[] {
-  const groups = createNodeGroups(nodes)
-  const grouping: Grouping = { nodes, groups, positions: locateNodes(nodes) }
-  mergeByKey(grouping, node => node.declared.cluster)
+export function groupNodesIntoClusters(nodes: readonly Node[]): readonly (readonly Node[])[] {
+  const groups = createNodeUnionFind(nodes)
+  const grouping: NodeClusteringState = { nodes, groups, positions: computeNodeFolderPositions(nodes) }
+  mergeByKey(grouping, node => node.config.cluster)
   mergeByKey(grouping, node => (node.yamlIsShared ? node.yaml : undefined))
   const unresolvedSeeds = mergeBySeeds(grouping)
   mergeByDeployment(grouping, unresolvedSeeds)
   if (groups.list().length > 1) {
-    mergeByName(grouping, unresolvedSeeds)
+    mergeNodesByClusterName(grouping, unresolvedSeeds)
     mergeEncrypted(grouping)
   }
   return groups.list()
 }
 
-function mergeByKey({ nodes, groups }: Grouping, getKey: (node: Node) => unknown): void {
+function mergeByKey({ nodes, groups }: NodeClusteringState, getKey: (node: Node) => unknown): void {
   const firstByKey = new Map<unknown, Node>()
   for (const node of nodes) {
     const key = getKey(node)
@@ -40,28 +40,28 @@ function mergeByKey({ nodes, groups }: Grouping, getKey: (node: Node) => unknown
 }
 
 /**
- * Nodes of one deployment with the same cluster name, or with a name that is unknown for all of them. Plain manifests
+ * Merges the nodes of one deployment that have the same cluster name, or whose names are all unknown. Plain manifests
  * have no project file, so workloads in different folders that resolve all of their own seeds stay separate.
  */
-function mergeByDeployment(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+function mergeByDeployment(grouping: NodeClusteringState, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
   const { nodes, positions } = grouping
   const getScopedName = ({ deployment, clusterName }: Node) =>
     deployment && clusterName.kind !== 'absent' ? `${deployment.scope}\n${knownValue(clusterName) ?? ''}` : undefined
-  const hasOpenSeeds = (node: Node) => node.seeds.kind !== 'known' || unresolvedSeeds.has(node)
-  const openNames = new Set(nodes.filter(hasOpenSeeds).map(getScopedName))
+  const hasUnresolvedSeeds = (node: Node) => node.seeds.kind !== 'known' || unresolvedSeeds.has(node)
+  const unresolvedNames = new Set(nodes.filter(hasUnresolvedSeeds).map(getScopedName))
   mergeByKey(grouping, node => {
     const name = getScopedName(node)
-    const isPerFolder = name !== undefined && node.deployment?.form === 'kubernetes' && !openNames.has(name)
+    const isPerFolder = name !== undefined && node.deployment?.kind === 'kubernetes' && !unresolvedNames.has(name)
     return isPerFolder ? `${name}\n${positions.get(node)!.project}` : name
   })
 }
 
-/** A node whose cassandra.yaml is encrypted joins the nearest readable nodes, if those are one cluster. */
-function mergeEncrypted({ nodes, groups }: Grouping): void {
+/** Adds each node whose cassandra.yaml is encrypted to the nearest readable nodes, if those form one cluster. */
+function mergeEncrypted({ nodes, groups }: NodeClusteringState): void {
   const encrypted = nodes.filter(({ yaml }) => yaml?.encryption)
   if (encrypted.length === 0) return
   const listFolders = (node: Node) => {
-    const segments = nodePath(node).split('/')
+    const segments = getNodeCassandraYamlPath(node).split('/')
     return segments.map((_, depth) => segments.slice(0, depth).join('/'))
   }
   const readableBelow = new Map<string, Node[]>()
@@ -69,13 +69,13 @@ function mergeEncrypted({ nodes, groups }: Grouping): void {
     const seen = new Set<string>()
     for (const node of group.filter(({ yaml }) => yaml && !yaml.encryption))
       for (const folder of listFolders(node)) {
-        if (!seen.has(folder)) addTo(readableBelow, folder, node)
+        if (!seen.has(folder)) addToGroup(readableBelow, folder, node)
         seen.add(folder)
       }
   }
   for (const node of encrypted) {
     const nearest = listFolders(node).findLast(folder => readableBelow.has(folder))
-    const onePerCluster = nearest === undefined ? [] : readableBelow.get(nearest)!
-    if (onePerCluster.length === 1) groups.merge(onePerCluster[0]!, node)
+    const representatives = nearest === undefined ? [] : readableBelow.get(nearest)!
+    if (representatives.length === 1) groups.merge(representatives[0]!, node)
   }
 }

@@ -1,81 +1,101 @@
 /**
- * Merges nodes that have one cluster name although no seed list connects them. Such a cluster is broken or only partly
- * in the workspace. Showing it as several healthy clusters would hide that.
+ * Merges nodes that have the same cluster name although no seed list connects them. Such a cluster is broken or only
+ * partly in the workspace. Showing it as several healthy clusters would hide that.
  */
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { isLoopback, normaliseAddress } from '../../text/ip-network.ts'
-import { hasNetworkEndpoint, hasOnlyLoopbackSeeds, isLocalOnly } from '../node/loopback-seeds.ts'
+
+import { addToGroup } from '../../collections/group-by.ts'
+import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import { hasOnlyLoopbackSeeds, hasReachableAddress, isLoopbackOnlyNode } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
-import { customClusterName, stockClusterName } from './cluster-name.ts'
-import type { Grouping } from './merge-by-seeds.ts'
-import type { Claim } from './node-groups.ts'
+import { defaultClusterName, findCustomClusterName } from './cluster-name.ts'
+import type { NodeClusteringState } from './merge-by-seeds.ts'
+import type { ExclusiveClaimKind } from './node-groups.ts'
 import { isNamedAfterDatacenter } from './node-layout.ts'
 
-export function mergeByName(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+export function mergeNodesByClusterName(
+  grouping: NodeClusteringState,
+  unresolvedSeeds: ReadonlyMap<Node, readonly string[]>,
+): void {
   mergeBySharedSeed(grouping, unresolvedSeeds)
   mergeSiblings(grouping)
   mergeDefaultSeedSiblings(grouping)
   mergeDatacenters(grouping)
 }
 
-/** Buckets of nodes that have the same cluster name, the same variant and one of the given keys in common. */
-function bucketNodes({ nodes, positions }: Grouping, getKeys: (node: Node) => readonly string[]): Iterable<Node[]> {
+/** Groups nodes that have the same cluster name, the same variant and one of the given keys in common. */
+function bucketNodes(
+  { nodes, positions }: NodeClusteringState,
+  getKeys: (node: Node) => readonly string[],
+): Iterable<Node[]> {
   const buckets = new Map<string, Node[]>()
   for (const node of nodes) {
     const name = knownValue(node.clusterName)
-    if (name === undefined || node.declared.cluster) continue
-    for (const key of new Set(getKeys(node))) addTo(buckets, `${name}\n${positions.get(node)!.variant}\n${key}`, node)
+    if (name === undefined || node.config.cluster) continue
+    for (const key of new Set(getKeys(node)))
+      addToGroup(buckets, `${name}\n${positions.get(node)!.variant}\n${key}`, node)
   }
   return buckets.values()
 }
 
-/** Tries each node with its predecessor in path order, then with the first node. All pairs would be quadratic. */
-function mergeBuckets({ groups }: Grouping, buckets: Iterable<readonly Node[]>, exclusive: readonly Claim[]): void {
+/**
+ * Tries to merge each node with its predecessor in path order, then with the first node. Trying all pairs would be
+ * quadratic.
+ */
+function mergeBuckets(
+  { groups }: NodeClusteringState,
+  buckets: Iterable<readonly Node[]>,
+  exclusive: readonly ExclusiveClaimKind[],
+): void {
   for (const bucket of buckets)
     for (let i = 1; i < bucket.length; i++)
       if (!groups.merge(bucket[i - 1]!, bucket[i]!, exclusive)) groups.merge(bucket[0]!, bucket[i]!, exclusive)
 }
 
-/** Nodes that list the same seed outside the workspace, or that all kept the default seed. */
-function mergeBySharedSeed(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+/** Merges nodes that list the same seed outside the workspace, or that all kept the default seed. */
+function mergeBySharedSeed(grouping: NodeClusteringState, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
   const buckets = bucketNodes(grouping, node => {
     const seeds = (unresolvedSeeds.get(node) ?? []).filter(seed => isSharedSeed(node, seed))
-    const isLocal = isLocalOnly(node)
-    if (customClusterName(node) !== undefined && !isLocal) return seeds
+    const isLocal = isLoopbackOnlyNode(node)
+    if (findCustomClusterName(node) !== undefined && !isLocal) return seeds
     const { siblingKeys } = grouping.positions.get(node)!
     return seeds.flatMap(seed => siblingKeys.map(key => `${seed}\n${isLocal}\n${key}`))
   })
   mergeBuckets(grouping, buckets, ['endpoints', 'services'])
 }
 
-/** Whether a seed means the same thing to nodes in other files. */
+/** Checks whether a seed refers to the same host for nodes in other files. */
 function isSharedSeed(node: Node, seed: string): boolean {
-  const form = node.deployment?.form
+  const form = node.deployment?.kind
   // Inventories share role defaults, and Kubernetes names exist once in each Kubernetes cluster.
   if (form !== undefined && form !== 'compose') return false
-  if (isLoopback(seed)) return isLocalOnly(node) ? !form : hasOnlyLoopbackSeeds(node) && hasNetworkEndpoint(node)
+  if (isLoopback(seed))
+    return isLoopbackOnlyNode(node) ? !form : hasOnlyLoopbackSeeds(node) && hasReachableAddress(node)
   // In a compose file, a name without a domain is a service of that project.
-  return !form || normaliseAddress(seed) !== undefined || (seed.includes('.') && !seed.startsWith('tasks.'))
+  return !form || normalizeIpAddress(seed) !== undefined || (seed.includes('.') && !seed.startsWith('tasks.'))
 }
 
-/** Files side by side that have one custom cluster name. */
-function mergeSiblings(grouping: Grouping): void {
+/** Merges the nodes of sibling files that have the same custom cluster name. */
+function mergeSiblings(grouping: NodeClusteringState): void {
   const buckets = bucketNodes(grouping, node => {
-    if (node.deployed || customClusterName(node) === undefined) return []
+    if (node.deployed || findCustomClusterName(node) === undefined) return []
     const { siblingKeys, hostSegment } = grouping.positions.get(node)!
-    const keys = siblingKeys.map(key => `${isLocalOnly(node)}\n${key}`)
+    const keys = siblingKeys.map(key => `${isLoopbackOnlyNode(node)}\n${key}`)
     // A node on localhost belongs to its siblings on the network only if it is numbered like them.
-    const series = hostSegment.replace(/\d+/g, '#')
-    return series === hostSegment ? keys : [...keys, `${series}\n${siblingKeys.at(-1)}`]
+    const namePattern = hostSegment.replace(/\d+/g, '#')
+    return namePattern === hostSegment ? keys : [...keys, `${namePattern}\n${siblingKeys.at(-1)}`]
   })
   mergeBuckets(grouping, buckets, ['endpoints'])
 }
 
-/** The default cluster name proves little, but a node on the network with the default seed cannot run alone. */
-function mergeDefaultSeedSiblings(grouping: Grouping): void {
+/**
+ * Merges nodes that kept the default seed with a configured sibling. The default cluster name proves little, but a node
+ * on the network with the default seed cannot run alone.
+ */
+function mergeDefaultSeedSiblings(grouping: NodeClusteringState): void {
   const buckets = bucketNodes(grouping, node => {
-    const isCandidate = !node.deployed && knownValue(node.clusterName) === stockClusterName && hasNetworkEndpoint(node)
+    const isCandidate =
+      !node.deployed && knownValue(node.clusterName) === defaultClusterName && hasReachableAddress(node)
     return isCandidate ? grouping.positions.get(node)!.siblingKeys : []
   })
   for (const bucket of buckets) {
@@ -85,27 +105,27 @@ function mergeDefaultSeedSiblings(grouping: Grouping): void {
   }
 }
 
-/** Groups with one custom cluster name that each hold different datacenters. */
-function mergeDatacenters(grouping: Grouping): void {
+/** Merges groups that have the same custom cluster name and different datacenters. */
+function mergeDatacenters(grouping: NodeClusteringState): void {
   const { nodes, groups, positions } = grouping
   // An operator's resources list all datacenters of their cluster, unless one of them has additional seeds.
-  const openClusters = new Set(nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(customClusterName))
+  const openClusters = new Set(nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(findCustomClusterName))
   const getKeys = (node: Node) => {
-    const name = customClusterName(node)
-    if (name === undefined || node.location.datacenter.kind !== 'known' || isLocalOnly(node)) return []
-    return isOperated(node) && !openClusters.has(name) ? [] : positions.get(node)!.cousinKeys
+    const name = findCustomClusterName(node)
+    if (name === undefined || node.location.datacenter.kind !== 'known' || isLoopbackOnlyNode(node)) return []
+    return isOperatorManaged(node) && !openClusters.has(name) ? [] : positions.get(node)!.cousinKeys
   }
-  const named = bucketNodes(grouping, node => (isNamedAfterDatacenter(node) ? getKeys(node) : []))
-  mergeBuckets(grouping, named, ['endpoints', 'datacenters'])
+  const namedBuckets = bucketNodes(grouping, node => (isNamedAfterDatacenter(node) ? getKeys(node) : []))
+  mergeBuckets(grouping, namedBuckets, ['endpoints', 'datacenters'])
   // Without a hint in the path, a group that has several datacenters or uses SimpleSnitch is complete by itself.
-  const partial = bucketNodes(grouping, node => {
-    const isOneDatacenter = groups.groupOf(node).datacenters.size === 1 && node.location.from !== 'simple-snitch'
-    return isOneDatacenter || isOperated(node) || isNamedAfterDatacenter(node) ? getKeys(node) : []
+  const partialBuckets = bucketNodes(grouping, node => {
+    const isOneDatacenter = groups.getGroup(node).datacenters.size === 1 && node.location.source !== 'simple-snitch'
+    return isOneDatacenter || isOperatorManaged(node) || isNamedAfterDatacenter(node) ? getKeys(node) : []
   })
-  mergeBuckets(grouping, partial, ['endpoints', 'datacenters', 'services'])
+  mergeBuckets(grouping, partialBuckets, ['endpoints', 'datacenters', 'services'])
 }
 
-function isOperated({ deployment }: Node): boolean {
-  const form = deployment?.form
+function isOperatorManaged({ deployment }: Node): boolean {
+  const form = deployment?.kind
   return form === 'k8ssandra' || form === 'cass-operator' || form === 'casskop' || form === 'instaclustr'
 }

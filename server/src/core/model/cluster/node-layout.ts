@@ -1,38 +1,44 @@
 /**
- * What the folder layout says about which nodes belong together.
+ * Derives evidence about which nodes belong together from the folder layout.
  *
- * Every answer compares paths with each other and never with the workspace root, so moving a workspace into a
- * subfolder changes none of them.
+ * Paths are compared with each other and never with the workspace root, so moving a workspace into a subfolder changes
+ * no result.
  */
-import { knownValue } from '../../text/fact.ts'
-import { writtenAt } from '../../text/rendered-file.ts'
-import { baseName, folderOf } from '../../text/source-file.ts'
+import { knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
-import { hostInFileName, isGenericFolder } from '../node/node-draft.ts'
+import { findHostInFileName, isGenericFolder } from '../node/node-draft.ts'
 
-/** The path that stands for a node: its own cassandra.yaml, which may be a rendered one. */
-export function nodePath(node: Node): string {
+/** Returns the path that represents a node: its own cassandra.yaml, which may be a rendered file. */
+export function getNodeCassandraYamlPath(node: Node): string {
   return (
     (node.yamlIsShared ? node.rackdc?.file.path : undefined) ?? node.yaml?.file.path ?? node.files[0]?.path ?? node.name
   )
 }
 
-/** The workspace file that declares a node. */
-export function declaringPath(node: Node): string {
-  return node.deployed ? writtenAt(node.deployed.span).file.path : nodePath(node)
+/** Returns the path of the workspace file that declares a node. */
+export function getDeclaringPath(node: Node): string {
+  return node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodeCassandraYamlPath(node)
 }
 
-/** Number of leading folders that two paths share. */
-export function commonDepth(a: string, b: string): number {
-  const x = folderOf(a).split('/')
-  const y = folderOf(b).split('/')
+/** Counts the leading folders that two paths share. */
+export function countCommonFolders(a: string, b: string): number {
+  const foldersA = dirName(a).split('/')
+  const foldersB = dirName(b).split('/')
   let depth = 0
-  while (depth < x.length && depth < y.length && x[depth] === y[depth] && x[depth] !== '') depth++
+  while (
+    depth < foldersA.length &&
+    depth < foldersB.length &&
+    foldersA[depth] === foldersB[depth] &&
+    foldersA[depth] !== ''
+  )
+    depth++
   return depth
 }
 
-/** The lowercase words of a path or a name. */
-export function splitWords(text: string): readonly string[] {
+/** Splits a path or a name into lowercase words. */
+export function splitNameIntoWords(text: string): readonly string[] {
   return text.toLowerCase().match(/[a-z]+/g) ?? []
 }
 
@@ -40,12 +46,12 @@ const variantWords: ReadonlySet<string> = new Set(
   `prod production prd preprod stage staging stg dev development test testing qa uat ci local sandbox demo perf
   example examples sample samples old older legacy backup bak orig`.split(/\s+/),
 )
-const versionSuffix = /(?:^|[-_.])(v[2-6]|v?[2-6]\.\d{1,2}(?:\.\d{1,2})?)(?:\.ya?ml)?$/
-const ipv4Address = /\d\.\d{1,3}\.\d{1,3}\.\d/
-const numberedLocation = /^(?:dc|datacenter|rack?|az|zone|region)[-_]?(?:\d+|[a-z])$/i
-const defaultComposeFile = /^(?:docker-)?compose\.ya?ml$/i
+const versionSuffixPattern = /(?:^|[-_.])(v[2-6]|v?[2-6]\.\d{1,2}(?:\.\d{1,2})?)(?:\.ya?ml)?$/
+const ipv4Pattern = /\d\.\d{1,3}\.\d{1,3}\.\d/
+const numberedLocationPattern = /^(?:dc|datacenter|rack?|az|zone|region)[-_]?(?:\d+|[a-z])$/i
+const defaultComposeFilePattern = /^(?:docker-)?compose\.ya?ml$/i
 
-export interface NodePosition {
+export interface NodeFolderPosition {
   /** The environments and versions that the path names, such as `staging 4.1`. */
   readonly variant: string
   /** Nodes that share one of these keys are siblings: `db1/` and `db2/`, or `cassandra.yaml` and `cassandra2.yaml`. */
@@ -58,22 +64,25 @@ export interface NodePosition {
   readonly project: string
 }
 
-/** Positions of nodes. Folders named after any datacenter or rack of these nodes do not separate them. */
-export function locateNodes(nodes: readonly Node[]): ReadonlyMap<Node, NodePosition> {
+/**
+ * Computes the position of each node in the folder layout. Folders named after a datacenter or rack of these nodes do
+ * not separate them.
+ */
+export function computeNodeFolderPositions(nodes: readonly Node[]): ReadonlyMap<Node, NodeFolderPosition> {
   const locations = new Set<string | undefined>()
   for (const { location } of nodes)
     locations.add(knownValue(location.datacenter)?.toLowerCase()).add(knownValue(location.rack)?.toLowerCase())
-  const isLocation = (segment: string) => locations.has(segment.toLowerCase()) || numberedLocation.test(segment)
-  return new Map(nodes.map(node => [node, locateNode(node, isLocation)]))
+  const isLocation = (segment: string) => locations.has(segment.toLowerCase()) || numberedLocationPattern.test(segment)
+  return new Map(nodes.map(node => [node, computeNodePosition(node, isLocation)]))
 }
 
-function locateNode(node: Node, isLocation: (segment: string) => boolean): NodePosition {
-  const path = declaringPath(node)
+function computeNodePosition(node: Node, isLocation: (segment: string) => boolean): NodeFolderPosition {
+  const path = getDeclaringPath(node)
   const folders = path
     .split('/')
     .slice(0, -1)
     .filter(folder => !isLocation(folder) && !isGenericFolder(folder))
-  const fileSegment = defaultComposeFile.test(baseName(path)) ? undefined : hostInFileName(path)
+  const fileSegment = defaultComposeFilePattern.test(baseName(path)) ? undefined : findHostInFileName(path)
   const segments = fileSegment === undefined ? folders : [...folders, fileSegment]
   const ancestors = [0, 1, 2].map(levels => segments.slice(0, Math.max(0, segments.length - levels)).join('/'))
   return {
@@ -86,17 +95,23 @@ function locateNode(node: Node, isLocation: (segment: string) => boolean): NodeP
 }
 
 function findVariants(segment: string): readonly string[] {
-  const version = ipv4Address.test(segment) ? undefined : versionSuffix.exec(segment)?.[1]
-  return [...splitWords(segment).filter(word => variantWords.has(word)), ...(version === undefined ? [] : [version])]
+  const version = ipv4Pattern.test(segment) ? undefined : versionSuffixPattern.exec(segment)?.[1]
+  return [
+    ...splitNameIntoWords(segment).filter(word => variantWords.has(word)),
+    ...(version === undefined ? [] : [version]),
+  ]
 }
 
-/** Whether a folder or the file is named after the node's datacenter: `east/` or `compose.east.yml` for `us-east`. */
+/**
+ * Checks whether a folder or the file is named after the node's datacenter, such as `east/` or `compose.east.yml` for
+ * `us-east`.
+ */
 export function isNamedAfterDatacenter(node: Node): boolean {
   const datacenter = knownValue(node.location.datacenter)
   if (datacenter === undefined) return false
   const parts = new Set(datacenter.toLowerCase().match(/[a-z]{2,99}\d{0,9}/g))
   parts.delete('dc')
-  const pathParts = declaringPath(node)
+  const pathParts = getDeclaringPath(node)
     .toLowerCase()
     .split(/[-_./]/)
   return pathParts.some(part => parts.has(part) || part === datacenter.toLowerCase())

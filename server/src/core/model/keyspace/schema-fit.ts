@@ -1,16 +1,23 @@
-/** Which clusters a schema can be meant for, judging by its location, its datacenter names and its file name. */
-import type { ParsedCql } from '../../syntax/cql/file.ts'
-import { knownValue } from '../../text/fact.ts'
-import { getEmbedding } from '../../text/rendered-file.ts'
-import { propertyOf, readReplication } from '../../verdicts/cql/replication-map.ts'
-import { commonDepth, nodePath } from '../cluster/gather-clusters.ts'
+/**
+ * Matches a schema to the clusters that it may be intended for, based on its location, its datacenter names and its
+ * file name.
+ */
+
+import { knownValue } from '../../source/fact.ts'
+import { getEmbedding } from '../../source/rendered-file.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
+import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
-import { datacentersNamedIn } from './gather-keyspaces.ts'
+import { listSchemaDatacenters } from './gather-keyspaces.ts'
 
 type Environment = 'development' | 'staging' | 'production'
 
-/** What schemas are matched against. The cluster itself is assembled later, from its nodes and its schemas. */
-export interface ClusterProfile {
+/**
+ * The properties of a cluster that schemas are matched against. The cluster itself is assembled later, from its nodes
+ * and its schemas.
+ */
+export interface SchemaMatchCluster {
   readonly index: number
   readonly nodes: readonly Node[]
   readonly datacenters: ReadonlySet<string>
@@ -20,22 +27,28 @@ export interface ClusterProfile {
   readonly environment: Environment | undefined
 }
 
-export interface SchemaFit {
-  readonly clusters: readonly ClusterProfile[]
+export interface SchemaClusterMatch {
+  readonly clusters: readonly SchemaMatchCluster[]
   /** Nothing points to these clusters; the schema merely does not contradict them. */
   readonly isGuess: boolean
 }
 
-export function profileCluster(nodes: readonly Node[], index: number, mayHaveOtherNodes: boolean): ClusterProfile {
+export function profileClusterForSchemas(
+  nodes: readonly Node[],
+  index: number,
+  mayHaveOtherNodes: boolean,
+): SchemaMatchCluster {
   const datacenters = nodes.map(node => knownValue(node.location.datacenter))
-  const named = detectEnvironment(`${nodePath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`)
+  const namedEnvironment = detectEnvironment(
+    `${getNodeCassandraYamlPath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`,
+  )
   return {
     index,
     nodes,
     datacenters: new Set(datacenters.filter(name => name !== undefined)),
     hasUnknownDatacenter: datacenters.includes(undefined),
     mayHaveOtherNodes,
-    environment: named ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
+    environment: namedEnvironment ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
   }
 }
 
@@ -46,39 +59,51 @@ function detectEnvironment(name: string): Environment | undefined {
   return ['dev', 'development', 'local', 'ci'].some(word => words.has(word)) ? 'development' : undefined
 }
 
-/** No clusters if the schema fits none. */
-export function fitSchema(schema: ParsedCql, clusters: readonly ClusterProfile[]): SchemaFit {
+/** Finds the clusters that a schema fits. The list of clusters is empty if it fits none. */
+export function matchSchemaToClusters(schema: ParsedCql, clusters: readonly SchemaMatchCluster[]): SchemaClusterMatch {
   const nearest = findNearest(schema, clusters)
-  const [obvious] = nearest.length === 1 ? nearest : []
+  const [onlyNearest] = nearest.length === 1 ? nearest : []
   // A wrong datacenter is a finding in a script or a program, but notes may well describe some other cluster.
-  if (obvious && getEmbedding(schema.file) !== 'notes') return { clusters: [obvious], isGuess: false }
-  const fittingNearby = filterByDatacenters(schema, nearest)
-  const fitting = fittingNearby.length > 0 ? fittingNearby : filterByDatacenters(schema, clusters)
+  if (onlyNearest && getEmbedding(schema.file) !== 'notes') return { clusters: [onlyNearest], isGuess: false }
+  const fittingNearby = filterClustersByDatacenters(schema, nearest)
+  const fitting = fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters)
   const environment = detectEnvironment(schema.file.path)
   const sameEnvironment = fitting.filter(cluster => environment && cluster.environment === environment)
   if (sameEnvironment.length > 0) return { clusters: sameEnvironment, isGuess: false }
   const unlabeled = fitting.filter(cluster => environment && cluster.environment === undefined)
-  const isIdentified = fitting.length === 1 && (obvious !== undefined || datacentersNamedIn(schema).length > 0)
-  return { clusters: unlabeled.length > 0 ? unlabeled : fitting, isGuess: !isIdentified && !namesOwnDatacenter(schema) }
+  const isIdentified = fitting.length === 1 && (onlyNearest !== undefined || listSchemaDatacenters(schema).length > 0)
+  return {
+    clusters: unlabeled.length > 0 ? unlabeled : fitting,
+    isGuess: !isIdentified && !namesCustomDatacenter(schema),
+  }
 }
 
-/** Every cluster without a configured datacenter has `datacenter1`, so that name identifies none of them. */
-export function namesOwnDatacenter(schema: ParsedCql): boolean {
-  return datacentersNamedIn(schema).some(name => name !== 'datacenter1')
+/**
+ * Checks whether the schema names a datacenter other than `datacenter1`. Every cluster without a configured datacenter
+ * has that name, so it identifies none of them.
+ */
+export function namesCustomDatacenter(schema: ParsedCql): boolean {
+  return listSchemaDatacenters(schema).some(name => name !== 'datacenter1')
 }
 
-/** The clusters that share the most leading folders with the schema; all of them if none shares any. */
-function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
+/** Finds the clusters that share the most leading folders with the schema, or all clusters if none shares any. */
+function findNearest({ file }: ParsedCql, clusters: readonly SchemaMatchCluster[]): readonly SchemaMatchCluster[] {
   const depths = clusters.map(({ nodes }) =>
-    nodes.reduce((max, node) => Math.max(max, commonDepth(file.path, nodePath(node))), 0),
+    nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodeCassandraYamlPath(node))), 0),
   )
   const maxDepth = Math.max(...depths)
   return clusters.filter((_, i) => depths[i] === maxDepth)
 }
 
-/** A cluster that has none of the named datacenters, but may have other nodes, is only a last resort. */
-export function filterByDatacenters(schema: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
-  const names = datacentersNamedIn(schema)
+/**
+ * Keeps the clusters that match the schema's datacenters. A cluster that has none of them, but may have other nodes, is
+ * only a last resort.
+ */
+export function filterClustersByDatacenters(
+  schema: ParsedCql,
+  clusters: readonly SchemaMatchCluster[],
+): readonly SchemaMatchCluster[] {
+  const names = listSchemaDatacenters(schema)
   const matching = clusters.filter(
     ({ datacenters, hasUnknownDatacenter, mayHaveOtherNodes }) =>
       hasUnknownDatacenter ||
@@ -90,14 +115,17 @@ export function filterByDatacenters(schema: ParsedCql, clusters: readonly Cluste
   return clusters.filter(({ mayHaveOtherNodes, datacenters }) => mayHaveOtherNodes && !datacenters.has('datacenter1'))
 }
 
-/** Whether some keyspace has more than one replica, so that the schema was not written for a single node. */
-export function needsSeveralNodes({ statements }: ParsedCql): boolean {
+/**
+ * Checks whether some keyspace has more than one replica, which means that the schema was not written for a single
+ * node.
+ */
+export function schemaNeedsSeveralNodes({ statements }: ParsedCql): boolean {
   return statements.some(statement => {
     if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') return false
-    const replication = readReplication(propertyOf(statement.properties, 'replication'), '4.0')
-    if (replication?.kind === 'simple') return (knownValue(replication.factor)?.total ?? 0) > 1
+    const replication = readReplication(findCqlProperty(statement.properties, 'replication'), '4.0')
+    if (replication?.kind === 'simple') return (knownValue(replication.rf)?.total ?? 0) > 1
     if (replication?.kind !== 'network-topology') return false
-    const factors = [replication.otherDatacenters, ...replication.factors.map(({ factor }) => factor)]
-    return factors.reduce((sum, factor) => sum + (knownValue(factor)?.total ?? 0), 0) > 1
+    const factors = [replication.otherDatacenters, ...replication.factors.map(({ rf }) => rf)]
+    return factors.reduce((sum, rf) => sum + (knownValue(rf)?.total ?? 0), 0) > 1
   })
 }

@@ -1,127 +1,143 @@
 /**
- * Meshes from WireGuard files: every peer block finds the end that it is for, every end its mesh. One pass over the
- * peers, by maps.
+ * Builds meshes from WireGuard files: resolves each [Peer] section to its remote interface and assigns each interface
+ * to a mesh. Uses maps, so that one pass over the peers is enough.
  */
 
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { addTo } from '../../text/groups.ts'
-import { type IpPrefix, prefixKey, showAddress } from '../../text/ip-network.ts'
-import type { Declared } from '../declared/declared.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { formatIpAddress, getIpPrefixMapKey, type IpPrefix } from '../../ip/ip-network.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
-import type { Mesh, MeshEnd, MeshTunnel } from './mesh.ts'
-import { draftEnds, type EndDraft, gatherHosts, isShared } from './mesh-ends.ts'
-import { misdirectedOf } from './misdirected-peers.ts'
-import { type PeersOfEnds, sameCluster, tiePeers } from './peer-drafts.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
+import type { Mesh, MeshInterface, MeshTunnel } from './mesh.ts'
+import {
+  createInterfaceDrafts,
+  groupInterfacesIntoHosts,
+  isShareableSubnet,
+  type MeshInterfaceDraft,
+} from './mesh-interfaces.ts'
+import { findMisdirectedPeers } from './misdirected-peers.ts'
+import { areInSameCluster, type PeersByInterface, resolvePeers } from './resolve-peers.ts'
 
-/** Every mesh of a workspace, in path order of its first file. Files that no other names are meshes of one. */
+/**
+ * Builds every mesh of a workspace, ordered by the path of its first file. A file that no other file refers to is a
+ * mesh of one interface.
+ */
 export function buildMeshes(
   files: readonly ParsedWireGuard[],
   nodes: readonly Node[],
-  declared: Declared,
+  config: ProjectConfig,
 ): readonly Mesh[] {
-  const ends = draftEnds(files, nodes)
-  const endsByKey = new Map<string, EndDraft[]>()
-  for (const end of ends) if (end.publicKey !== undefined) addTo(endsByKey, end.publicKey, end)
+  const interfaces = createInterfaceDrafts(files, nodes)
+  const interfacesByKey = new Map<string, MeshInterfaceDraft[]>()
+  for (const iface of interfaces) if (iface.publicKey !== undefined) addToGroup(interfacesByKey, iface.publicKey, iface)
 
-  const peersOf = tiePeers(ends, endsByKey)
-  noteDialledHosts(ends, peersOf)
+  const peersByInterface = resolvePeers(interfaces, interfacesByKey)
+  recordEndpointHosts(interfaces, peersByInterface)
 
-  const groups = gatherMeshes(ends, peersOf)
+  const groups = findConnectedComponents(interfaces, peersByInterface)
   return groups.map(group => {
-    const members = new Set<MeshEnd>(group)
-    const related = (a: EndDraft, b: EndDraft) =>
-      [...peersOf.get(a)!, ...peersOf.get(b)!].some(peer => (peer.to === a || peer.to === b) && peer.by === 'key')
+    const members = new Set<MeshInterface>(group)
+    const arePeers = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) =>
+      [...peersByInterface.get(a)!, ...peersByInterface.get(b)!].some(
+        peer => (peer.remote === a || peer.remote === b) && peer.matchedBy === 'key',
+      )
     return {
-      ends: group,
-      hosts: gatherHosts(group, related),
-      tunnels: tunnelsOf(group, peersOf),
-      misdirected: misdirectedOf(group, peersOf),
-      endsByKey: new Map([...endsByKey].filter(([, those]) => members.has(those[0]!))),
-      tunnelNetworks: networksOf(group),
-      declared,
+      interfaces: group,
+      hosts: groupInterfacesIntoHosts(group, arePeers),
+      tunnels: listTunnels(group, peersByInterface),
+      misdirectedPeers: findMisdirectedPeers(group, peersByInterface),
+      interfacesByKey: new Map([...interfacesByKey].filter(([, keyOwners]) => members.has(keyOwners[0]!))),
+      tunnelNetworks: listTunnelNetworks(group),
+      config,
     }
   })
 }
 
-/** An address at which two others dial an end's key is that end's own. */
-function noteDialledHosts(ends: readonly EndDraft[], peersOf: PeersOfEnds): void {
-  const dialled = new Map<EndDraft, Map<string, number>>()
-  for (const end of ends)
-    for (const { to, endpoint } of peersOf.get(end)!) {
-      if (!to || !endpoint) continue
-      const host = endpoint.address ? showAddress(endpoint.address) : endpoint.host.toLowerCase()
-      const counts = dialled.get(to) ?? new Map<string, number>()
+/** Records an underlay address for an interface if at least two peers use that address as its endpoint. */
+function recordEndpointHosts(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): void {
+  const endpointCounts = new Map<MeshInterfaceDraft, Map<string, number>>()
+  for (const iface of interfaces)
+    for (const { remote, endpoint } of peersByInterface.get(iface)!) {
+      if (!remote || !endpoint) continue
+      const host = endpoint.address ? formatIpAddress(endpoint.address) : endpoint.host.toLowerCase()
+      const counts = endpointCounts.get(remote) ?? new Map<string, number>()
       counts.set(host, (counts.get(host) ?? 0) + 1)
-      dialled.set(to, counts)
+      endpointCounts.set(remote, counts)
     }
-  for (const [end, counts] of dialled)
-    for (const [host, count] of counts) if (count >= 2) end.underlayAddresses.add(host)
+  for (const [iface, counts] of endpointCounts)
+    for (const [host, count] of counts) if (count >= 2) iface.underlayAddresses.add(host)
 }
 
-/** Components of "lists", of "is a node of the same cluster" and of "has a copy of the same key". */
-function gatherMeshes(ends: readonly EndDraft[], peersOf: PeersOfEnds): EndDraft[][] {
-  const parts = partition(ends)
-  for (const end of ends) for (const { to } of peersOf.get(end)!) if (to) parts.join(end, to)
-  joinNodesOfClusters(ends, parts)
-  const copies = new Map<string, EndDraft>()
-  for (const end of ends) {
-    if (end.publicKey === undefined) continue
-    const first = copies.get(end.publicKey)
-    if (first) parts.join(first, end)
-    else copies.set(end.publicKey, end)
+/**
+ * Returns the connected components of the interfaces. Two interfaces are connected if one lists the other as a peer, if
+ * they belong to nodes of the same cluster, or if they have the same key.
+ */
+function findConnectedComponents(
+  interfaces: readonly MeshInterfaceDraft[],
+  peersByInterface: PeersByInterface,
+): (readonly MeshInterfaceDraft[])[] {
+  const components = createUnionFind(interfaces)
+  for (const iface of interfaces)
+    for (const { remote } of peersByInterface.get(iface)!) if (remote) components.union(iface, remote)
+  joinNodesOfClusters(interfaces, components)
+  const firstByKey = new Map<string, MeshInterfaceDraft>()
+  for (const iface of interfaces) {
+    if (iface.publicKey === undefined) continue
+    const first = firstByKey.get(iface.publicKey)
+    if (first) components.union(first, iface)
+    else firstByKey.set(iface.publicKey, iface)
   }
-  const groups = new Map<EndDraft, EndDraft[]>()
-  for (const end of ends) {
-    const group = groups.get(parts.root(end))
-    if (group) group.push(end)
-    else groups.set(parts.root(end), [end])
-  }
+  const groups = groupBy(interfaces, iface => components.find(iface))
   return [...groups.values()]
 }
 
-interface Partition {
-  root(end: EndDraft): EndDraft
-  join(a: EndDraft, b: EndDraft): void
+interface UnionFind {
+  find(iface: MeshInterfaceDraft): MeshInterfaceDraft
+  union(a: MeshInterfaceDraft, b: MeshInterfaceDraft): void
 }
 
-function partition(ends: readonly EndDraft[]): Partition {
-  const parent = new Map<EndDraft, EndDraft>(ends.map(end => [end, end]))
-  const root = (end: EndDraft): EndDraft => {
-    let top = end
-    while (parent.get(top) !== top) top = parent.get(top)!
-    for (let at = end; at !== top; ) {
-      const next = parent.get(at)!
-      parent.set(at, top)
-      at = next
+function createUnionFind(interfaces: readonly MeshInterfaceDraft[]): UnionFind {
+  const parent = new Map<MeshInterfaceDraft, MeshInterfaceDraft>(interfaces.map(iface => [iface, iface]))
+  const find = (iface: MeshInterfaceDraft): MeshInterfaceDraft => {
+    let root = iface
+    while (parent.get(root) !== root) root = parent.get(root)!
+    for (let current = iface; current !== root; ) {
+      const next = parent.get(current)!
+      parent.set(current, root)
+      current = next
     }
-    return top
+    return root
   }
-  return { root, join: (a, b) => parent.set(root(b), root(a)) }
+  return { find, union: (a, b) => parent.set(find(b), find(a)) }
 }
 
-function joinNodesOfClusters(ends: readonly EndDraft[], parts: Partition): void {
-  const withNodes = ends.filter(end => end.node !== undefined)
-  for (const [index, end] of withNodes.entries())
+function joinNodesOfClusters(interfaces: readonly MeshInterfaceDraft[], components: UnionFind): void {
+  const withNodes = interfaces.filter(iface => iface.node !== undefined)
+  for (const [index, iface] of withNodes.entries())
     for (let i = index + 1; i < withNodes.length; i++) {
       const other = withNodes[i]!
-      if (parts.root(end) !== parts.root(other) && (end.node === other.node || sameCluster(end.node!, other.node!)))
-        parts.join(end, other)
+      if (
+        components.find(iface) !== components.find(other) &&
+        (iface.node === other.node || areInSameCluster(iface.node!, other.node!))
+      )
+        components.union(iface, other)
     }
 }
 
-function tunnelsOf(ends: readonly EndDraft[], peersOf: PeersOfEnds): MeshTunnel[] {
-  const order = new Map<MeshEnd, number>(ends.map((end, index) => [end, index]))
+function listTunnels(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): MeshTunnel[] {
+  const order = new Map<MeshInterface, number>(interfaces.map((iface, index) => [iface, index]))
   const tunnels: MeshTunnel[] = []
-  for (const end of ends)
-    for (const peer of peersOf.get(end)!)
-      if (peer.to && peer.back && peer.back.back === peer && order.get(end)! < order.get(peer.to)!)
-        tunnels.push({ a: peer, b: peer.back })
+  for (const iface of interfaces)
+    for (const peer of peersByInterface.get(iface)!)
+      if (peer.remote && peer.reverse && peer.reverse.reverse === peer && order.get(iface)! < order.get(peer.remote)!)
+        tunnels.push({ a: peer, b: peer.reverse })
   return tunnels
 }
 
-function networksOf(ends: readonly EndDraft[]): IpPrefix[] {
-  const found = new Map<string | number, IpPrefix>()
-  for (const end of ends)
-    for (const { network } of end.addresses) if (isShared(network)) found.set(prefixKey(network), network)
-  return [...found.values()]
+function listTunnelNetworks(interfaces: readonly MeshInterfaceDraft[]): IpPrefix[] {
+  const networks = new Map<string | number, IpPrefix>()
+  for (const iface of interfaces)
+    for (const { network } of iface.addresses)
+      if (isShareableSubnet(network)) networks.set(getIpPrefixMapKey(network), network)
+  return [...networks.values()]
 }

@@ -1,102 +1,132 @@
 /**
- * Who can send to whom over the WireGuard mesh, as the analysis takes it. Routing is static: AllowedIPs choose the
- * peer before a loss and never again. An address that some interface of the mesh carries is reached through tunnels
- * or not at all; only others go over the underlay. A node without WireGuard files stands behind the one gateway that
- * announces its address, or counts as reachable.
+ * Converts a WireGuard mesh into the network that the reachability analysis uses.
+ *
+ * Routing is static: AllowedIPs choose the peer before a failure, and nothing fails over. The address of a mesh
+ * interface is reached through tunnels or not at all; only other addresses use the underlay. A node without WireGuard
+ * files is behind the only gateway that routes its address, or is assumed to be reachable.
  */
 
-import { type Chain, type Network, route, tunnelKey } from '../../analysis/network/reachability.ts'
-import { type Routes, routesOfGroups, withoutNodes } from '../../analysis/network/routes.ts'
-import { holds, type IpAddress, type IpPrefix, prefixKey, widthOf } from '../../text/ip-network.ts'
+import { type GatewayChain, getTunnelId, type NetworkModel, routeCodes } from '../../analysis/network/reachability.ts'
+import {
+  createRouteTableFromNodeGroups,
+  isolateNodes,
+  type NodeRouteTable,
+} from '../../analysis/network/route-table.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import {
+  getAddressWidth,
+  getIpPrefixMapKey,
+  type IpAddress,
+  type IpPrefix,
+  prefixContains,
+} from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { sharedEndpoints } from '../cluster/shared-endpoints.ts'
+import { findDuplicateNodeAddresses } from '../cluster/duplicate-endpoints.ts'
 import type { Node } from '../node/node.ts'
-import { dialledAddress, type ForwardingTables, forwardingTablesOf } from './forwarding-tables.ts'
+import { type ForwardingTables, findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
 import type { Mesh, MeshHost } from './mesh.ts'
-import { endsOfNode } from './mesh-facts.ts'
-import { type NetworkNote, type Notes, newNotes } from './network-notes.ts'
-import { blockedStoragePort, isRefusedAtUp, unboundAddresses, unheardAddress } from './node-faults.ts'
-import { wayFinder } from './way-finder.ts'
+import { getNodeInterfaces } from './mesh-queries.ts'
+import { createNetworkNoteCollector, type NetworkNote, type NetworkNoteCollector } from './network-notes.ts'
+import {
+  findBlockedStoragePort,
+  findUnbindableAddresses,
+  findUnboundBroadcastAddress,
+  isInterfaceRejected,
+} from './node-faults.ts'
+import { createRouteFinder, type NodeNetworkAttachment } from './route-finder.ts'
 
 export interface MeshNetwork {
-  readonly network: Omit<Network, 'assuming'>
-  /** What was taken for granted, and what cuts nodes off for certain. */
+  readonly network: Omit<NetworkModel, 'assumptions'>
+  /** The assumptions that were made, and the faults that are certain to cut nodes off. */
   readonly notes: readonly NetworkNote[]
 }
 
-/** A node's place in the network. */
-export interface Place {
-  readonly host: MeshHost | undefined
-  /** The host that routes for a node without WireGuard files. */
-  readonly gateway: MeshHost | undefined
-  /** Number of the address at which others dial it; -1 when not known. */
-  readonly address: number
-}
-
-/** Undefined without WireGuard files: everyone reaches everyone. */
-export function networkOf(cluster: Cluster, nodes: readonly Node[]): MeshNetwork | undefined {
+/**
+ * Builds the network of a cluster. Returns undefined if there are no WireGuard files, in which case every node reaches
+ * every other.
+ */
+export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): MeshNetwork | undefined {
   const { mesh } = cluster
   if (!mesh) return undefined
-  const notes = newNotes()
-  const hostOfNode = new Map(mesh.hosts.flatMap(host => (host.node ? [[host.node, host] as const] : [])))
-  const own = new Set(nodes)
-  const others = mesh.hosts.filter(({ node }) => !node || !own.has(node))
-  const hosts = [...nodes.map(node => hostOfNode.get(node)), ...others]
-  const addresses = nodes.map(dialledAddress)
-  const tables = forwardingTablesOf(cluster)
-  const gatewayOf = gatewayFinder(mesh, notes)
-  const places = nodes.map((node, i): Place => {
+  const notes = createNetworkNoteCollector()
+  const hostByNode = new Map(mesh.hosts.flatMap(host => (host.node ? [[host.node, host] as const] : [])))
+  const nodeSet = new Set(nodes)
+  const otherHosts = mesh.hosts.filter(({ node }) => !node || !nodeSet.has(node))
+  const hosts = [...nodes.map(node => hostByNode.get(node)), ...otherHosts]
+  const addresses = nodes.map(findInternodeAddress)
+  const tables = getForwardingTables(cluster)
+  const findGateway = createGatewayFinder(mesh, notes)
+  const attachments = nodes.map((node, i): NodeNetworkAttachment => {
     const host = hosts[i]
-    const gateway = host ? undefined : gatewayOf(addresses[i], node.name)
-    return { host, gateway, address: tables.addresses.numberOf(addresses[i]) }
+    const gateway = host ? undefined : findGateway(addresses[i], node.name)
+    return { host, gateway, addressIndex: tables.addresses.indexOf(addresses[i]) }
   })
-  const chains: Chain[] = []
-  const findWay = wayFinder({ mesh, tables, places, names: nodes.map(({ name }) => name), hosts, chains, notes })
-  const whole = routesBetween(classesOfPlaces(places, tables), findWay)
-  const routes = withoutNodes(whole, faultyNodes(cluster, mesh, nodes, notes), route.none)
-  const names = [...nodes.map(({ name }) => name as string), ...others.map(({ name }) => name)]
-  const index = new Map(hosts.map((host, number) => [host, number]))
-  const described = new Set(
-    mesh.tunnels.map(({ a, b }) => tunnelKey(hosts.length, index.get(a.end.host)!, index.get(b.end.host)!)),
+  const chains: GatewayChain[] = []
+  const findRoute = createRouteFinder({
+    mesh,
+    tables,
+    attachments,
+    names: nodes.map(({ name }) => name),
+    hosts,
+    chains,
+    notes,
+  })
+  const allRoutes = buildClassRoutes(groupEquivalentNodes(attachments, tables), findRoute)
+  const routes = isolateNodes(allRoutes, findFaultyNodes(cluster, mesh, nodes, notes), routeCodes.none)
+  const names = [...nodes.map(({ name }) => name as string), ...otherHosts.map(({ name }) => name)]
+  const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
+  const configuredTunnels = new Set(
+    mesh.tunnels.map(({ a, b }) =>
+      getTunnelId(hosts.length, hostIndexes.get(a.iface.host)!, hostIndexes.get(b.iface.host)!),
+    ),
   )
-  return { network: { hosts: names, routes, chains, described }, notes: notes.all() }
+  return { network: { hosts: names, routes, chains, configuredTunnels }, notes: notes.list() }
 }
 
 /**
- * Nodes that every host treats alike, so that one way stands for all between two classes: those behind one gateway,
- * as a rule. A node with interfaces of its own is a class by itself.
+ * Groups nodes that every host treats alike, so that one route represents all routes between two classes. These are
+ * usually the nodes behind one gateway. A node with its own interfaces is a class by itself.
  */
-function classesOfPlaces(places: readonly Place[], { hopsOf, sourcesOf }: ForwardingTables): readonly number[][] {
-  const columns = [...hopsOf.values(), ...sourcesOf.values()]
+function groupEquivalentNodes(
+  attachments: readonly NodeNetworkAttachment[],
+  { nextHops, sourcePeers }: ForwardingTables,
+): readonly number[][] {
+  const columns = [...nextHops.values(), ...sourcePeers.values()]
   const classes = new Map<unknown, number[]>()
-  for (const [node, { host, gateway, address }] of places.entries()) {
-    const key = host ?? `${gateway?.name} ${address < 0 ? '' : columns.map(column => column[address]).join()}`
-    const there = classes.get(key)
-    if (there) there.push(node)
-    else classes.set(key, [node])
+  for (const [node, { host, gateway, addressIndex }] of attachments.entries()) {
+    const key = host ?? `${gateway?.name} ${addressIndex < 0 ? '' : columns.map(column => column[addressIndex]).join()}`
+    addToGroup(classes, key, node)
   }
   return [...classes.values()]
 }
 
-function routesBetween(classes: readonly (readonly number[])[], findWay: (from: number, to: number) => number): Routes {
-  return routesOfGroups(classes, (from, to) => {
+function buildClassRoutes(
+  classes: readonly (readonly number[])[],
+  findRoute: (from: number, to: number) => number,
+): NodeRouteTable {
+  return createRouteTableFromNodeGroups(classes, (from, to) => {
     const target = from === to ? classes[to]![1] : classes[to]![0]
-    return target === undefined ? route.underlay : findWay(classes[from]![0]!, target)
+    return target === undefined ? routeCodes.underlay : findRoute(classes[from]![0]!, target)
   })
 }
 
-/** Nodes that no packet helps, by what their own files say. */
-function faultyNodes(cluster: Cluster, mesh: Mesh, nodes: readonly Node[], notes: Notes): readonly number[] {
-  const second = new Set(sharedEndpoints(cluster).map(({ node }) => node))
+/** Returns the indexes of the nodes that their own configuration makes unreachable, whatever the routes are. */
+function findFaultyNodes(
+  cluster: Cluster,
+  mesh: Mesh,
+  nodes: readonly Node[],
+  notes: NetworkNoteCollector,
+): readonly number[] {
+  const duplicates = new Set(findDuplicateNodeAddresses(cluster).map(({ node }) => node))
   const faulty: number[] = []
   for (const [index, node] of nodes.entries()) {
-    const ends = endsOfNode(mesh, node)
-    if (ends.some(end => isRefusedAtUp(mesh, end))) notes.add('refused-files', node.name)
-    if (ends.some(end => blockedStoragePort(mesh, end))) notes.add('blocked-ports', node.name)
+    const interfaces = getNodeInterfaces(mesh, node)
+    if (interfaces.some(iface => isInterfaceRejected(mesh, iface))) notes.add('refused-files', node.name)
+    if (interfaces.some(iface => findBlockedStoragePort(mesh, iface))) notes.add('blocked-ports', node.name)
     const fault =
-      (second.has(node) && 'shared-addresses') ||
-      (unboundAddresses(mesh, node).length > 0 && 'unbound-addresses') ||
-      (unheardAddress(node) && 'unheard-addresses')
+      (duplicates.has(node) && 'shared-addresses') ||
+      (findUnbindableAddresses(mesh, node).length > 0 && 'unbound-addresses') ||
+      (findUnboundBroadcastAddress(node) && 'unheard-addresses')
     if (!fault) continue
     notes.add(fault, node.name)
     faulty.push(index)
@@ -104,39 +134,41 @@ function faultyNodes(cluster: Cluster, mesh: Mesh, nodes: readonly Node[], notes
   return faulty
 }
 
-interface Announced {
+interface RoutedNetwork {
   readonly prefix: IpPrefix
   readonly host: MeshHost
 }
 
 /**
- * The one host whose peers send it packets for a network that holds the address; undefined, and noted, when none or
- * several do.
+ * Creates a function that finds the only host to which peers route a network that contains an address. If there is no
+ * such host, or several, the function records a note and returns undefined.
  */
-function gatewayFinder(
+function createGatewayFinder(
   mesh: Mesh,
-  notes: Notes,
+  notes: NetworkNoteCollector,
 ): (address: IpAddress | undefined, name: string) => MeshHost | undefined {
-  let announced: readonly Announced[] | undefined
+  let networks: readonly RoutedNetwork[] | undefined
   return (address, name) => {
-    announced ??= announcedNetworks(mesh)
-    const found = new Set(announced.flatMap(({ prefix, host }) => (address && holds(prefix, address) ? [host] : [])))
-    if (found.size === 1) return [...found][0]
-    notes.add(found.size > 1 ? 'several-gateways' : 'no-files', name)
+    networks ??= listRoutedNetworks(mesh)
+    const gateways = new Set(
+      networks.flatMap(({ prefix, host }) => (address && prefixContains(prefix, address) ? [host] : [])),
+    )
+    if (gateways.size === 1) return [...gateways][0]
+    notes.add(gateways.size > 1 ? 'several-gateways' : 'no-files', name)
     return undefined
   }
 }
 
-/** Networks that peers send to a host and that are none of the tunnels' own. */
-function announcedNetworks(mesh: Mesh): readonly Announced[] {
-  const own = new Set(mesh.tunnelNetworks.map(prefixKey))
-  const found = new Map<string, Announced>()
-  for (const end of mesh.ends)
-    for (const { to, prefixes } of end.peers)
-      for (const { prefix } of to ? prefixes : []) {
-        const isNetwork = prefix.length > 0 && prefix.length < widthOf(prefix.family)
-        if (isNetwork && !own.has(prefixKey(prefix)))
-          found.set(`${prefixKey(prefix)} ${to!.host.name}`, { prefix, host: to!.host })
+/** Lists the networks that peers route to a host, excluding the tunnel networks. */
+function listRoutedNetworks(mesh: Mesh): readonly RoutedNetwork[] {
+  const tunnelNetworkKeys = new Set(mesh.tunnelNetworks.map(getIpPrefixMapKey))
+  const networks = new Map<string, RoutedNetwork>()
+  for (const iface of mesh.interfaces)
+    for (const { remote, prefixes } of iface.peers)
+      for (const { prefix } of remote ? prefixes : []) {
+        const isNetwork = prefix.length > 0 && prefix.length < getAddressWidth(prefix.family)
+        if (isNetwork && !tunnelNetworkKeys.has(getIpPrefixMapKey(prefix)))
+          networks.set(`${getIpPrefixMapKey(prefix)} ${remote!.host.name}`, { prefix, host: remote!.host })
       }
-  return [...found.values()]
+  return [...networks.values()]
 }

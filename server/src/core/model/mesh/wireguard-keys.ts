@@ -1,24 +1,34 @@
-/** What rules may know of keys: public halves, whether preshared keys are the same, and a short form to show. */
-import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import * as keys from '../../syntax/wireguard/key.ts'
-import { toolsAtLeast } from '../../verdicts/wireguard/wg-setconf.ts'
+/**
+ * The information about WireGuard keys that rules may access: public keys, whether preshared keys are equal, and an
+ * abbreviated form for display.
+ */
 
-/** The public half of a file's PrivateKey in base64; undefined when it has none that is known. */
-export function publicKeyOfFile(parsed: ParsedWireGuard): string | undefined {
-  return keys.publicKeyOf(parsed)
+import * as keys from '../../syntax/wireguard/keys.ts'
+import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
+import { isWgToolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
+
+/** Returns the base64 public key derived from a file's PrivateKey, or undefined if that is absent or unknown. */
+export function findFilePublicKey(parsed: ParsedWireGuard): string | undefined {
+  return keys.findPublicKey(parsed)
 }
 
-/** Whether two blocks have the same PresharedKey (none counts as a value); undefined when that is not known. */
-export function presharedKeysAgree(a: WireGuardPeer, b: WireGuardPeer): boolean | undefined {
-  return keys.samePresharedKey(a, b)
+/**
+ * Checks whether two sections have the same PresharedKey, where an absent key counts as a value. Returns undefined if
+ * that is unknown.
+ */
+export function doPresharedKeysMatch(a: WireGuardPeer, b: WireGuardPeer): boolean | undefined {
+  return keys.haveSamePresharedKey(a, b)
 }
 
-/** `dJz6fPSJ…` */
-export function showPublicKey(publicKey: string): string {
-  return keys.shortKey(publicKey)
+/** Abbreviates a public key for display, such as `dJz6fPSJ…`. */
+export function formatPublicKey(publicKey: string): string {
+  return keys.abbreviatePublicKey(publicKey)
 }
 
-/** Whether tools are at least of a version; undeclared tools are those of 2021. */
-export function hasTools(tools: string | undefined, wanted: string): boolean {
-  return toolsAtLeast(tools, wanted)
+/**
+ * Checks whether wireguard-tools has at least the given version. If no version is configured, the 2021 tools are
+ * assumed.
+ */
+export function hasWgToolsVersion(toolsVersion: string | undefined, minVersion: string): boolean {
+  return isWgToolsAtLeast(toolsVersion, minVersion)
 }

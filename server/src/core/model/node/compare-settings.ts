@@ -1,133 +1,142 @@
-/** Which settings differ between nodes that should agree: effective values, those that no file writes included. */
+/** Finds settings that differ between nodes that should agree. Compares effective values, including defaults. */
 
-import { newestName } from '../../catalog/settings-catalogue.ts'
-import { type MappingKeys, tableOf, type YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { type Fact, known, unknown } from '../../text/fact.ts'
-import { memo, memoByKey } from '../../text/memo.ts'
-import { type Span, textAt } from '../../text/span.ts'
-import { compareTexts } from '../../text/text-order.ts'
-import { refusalsOfLoading } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
-import { classDefault } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
-import { defaultAsWritten } from '../../verdicts/cassandra-yaml/setting/as-written.ts'
-import { groupByValue, type NodeWithValue, type ValueGroup } from './agreement.ts'
-import { factOfNode } from './fact-of-node.ts'
+import { memoizeByText } from '../../cache/lru-cache.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
+import { type Fact, known, unknown } from '../../source/fact.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+import { compareStrings } from '../../strings/compare-strings.ts'
+import { getYamlEntryTable, type YamlEntry, type YamlKeyIndex } from '../../syntax/yaml/yaml-tree.ts'
+import { findSettingLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import { findDefaultSettingClass } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import { findRawDefault } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import type { Node } from './node.ts'
-import { classSetting, setting } from './setting.ts'
+import { getClassSetting, getSetting } from './setting.ts'
+import { groupNodesByValue, type NodeValueGroup, type NodeWithValue } from './value-groups.ts'
 
-/** Settings that the node's file writes, by newest name, each with its lines as written. */
-function writtenSettings(node: Node): ReadonlyMap<string, string> {
-  const written = new Map<string, string>()
-  for (const entry of tableOf(node.yaml?.root).unplaced) {
+/** Maps each setting in the node's file, by its newest name, to its source text. */
+function collectSettingTexts(node: Node): ReadonlyMap<string, string> {
+  const texts = new Map<string, string>()
+  for (const entry of getYamlEntryTable(node.yaml?.root).sharedEntries) {
     if (entry.key.placeholder) continue
-    const name = newestName(topOf(entry.key.text))
-    written.set(name, `${written.get(name) ?? ''}${linesOfEntry(entry)}`)
+    const name = getLatestSettingName(getTopLevelName(entry.key.text))
+    texts.set(name, `${texts.get(name) ?? ''}${formatEntry(entry)}`)
   }
-  return written
+  return texts
 }
 
-const linesOfEntry = ({ key, value }: YamlEntry) =>
-  key.placeholder ? '' : `${key.text}: ${value ? textAt(value.span) : ''}\n`
+const formatEntry = ({ key, value }: YamlEntry) =>
+  key.placeholder ? '' : `${key.text}: ${value ? getSpanText(value.span) : ''}\n`
 
-/** A value as text that is equal for equal values: `10s` and `10000ms` are. Of a class its name alone. */
-const comparedValue = memoByKey((node: Node, name: string): Fact<string> => {
-  const fact = classDefault(name) === undefined ? setting(node, name) : classSetting(node, name)
-  // Worked out from the machine at the start, which no file tells.
+/**
+ * Returns a setting as text that is equal for equal values, such as `10s` and `10000ms`. A class is represented by its
+ * name only.
+ */
+const getComparableValue = memoizeByKey((node: Node, name: string): Fact<string> => {
+  const fact = findDefaultSettingClass(name) === undefined ? getSetting(node, name) : getClassSetting(node, name)
+  // The value is derived from the machine at startup, so no file shows it.
   if (fact.kind === 'absent') return unknown(`${name} is not set`)
   if (fact.kind === 'unknown') return fact
-  // A file with a line that Cassandra refuses does not mean its defaults: it may be the line of this very setting,
-  // misspelt.
-  if (!fact.span && hasRefusedLines(node)) return unknown(`a line of ${node.name} is refused`)
+  // Defaults cannot be assumed for a file with a line that Cassandra rejects: that line may be a misspelling of this
+  // very setting.
+  if (!fact.span && hasLoadErrors(node))
+    return unknown(`Cassandra rejects a line in the cassandra.yaml of node ${node.name}`)
   return known(JSON.stringify(fact.value), fact.span)
 })
 
-const hasRefusedLines: (node: Node) => boolean = factOfNode(node => {
+const hasLoadErrors: (node: Node) => boolean = memoize(node => {
   const { yaml } = node
-  return yaml !== undefined && node.release.candidates.some(line => refusalsOfLoading(yaml, line).length > 0)
+  return yaml !== undefined && node.version.candidates.some(series => findSettingLoadErrors(yaml, series).length > 0)
 })
 
-/** A setting with several values, each with the nodes that have it. */
-export interface Disagreement {
+/** A setting that has several values, each with the nodes that have it. */
+export interface SettingMismatch {
   readonly name: string
-  /** The largest first. */
-  readonly groups: readonly ValueGroup<string>[]
+  /** The largest group is first. */
+  readonly groups: readonly NodeValueGroup<string>[]
 }
 
-/** Which settings are compared: made by `comparedSettings`. */
-export interface ComparedSettings {
-  readonly concerns: (name: string) => boolean
-  /** Dotted names of single nested settings. */
+/** A set of settings to compare, created by `defineComparedSettings`. */
+export interface SettingsToCompare {
+  readonly includes: (name: string) => boolean
+  /** The dotted names of individual nested settings. */
   readonly nested: readonly string[]
-  /**
-   * The lines of a node's file that write them. Nodes with the same lines agree on all of them, and most have those of
-   * the node before, of which one text is kept.
-   */
-  readonly linesOf: (node: Node) => string
+  /** The lines of a node's file that set them. Nodes with the same lines agree on all of them. */
+  readonly getSourceText: (node: Node) => string
 }
 
-/** For the top of a module, as `factOfNode`. */
-export function comparedSettings(concerns: (name: string) => boolean, nested: readonly string[]): ComparedSettings {
-  const tops = new Set(nested.map(topOf))
-  const indexesOf = memo(({ texts }: MappingKeys) => {
-    const names = texts.map(text => newestName(topOf(text)))
-    const indexes = [...names.keys()].filter(at => tops.has(names[at]!) || concerns(names[at]!))
-    return indexes.sort((a, b) => compareTexts(names[a]!, names[b]!))
+/** Most nodes have the same lines, so one copy of them is stored. */
+const intern = memoizeByText(100_000, lines => lines)
+
+export function defineComparedSettings(
+  includes: (name: string) => boolean,
+  nested: readonly string[],
+): SettingsToCompare {
+  const topLevelNames = new Set(nested.map(getTopLevelName))
+  const getComparedIndexes = memoize(({ texts }: YamlKeyIndex) => {
+    const names = texts.map(text => getLatestSettingName(getTopLevelName(text)))
+    const indexes = [...names.keys()].filter(index => topLevelNames.has(names[index]!) || includes(names[index]!))
+    return indexes.sort((a, b) => compareStrings(names[a]!, names[b]!))
   })
-  let before: { readonly entries: readonly YamlEntry[]; readonly lines: string } = { entries: [], lines: '' }
-  const linesOf = factOfNode((node: Node) => {
-    const { keys, unplaced } = tableOf(node.yaml?.root)
-    const entries = indexesOf(keys).map(at => unplaced[at]!)
-    if (entries.length !== before.entries.length || entries.some((entry, at) => entry !== before.entries[at])) {
-      const lines = entries.map(linesOfEntry).join('')
-      before = { entries, lines: lines === before.lines ? before.lines : lines }
-    }
-    return before.lines
+  const getSourceText = memoize((node: Node) => {
+    const { keys, sharedEntries } = getYamlEntryTable(node.yaml?.root)
+    return intern(
+      getComparedIndexes(keys)
+        .map(index => formatEntry(sharedEntries[index]!))
+        .join(''),
+    )
   })
-  return { concerns, nested, linesOf }
+  return { includes, nested, getSourceText }
 }
 
-function topOf(name: string): string {
+function getTopLevelName(name: string): string {
   const dot = name.indexOf('.')
   return dot < 0 ? name : name.slice(0, dot)
 }
 
-/** Compared settings that some file writes and whose values are not the same on all nodes; by name. */
-export function disagreements(nodes: readonly Node[], compared: ComparedSettings): readonly Disagreement[] {
-  const distinct = [...new Map(nodes.map(node => [compared.linesOf(node), node])).values()]
+/** Finds the compared settings that some file sets and whose values differ between the nodes, sorted by name. */
+export function findSettingMismatches(nodes: readonly Node[], compared: SettingsToCompare): readonly SettingMismatch[] {
+  const distinct = [...new Map(nodes.map(node => [compared.getSourceText(node), node])).values()]
   if (distinct.length < 2) return []
-  const files = distinct.map(writtenSettings)
-  const written = new Set(files.flatMap(file => [...file.keys()]))
-  const names = [...[...written].filter(compared.concerns), ...compared.nested.filter(name => written.has(topOf(name)))]
-  const differing = names.filter(name => new Set(files.map(file => file.get(topOf(name)))).size > 1)
+  const files = distinct.map(collectSettingTexts)
+  const setNames = new Set(files.flatMap(file => [...file.keys()]))
+  const names = [
+    ...[...setNames].filter(compared.includes),
+    ...compared.nested.filter(name => setNames.has(getTopLevelName(name))),
+  ]
+  const differing = names.filter(name => new Set(files.map(file => file.get(getTopLevelName(name)))).size > 1)
   return differing.sort().flatMap(name => {
-    const groups = groupByValue(nodes, node => comparedValue(node, name))
+    const groups = groupNodesByValue(nodes, node => getComparableValue(node, name))
     return groups.length > 1 ? [{ name, groups }] : []
   })
 }
 
-/** A node's value in the file's own words, or the default's. */
-export function sayValue({ node, span }: NodeWithValue, name: string): string {
-  const text = span ? textAt(span).trim() : (classDefault(name) ?? defaultAsWritten(node.release.line, name))
-  const isShown = text !== undefined && text.length <= 60
-  if (span) return isShown && text !== '' && !text.includes('\n') ? text : 'another value'
-  return isShown ? `${text} (the default)` : 'not set'
+/** Formats a node's value as its file spells it, or as the default is spelled. */
+export function formatNodeSettingValue({ node, span }: NodeWithValue, name: string): string {
+  const text = span
+    ? getSpanText(span).trim()
+    : (findDefaultSettingClass(name) ?? findRawDefault(node.version.series, name))
+  const isShort = text !== undefined && text.length <= 60
+  if (span) return isShort && text !== '' && !text.includes('\n') ? text : 'another value'
+  return isShort ? `${text} (the default)` : 'not set'
 }
 
 /**
- * What to write so that the odd one has the value of most; undefined where one of the two is no plain text under one
- * key.
+ * Creates an edit that gives the outlier the majority's value. Returns undefined unless both values are scalars under
+ * the same key.
  */
-export function majorityEdit(
-  odd: NodeWithValue,
-  most: ValueGroup<string>,
-): { readonly at: Span; readonly newText: string } | undefined {
-  const pattern = most.nodes.find(({ span }) => span)
-  if (!odd.span || !pattern?.span) return undefined
-  const key = keyOfScalar(odd)
-  if (key === undefined || key !== keyOfScalar(pattern)) return undefined
-  return { at: odd.span, newText: textAt(pattern.span) }
+export function createMajorityEdit(
+  outlier: NodeWithValue,
+  majority: NodeValueGroup<string>,
+): { readonly span: Span; readonly newText: string } | undefined {
+  const example = majority.nodes.find(({ span }) => span)
+  if (!outlier.span || !example?.span) return undefined
+  const key = findScalarKey(outlier)
+  if (key === undefined || key !== findScalarKey(example)) return undefined
+  return { span: outlier.span, newText: getSpanText(example.span) }
 }
 
-function keyOfScalar({ node, span }: NodeWithValue): string | undefined {
+function findScalarKey({ node, span }: NodeWithValue): string | undefined {
   return node.yaml?.root?.entries.find(
     ({ value }) => value?.kind === 'scalar' && value.span.start === span?.start && value.span.end === span.end,
   )?.key.text

@@ -1,49 +1,52 @@
 /**
- * What a node's files say of encryption between nodes and towards clients. Remembered by node: rules of a cluster ask
- * every node after each edit.
+ * Reads a node's internode and client encryption settings. The results are memoized by node, because cluster rules
+ * query every node after each edit.
  */
 
-import { isCertainlySince } from '../../catalog/release.ts'
-import { type Fact, known, knownValue } from '../../text/fact.ts'
-import { factOfNode } from './fact-of-node.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { type Fact, known, knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
-import { booleanSetting, numberSetting, textSetting } from './setting.ts'
+import { getBooleanSetting, getNumberSetting, getStringSetting } from './setting.ts'
 
 export type InternodeEncryption = 'none' | 'dc' | 'rack' | 'all'
 
-/** What the node sends; `none` when nothing is written. Unknown words are unknown. */
-export const internodeEncryption: (node: Node) => Fact<InternodeEncryption> = factOfNode(node => {
-  const written = textSetting(node, 'server_encryption_options.internode_encryption', 'none')
-  if (written.kind !== 'known') return written
-  const word = written.value.toLowerCase()
-  if (word === 'none' || word === 'dc' || word === 'rack' || word === 'all') return known(word, written.span)
-  return { kind: 'unknown', why: 'internode_encryption is none of none, dc, rack, all' }
+/**
+ * Returns the encryption mode for outgoing internode traffic. The default is `none`, and an unrecognized value is
+ * unknown.
+ */
+export const getInternodeEncryption: (node: Node) => Fact<InternodeEncryption> = memoize(node => {
+  const fact = getStringSetting(node, 'server_encryption_options.internode_encryption', 'none')
+  if (fact.kind !== 'known') return fact
+  const mode = fact.value.toLowerCase()
+  if (mode === 'none' || mode === 'dc' || mode === 'rack' || mode === 'all') return known(mode, fact.span)
+  return { kind: 'unknown', reason: 'internode_encryption is not `none`, `dc`, `rack` or `all`' }
 })
 
 export type ClientEncryption = 'off' | 'optional' | 'on'
 
-/** Whether clients may, or must, use TLS. */
-export const clientEncryption: (node: Node) => Fact<ClientEncryption> = factOfNode(node => {
-  const enabled = booleanSetting(node, 'client_encryption_options.enabled', false)
+/** Returns whether TLS is off, optional or required for clients. */
+export const getClientEncryption: (node: Node) => Fact<ClientEncryption> = memoize(node => {
+  const enabled = getBooleanSetting(node, 'client_encryption_options.enabled', false)
   if (enabled.kind !== 'known') return enabled
-  const optional = booleanSetting(node, 'client_encryption_options.optional', false)
+  const optional = getBooleanSetting(node, 'client_encryption_options.optional', false)
   if (!enabled.value) {
-    // From 4.0 `optional: true` alone lets clients choose.
-    if (optional.kind === 'known' && optional.value && isCertainlySince(node.release, '4.0'))
+    // Since 4.0, `optional: true` alone lets clients choose.
+    if (optional.kind === 'known' && optional.value && isVersionCertainlySince(node.version, '4.0'))
       return known('optional', optional.span)
     return enabled.span ? known('off', enabled.span) : known('off')
   }
-  // With a port of its own for TLS the other one stays plain, whatever `optional` says.
-  const tlsPort = numberSetting(node, 'native_transport_port_ssl')
+  // With a separate TLS port, the other port stays unencrypted regardless of `optional`.
+  const tlsPort = getNumberSetting(node, 'native_transport_port_ssl')
   if (tlsPort.kind === 'unknown') return tlsPort
-  if (tlsPort.kind === 'known' && tlsPort.value !== knownValue(numberSetting(node, 'native_transport_port')))
+  if (tlsPort.kind === 'known' && tlsPort.value !== knownValue(getNumberSetting(node, 'native_transport_port')))
     return known('optional', tlsPort.span)
   if (optional.kind !== 'known') return optional
   return known(optional.value ? 'optional' : 'on', enabled.span)
 })
 
 /**
- * With `optional: true` it dials again without TLS where a peer refuses that. Source: OutboundConnection,
- * SslFallbackConnectionType; measured with 5.0.9, and not so with 4.1.10.
+ * Checks whether a node with `optional: true` reconnects without TLS when a peer rejects TLS. Source:
+ * OutboundConnection, SslFallbackConnectionType. Observed with 5.0.9, but not with 4.1.10.
  */
-export const fallsBackFromTls = ({ release }: Node): boolean => isCertainlySince(release, '5.0')
+export const supportsTlsFallback = ({ version }: Node): boolean => isVersionCertainlySince(version, '5.0')

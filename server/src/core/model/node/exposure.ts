@@ -1,23 +1,26 @@
-/** Where clients may reach a node from, as far as its addresses tell. */
+/** Infers from a node's addresses where clients can reach it from. */
 
-import { knownValue } from '../../text/fact.ts'
-import { kindOfAddress, readAddress } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
 
 /**
- * `open`: on every interface or at a public address. `inside`: at a private address. `host`: from the same host only.
+ * `open`: on every interface or at a public address. `inside`: at a private address. `host`: only from the same host.
  */
-export type Exposure = 'open' | 'inside' | 'host' | 'unknown'
+export type ClientExposure = 'open' | 'inside' | 'host' | 'unknown'
 
-/** By rpc_address; absent means the address of the host name, which is not known. */
-export const clientExposure: (node: Node) => Exposure = memo(node => {
-  const from = node.deployed?.clientsFrom
-  if (from) return from === 'machine' ? 'host' : 'inside'
+/**
+ * Returns the exposure based on `rpc_address`. If that is not set, Cassandra uses the address of the host name, which
+ * is unknown.
+ */
+export const getClientExposure: (node: Node) => ClientExposure = memoize(node => {
+  const clientsFrom = node.deployed?.clientScope
+  if (clientsFrom) return clientsFrom === 'machine' ? 'host' : 'inside'
   const text = knownValue(node.addresses.rpc)
-  const address = text === undefined ? undefined : readAddress(text)
+  const address = text === undefined ? undefined : parseIpAddress(text)
   if (!address) return 'unknown'
-  switch (kindOfAddress(address)) {
+  switch (classifyIpAddress(address)) {
     case 'unspecified':
     case 'public':
       return 'open'
@@ -28,14 +31,17 @@ export const clientExposure: (node: Node) => Exposure = memo(node => {
   }
 })
 
-/** What these nodes send to each other leaves no machine: containers of one host. */
+/** Checks whether the nodes are containers on one host, so that their internode traffic never leaves the machine. */
 export function areOnOneMachine(nodes: readonly Node[]): boolean {
   const machine = nodes[0]?.deployed?.machine
   return machine !== undefined && nodes.every(({ deployed }) => deployed?.machine === machine)
 }
 
-/** Carrier-grade addresses (100.64.0.0/10), which overlay networks give to their hosts; most of them encrypt. */
-export const hasOverlayAddress: (node: Node) => boolean = memo(({ addresses }) => {
-  const [, first, second] = /^(\d+)\.(\d+)\./.exec(knownValue(addresses.effectiveBroadcast) ?? '') ?? []
-  return first === '100' && Number(second) >= 64 && Number(second) < 128
+/**
+ * Checks for a carrier-grade NAT address (100.64.0.0/10). Overlay networks assign these to their hosts, and most of
+ * them encrypt traffic.
+ */
+export const hasOverlayAddress: (node: Node) => boolean = memoize(({ addresses }) => {
+  const [, firstOctet, secondOctet] = /^(\d+)\.(\d+)\./.exec(knownValue(addresses.effectiveBroadcast) ?? '') ?? []
+  return firstOctet === '100' && Number(secondOctet) >= 64 && Number(secondOctet) < 128
 })

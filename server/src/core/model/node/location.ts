@@ -1,21 +1,28 @@
-/** Where a node stands: datacenter and rack, as its snitch (6.0: its initial location provider) would find them. */
+/** Determines a node's datacenter and rack as its snitch would, or in 6.0 its initial location provider. */
 
-import { entryFor, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
-import { type Fact, known, unknown } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
-import type { Span } from '../../text/span.ts'
-import { javaTrim } from '../../text/text-ends.ts'
-import type { DeclaredNode } from '../declared/declared.ts'
-import { type DatacenterName, datacenterName, type RackName, rackName } from '../names.ts'
-import type { Location } from './node.ts'
-import { hostOfKey } from './topology-hosts.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import { type Fact, known, unknown } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { trimLikeJava } from '../../strings/trim.ts'
+import {
+  findPropertyEntry,
+  type ParsedSnitchProperties,
+  type PropertiesFileEntry,
+} from '../../syntax/properties/properties.ts'
+import { type DatacenterName, type RackName, toDatacenterName, toRackName } from '../names.ts'
+import type { NodeConfig } from '../project-config/project-config.ts'
+import type { NodeLocation } from './node.ts'
+import { parseTopologyKey } from './topology-hosts.ts'
 
-/** How a class learns the place of its own node. */
-export type LocationSource = 'rackdc' | 'topology' | 'simple' | 'rack-inferring' | 'cloud'
+/** The source from which a snitch or location provider reads the location of its own node. */
+export type SnitchLocationSource = 'rackdc' | 'topology' | 'simple' | 'rack-inferring' | 'cloud'
 
-/** Simple class names of snitches and, from 6.0, initial location providers. Any other class is not known. */
-export const locationSources: Readonly<Record<string, LocationSource>> = {
+/**
+ * Location sources by the simple class name of a snitch or, since 6.0, an initial location provider. Any other class is
+ * unknown.
+ */
+export const locationSourceBySnitch: Readonly<Record<string, SnitchLocationSource>> = {
   GossipingPropertyFileSnitch: 'rackdc',
   PropertyFileSnitch: 'topology',
   SimpleSnitch: 'simple',
@@ -36,157 +43,170 @@ export const locationSources: Readonly<Record<string, LocationSource>> = {
   CloudstackLocationProvider: 'cloud',
 }
 
-export interface LocationInputs {
-  /** Simple class name of endpoint_snitch. */
+export interface SnitchLocationInputs {
+  /** The simple class name of `endpoint_snitch`. */
   readonly snitch: Fact<string>
-  /** Simple class name of initial_location_provider (6.0). */
+  /** The simple class name of `initial_location_provider` (6.0). */
   readonly locationProvider: Fact<string>
-  readonly rackdc: ParsedProperties | undefined
-  readonly topology: ParsedProperties | undefined
-  /** The normalised address that a topology file may name the node by. */
+  readonly rackdc: ParsedSnitchProperties | undefined
+  readonly topology: ParsedSnitchProperties | undefined
+  /** The normalized address under which a topology file may list the node. */
   readonly broadcast: Fact<string>
-  readonly declared: DeclaredNode
+  readonly config: NodeConfig
 }
 
-const simpleDatacenter = datacenterName('datacenter1')
-const simpleRack = rackName('rack1')
+const simpleDatacenter = toDatacenterName('datacenter1')
+const simpleRack = toRackName('rack1')
 
-/** Files count over foretell.yaml, which fills in what no file says. */
-export function locateNode(inputs: LocationInputs): Location {
-  const found = bySnitch(inputs)
-  const { datacenter, rack } = inputs.declared
-  if (found.datacenter.kind === 'known' && found.rack.kind === 'known') return found
-  if (!datacenter && !rack) return found
+/**
+ * Resolves the datacenter and rack of a node. Its files take precedence; foretell.yaml supplies only what they leave
+ * unknown.
+ */
+export function resolveNodeLocation(inputs: SnitchLocationInputs): NodeLocation {
+  const location = locateBySnitch(inputs)
+  const { datacenter, rack } = inputs.config
+  if (location.datacenter.kind === 'known' && location.rack.kind === 'known') return location
+  if (!datacenter && !rack) return location
   return {
     datacenter:
-      found.datacenter.kind === 'known' || !datacenter
-        ? found.datacenter
-        : known(datacenterName(datacenter.value), datacenter.span),
-    rack: found.rack.kind === 'known' || !rack ? found.rack : known(rackName(rack.value), rack.span),
-    from: found.datacenter.kind === 'known' ? found.from : 'foretell',
+      location.datacenter.kind === 'known' || !datacenter
+        ? location.datacenter
+        : known(toDatacenterName(datacenter.value), datacenter.span),
+    rack: location.rack.kind === 'known' || !rack ? location.rack : known(toRackName(rack.value), rack.span),
+    source: location.datacenter.kind === 'known' ? location.source : 'foretell',
   }
 }
 
-function bySnitch(inputs: LocationInputs): Location {
-  const decisive = inputs.snitch.kind === 'absent' ? inputs.locationProvider : inputs.snitch
-  switch (decisive.kind) {
+function locateBySnitch(inputs: SnitchLocationInputs): NodeLocation {
+  const provider = inputs.snitch.kind === 'absent' ? inputs.locationProvider : inputs.snitch
+  switch (provider.kind) {
     case 'unknown':
-      return nowhere(decisive.why)
+      return createUnknownLocation(provider.reason)
     case 'absent':
-      return inputs.rackdc ? byRackdc(inputs) : nowhere('no snitch is set')
+      return inputs.rackdc ? locateByRackdc(inputs) : createUnknownLocation('no snitch is set')
     case 'known':
-      switch (locationSources[decisive.value]) {
+      switch (locationSourceBySnitch[provider.value]) {
         case 'rackdc':
-          return byRackdc(inputs)
+          return locateByRackdc(inputs)
         case 'topology':
-          return byTopology(inputs)
+          return locateByTopology(inputs)
         case 'simple':
           return {
-            datacenter: known(simpleDatacenter, decisive.span),
-            rack: known(simpleRack, decisive.span),
-            from: 'simple-snitch',
+            datacenter: known(simpleDatacenter, provider.span),
+            rack: known(simpleRack, provider.span),
+            source: 'simple-snitch',
           }
         case 'rack-inferring':
-          return byOctets(inputs.broadcast, decisive.span)
+          return locateByOctets(inputs.broadcast, provider.span)
         case 'cloud':
-          return nowhere(`${decisive.value} asks the cloud's metadata service`)
+          return createUnknownLocation(`${provider.value} gets the location from the cloud provider's metadata service`)
         default:
-          return nowhere(`${decisive.value} is not one of Cassandra's own`)
+          return createUnknownLocation(`${provider.value} is not a class that Cassandra includes`)
       }
   }
 }
 
-function byRackdc({ rackdc }: LocationInputs): Location {
-  if (!rackdc) return nowhere('its cassandra-rackdc.properties is not here')
+function locateByRackdc({ rackdc }: SnitchLocationInputs): NodeLocation {
+  if (!rackdc) return createUnknownLocation('its cassandra-rackdc.properties was not found')
   return {
-    datacenter: placeIn(rackdc, 'dc', datacenterName),
-    rack: placeIn(rackdc, 'rack', rackName),
-    from: 'rackdc',
+    datacenter: readRackdcName(rackdc, 'dc', toDatacenterName),
+    rack: readRackdcName(rackdc, 'rack', toRackName),
+    source: 'rackdc',
   }
 }
 
-function placeIn<T>(rackdc: ParsedProperties, key: 'dc' | 'rack', name: (text: string) => T): Fact<T> {
-  const entry = entryFor(rackdc, key)
-  if (!entry) return unknown(`${rackdc.file.path} has no \`${key}\``)
+function readRackdcName<T>(rackdc: ParsedSnitchProperties, key: 'dc' | 'rack', toName: (text: string) => T): Fact<T> {
+  const entry = findPropertyEntry(rackdc, key)
+  if (!entry) return unknown(`${rackdc.file.path} has no key \`${key}\``)
   return entry.placeholder
     ? unknown(`\`${key}\` is a placeholder in ${rackdc.file.path}`, entry.valueSpan)
-    : known(name(javaTrim(entry.value)), entry.valueSpan)
+    : known(toName(trimLikeJava(entry.value)), entry.valueSpan)
 }
 
-function byTopology({ topology, broadcast }: LocationInputs): Location {
-  if (!topology) return nowhere('its cassandra-topology.properties is not here')
-  if (broadcast.kind !== 'known') return nowhere('its broadcast address is not known')
-  const entry = topologyEntry(topology, broadcast.value)
-  if (entry === 'unknown') return nowhere(`${topology.file.path} names hosts that only a name service knows`)
-  if (!entry) return nowhere(`${topology.file.path} has no entry for ${broadcast.value} and no default`)
-  if (entry.placeholder) return nowhere(`the entry for ${broadcast.value} is a placeholder`)
-  const place = topologyPlace(entry)
+function locateByTopology({ topology, broadcast }: SnitchLocationInputs): NodeLocation {
+  if (!topology) return createUnknownLocation('its cassandra-topology.properties was not found')
+  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is unknown')
+  const entry = findTopologyEntry(topology, broadcast.value)
+  if (entry === 'unknown')
+    return createUnknownLocation(`${topology.file.path} uses host names, which only DNS can resolve`)
+  if (!entry) return createUnknownLocation(`${topology.file.path} has no entry for ${broadcast.value} and no default`)
+  if (entry.placeholder) return createUnknownLocation(`the entry for ${broadcast.value} is a placeholder`)
+  const location = parseTopologyLocation(entry)
   return {
-    datacenter: known(place.datacenter, entry.valueSpan),
-    rack: known(place.rack, entry.valueSpan),
-    from: 'topology',
+    datacenter: known(location.datacenter, entry.valueSpan),
+    rack: known(location.rack, entry.valueSpan),
+    source: 'topology',
   }
 }
 
 /**
- * The entry that counts for an address: its own, the last one, else `default`; unknown when a host name or a template
- * may still name it.
+ * Finds the entry that applies to an address: the last one for that address, or else `default`. Returns `unknown` if a
+ * host name or a template might also refer to the address.
  */
-export function topologyEntry(topology: ParsedProperties, address: string): PropertyEntry | 'unknown' | undefined {
-  const { byAddress, fallback, complete } = topologyTable(topology)
-  return byAddress.get(address) ?? (complete ? fallback : 'unknown')
+export function findTopologyEntry(
+  topology: ParsedSnitchProperties,
+  address: string,
+): PropertiesFileEntry | 'unknown' | undefined {
+  const { byAddress, fallback, isComplete } = indexTopologyFile(topology)
+  return byAddress.get(address) ?? (isComplete ? fallback : 'unknown')
 }
 
-export interface TopologyTable {
-  /** By normalised address. */
-  readonly byAddress: ReadonlyMap<string, PropertyEntry>
-  readonly fallback: PropertyEntry | undefined
-  /** No key is a host name, a placeholder or may stand elsewhere. */
-  readonly complete: boolean
+export interface TopologyFileIndex {
+  /** The entries by normalized address. */
+  readonly byAddress: ReadonlyMap<string, PropertiesFileEntry>
+  readonly fallback: PropertiesFileEntry | undefined
+  /** No key is a host name or a placeholder, and no keys can come from elsewhere. */
+  readonly isComplete: boolean
 }
 
-/** A topology file by address; PropertyFileSnitch drops slashes from keys. */
-export const topologyTable: (topology: ParsedProperties) => TopologyTable = memo(topology => {
-  const byAddress = new Map<string, PropertyEntry>()
-  let fallback: PropertyEntry | undefined
-  let complete = !topology.keysMayBeElsewhere
+/** Indexes a topology file by address. PropertyFileSnitch removes slashes from keys. */
+export const indexTopologyFile: (topology: ParsedSnitchProperties) => TopologyFileIndex = memoize(topology => {
+  const byAddress = new Map<string, PropertiesFileEntry>()
+  let fallback: PropertiesFileEntry | undefined
+  let isComplete = !topology.keysMayBeElsewhere
   for (const entry of topology.entries) {
     if (entry.key === 'default') {
       fallback = entry
       continue
     }
-    const host = hostOfKey(entry.key)
+    const host = parseTopologyKey(entry.key)
     if (host.kind === 'address' && !host.hasPort) byAddress.set(host.address, entry)
-    else if (host.kind !== 'nobody' || entry.placeholder) complete = false
+    else if (host.kind !== 'nobody' || entry.placeholder) isComplete = false
   }
-  return { byAddress, fallback, complete }
+  return { byAddress, fallback, isComplete }
 })
 
-/** `DC:RACK` as PropertyFileSnitch splits it; fewer than two parts give `default:default`. */
-export function topologyPlace(entry: PropertyEntry): {
+/** Splits `DC:RACK` as PropertyFileSnitch does. A value with fewer than two parts yields `default:default`. */
+export function parseTopologyLocation(entry: PropertiesFileEntry): {
   readonly datacenter: DatacenterName
   readonly rack: RackName
-  readonly wholeParts: boolean
+  readonly isWellFormed: boolean
 } {
   const parts = entry.value.split(':')
   while (parts.length > 0 && parts.at(-1) === '') parts.pop()
-  if (parts.length < 2) return { datacenter: datacenterName('default'), rack: rackName('default'), wholeParts: false }
-  return { datacenter: datacenterName(javaTrim(parts[0]!)), rack: rackName(javaTrim(parts[1]!)), wholeParts: true }
-}
-
-function byOctets(broadcast: Fact<string>, span: Span | undefined): Location {
-  if (broadcast.kind !== 'known') return nowhere('its broadcast address is not known')
-  if (isLoopback(broadcast.value)) return nowhere('RackInferringSnitch infers nothing from a loopback address')
-  const octets = broadcast.value.split('.')
-  if (octets.length !== 4) return nowhere('RackInferringSnitch reads IPv4 addresses only')
-  const at = broadcast.span ?? span
+  if (parts.length < 2)
+    return { datacenter: toDatacenterName('default'), rack: toRackName('default'), isWellFormed: false }
   return {
-    datacenter: known(datacenterName(octets[1]!), at),
-    rack: known(rackName(octets[2]!), at),
-    from: 'rack-inferring',
+    datacenter: toDatacenterName(trimLikeJava(parts[0]!)),
+    rack: toRackName(trimLikeJava(parts[1]!)),
+    isWellFormed: true,
   }
 }
 
-function nowhere(why: string): Location {
-  return { datacenter: unknown(why), rack: unknown(why), from: 'unknown' }
+function locateByOctets(broadcast: Fact<string>, span: Span | undefined): NodeLocation {
+  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is unknown')
+  if (isLoopback(broadcast.value))
+    return createUnknownLocation('RackInferringSnitch cannot infer a location from a loopback address')
+  const octets = broadcast.value.split('.')
+  if (octets.length !== 4) return createUnknownLocation('RackInferringSnitch supports only IPv4 addresses')
+  const sourceSpan = broadcast.span ?? span
+  return {
+    datacenter: known(toDatacenterName(octets[1]!), sourceSpan),
+    rack: known(toRackName(octets[2]!), sourceSpan),
+    source: 'rack-inferring',
+  }
+}
+
+function createUnknownLocation(reason: string): NodeLocation {
+  return { datacenter: unknown(reason), rack: unknown(reason), source: 'unknown' }
 }

@@ -1,104 +1,120 @@
 /**
- * The door to a setting of a node: by its newest name, nested ones dotted. As the node runs with it, in one unit
- * whatever the release's name and spelling; or as its file writes it. Where the release is not stated, known only where
- * it is the same in every release that the node may be.
+ * Accessors for the settings of a node. A setting is identified by its newest name, with dots for nested settings.
+ *
+ * Effective values use one unit, regardless of the name and syntax in the node's version. Raw values are the text in
+ * the file. If the version is not specified, a value is known only if it is the same in every candidate version.
  */
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { absent, type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { memoByKey } from '../../text/memo.ts'
-import { type SettingValue, settingAsStarted } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
-import { classAsWritten, settingAsWritten, simpleClassName } from '../../verdicts/cassandra-yaml/setting/as-written.ts'
-import { shownName } from '../../verdicts/cassandra-yaml/setting/written-setting.ts'
+
+import { memoizeByKey } from '../../cache/memoize.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
+import { getEffectiveSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import {
+  getRawClassName,
+  getRawSetting,
+  toSimpleClassName,
+} from '../../validation/cassandra-yaml/settings/raw-setting.ts'
+import { getSettingDisplayName } from '../../validation/cassandra-yaml/settings/setting-entries.ts'
 import type { Node } from './node.ts'
 
-/** What a setting needs of a node. */
-export type NodeSettings = Pick<Node, 'yaml' | 'release'>
+/** The parts of a node that are needed to read its settings. */
+export type NodeSettings = Pick<Node, 'yaml' | 'version'>
 
 /**
- * As the node runs with it: durations in milliseconds, sizes in bytes, rates in bytes a second. Known without a span: a
- * default. `whenAbsent` is what a release does that has no value of its own, or no such setting. Remembered by node.
+ * Returns the effective value of a setting: durations in milliseconds, sizes in bytes, and rates in bytes per second. A
+ * known fact without a span is a default. `whenAbsent` is the behavior of a version that has no default or no such
+ * setting. Memoized by node.
  */
-export function setting(node: NodeSettings, name: string, whenAbsent?: SettingValue): Fact<SettingValue> {
-  if (whenAbsent === undefined) return settingOfNode(node, name)
-  return inEveryCandidate(node, name, line => {
-    const fact = settingAsStarted(node.yaml, line, name)
+export function getSetting(node: NodeSettings, name: string, whenAbsent?: SettingValue): Fact<SettingValue> {
+  if (whenAbsent === undefined) return getCachedSetting(node, name)
+  return resolveAcrossVersions(node, name, series => {
+    const fact = getEffectiveSetting(node.yaml, series, name)
     return fact.kind === 'absent' ? known(whenAbsent) : fact
   })
 }
 
-const settingOfNode = memoByKey(
+const getCachedSetting = memoizeByKey(
   (node: NodeSettings, name: string): Fact<SettingValue> =>
-    inEveryCandidate(node, name, line => settingAsStarted(node.yaml, line, name)),
+    resolveAcrossVersions(node, name, series => getEffectiveSetting(node.yaml, series, name)),
 )
 
-function inEveryCandidate<T extends SettingValue>(
-  { release }: NodeSettings,
+function resolveAcrossVersions<T extends SettingValue>(
+  { version }: NodeSettings,
   name: string,
-  factIn: (line: ReleaseLine) => Fact<T>,
+  getFact: (series: VersionSeries) => Fact<T>,
 ): Fact<T> {
   let agreed: Fact<T> | undefined
-  for (const line of release.candidates) {
-    const fact = factIn(line)
+  for (const series of version.candidates) {
+    const fact = getFact(series)
     if (fact.kind === 'unknown') return fact
     if (!agreed) agreed = fact
     else if (agreed.kind !== fact.kind || !isSameValue(knownValue(agreed), knownValue(fact)))
-      return unknown(`${name} depends on the release`)
+      return unknown(`${name} depends on the Cassandra version`)
   }
   return agreed ?? absent
 }
 
-/** Releases keep some truths as texts (`require_client_auth` in 6.0): what is written alike is the same. */
+/**
+ * Compares two values. Some versions store a boolean as a string (`require_client_auth` in 6.0), so values with the
+ * same text are equal.
+ */
 function isSameValue(a: SettingValue | undefined, b: SettingValue | undefined): boolean {
   if (typeof a === 'object' && typeof b === 'object') return JSON.stringify(a) === JSON.stringify(b)
   return a === b || (typeof a !== 'object' && typeof b !== 'object' && String(a) === String(b))
 }
 
-/** Numbers only: milliseconds, bytes, bytes a second, or plain. */
-export function numberSetting(node: NodeSettings, name: string, whenAbsent?: number): Fact<number> {
-  const fact = setting(node, name, whenAbsent)
+/** Returns a numeric setting, in milliseconds, bytes, bytes per second or without a unit. */
+export function getNumberSetting(node: NodeSettings, name: string, whenAbsent?: number): Fact<number> {
+  const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known') return fact
-  return typeof fact.value === 'number' ? (fact as Fact<number>) : unknown(`${name} is no number`, fact.span)
+  return typeof fact.value === 'number' ? (fact as Fact<number>) : unknown(`${name} is not a number`, fact.span)
 }
 
-export function booleanSetting(node: NodeSettings, name: string, whenAbsent?: boolean): Fact<boolean> {
-  const fact = setting(node, name, whenAbsent)
+export function getBooleanSetting(node: NodeSettings, name: string, whenAbsent?: boolean): Fact<boolean> {
+  const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known' || typeof fact.value === 'boolean') return fact as Fact<boolean>
   if (fact.value === 'true' || fact.value === 'false') return known(fact.value === 'true', fact.span)
   return unknown(`${name} is neither true nor false`, fact.span)
 }
 
-export function textSetting(node: NodeSettings, name: string, whenAbsent?: string): Fact<string> {
-  const fact = setting(node, name, whenAbsent)
+export function getStringSetting(node: NodeSettings, name: string, whenAbsent?: string): Fact<string> {
+  const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known') return fact
-  return typeof fact.value === 'string' ? (fact as Fact<string>) : unknown(`${name} is no text`, fact.span)
+  return typeof fact.value === 'string' ? (fact as Fact<string>) : unknown(`${name} is not a string`, fact.span)
 }
 
-/** The class that a setting names, alone or with parameters; a simple name when it is Cassandra's own. */
-export const classSetting = memoByKey(
+/**
+ * Returns the class that a setting names, with or without parameters. Cassandra's own classes are returned by their
+ * simple name.
+ */
+export const getClassSetting = memoizeByKey(
   (node: NodeSettings, name: string): Fact<string> =>
-    inEveryCandidate(node, name, line => classIn(settingAsStarted(node.yaml, line, name), name)),
+    resolveAcrossVersions(node, name, series => extractClassName(getEffectiveSetting(node.yaml, series, name), name)),
 )
 
-function classIn(fact: Fact<SettingValue>, name: string): Fact<string> {
+function extractClassName(fact: Fact<SettingValue>, name: string): Fact<string> {
   if (fact.kind !== 'known') return fact
   const { value, span } = fact
   const className = typeof value === 'object' && 'class_name' in value ? value.class_name : value
   return typeof className === 'string'
-    ? known(simpleClassName(className), span)
-    : unknown(`${name} names no class`, span)
+    ? known(toSimpleClassName(className), span)
+    : unknown(`${name} does not name a class`, span)
 }
 
-/** A top-level setting's text as the file has it, under any name of any release; else the default of the shown one. */
-export function writtenSetting({ yaml, release }: NodeSettings, name: string): Fact<string> {
-  return settingAsWritten(yaml, release.line, name)
+/**
+ * Returns the text of a top-level setting as written, under its name in any version. Falls back to the default of the
+ * displayed version.
+ */
+export function getRawNodeSetting({ yaml, version }: NodeSettings, name: string): Fact<string> {
+  return getRawSetting(yaml, version.series, name)
 }
 
-/** As `writtenSetting`, of the class that a setting names. */
-export function writtenClass({ yaml, release }: NodeSettings, name: string): Fact<string> {
-  return classAsWritten(yaml, release.line, name)
+/** Like `getRawNodeSetting`, but returns the class that the setting names. */
+export function getRawSettingClassName({ yaml, version }: NodeSettings, name: string): Fact<string> {
+  return getRawClassName(yaml, version.series, name)
 }
 
-/** The name of a setting as the node's file writes it, else as its release calls it. */
-export function writtenName({ yaml, release }: NodeSettings, name: string): string {
-  return shownName(yaml, release.line, name)
+/** Returns the name of a setting as the node's file spells it, or else as the node's version names it. */
+export function getNodeSettingName({ yaml, version }: NodeSettings, name: string): string {
+  return getSettingDisplayName(yaml, version.series, name)
 }

@@ -1,21 +1,25 @@
-/** Whether the nodes of a cluster under PropertyFileSnitch read the same places of nodes. */
-import { type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
-import { groupByValue, type ValueGroup } from './agreement.ts'
-import { topologyTable } from './location.ts'
-import type { Node } from './node.ts'
+/** Checks whether the nodes of a cluster that uses PropertyFileSnitch agree on the location of each node. */
 
-/** Nodes by what their topology files say, the largest group first; one group at most where they agree. */
-export const topologyGroups: (nodes: readonly Node[]) => readonly ValueGroup<string>[] = memo(nodes =>
-  groupByValue(nodes, topologyText),
+import { memoize } from '../../cache/memoize.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
+import { indexTopologyFile } from './location.ts'
+import type { Node } from './node.ts'
+import { groupNodesByValue, type NodeValueGroup } from './value-groups.ts'
+
+/**
+ * Groups nodes by the contents of their topology files, largest group first. If they agree, there is at most one group.
+ */
+export const groupByTopologyFile: (nodes: readonly Node[]) => readonly NodeValueGroup<string>[] = memoize(nodes =>
+  groupNodesByValue(nodes, normalizeTopologyFile),
 )
 
-/** Where PropertyFileSnitch puts whom, in an order of its own. */
-function topologyText(node: Node): Fact<string> {
-  if (!node.topology || knownValue(node.snitch) !== 'PropertyFileSnitch') return unknown('no topology file decides')
-  const { byAddress, fallback, complete } = topologyTable(node.topology)
-  if (!complete || [...byAddress.values()].some(({ placeholder }) => placeholder))
-    return unknown('the topology file names hosts or placeholders')
-  const places = [...byAddress].map(([address, { value }]) => `${address}=${value.trim()}`).sort()
-  return known(`${places.join('\n')}\n${fallback?.value ?? ''}`)
+/** Returns the locations that PropertyFileSnitch assigns, as text in a canonical order. */
+function normalizeTopologyFile(node: Node): Fact<string> {
+  if (!node.topology || knownValue(node.snitch) !== 'PropertyFileSnitch')
+    return unknown('the node does not get its location from a topology file')
+  const { byAddress, fallback, isComplete } = indexTopologyFile(node.topology)
+  if (!isComplete || [...byAddress.values()].some(({ placeholder }) => placeholder))
+    return unknown('the topology file contains host names or placeholders')
+  const lines = [...byAddress].map(([address, { value }]) => `${address}=${value.trim()}`).sort()
+  return known(`${lines.join('\n')}\n${fallback?.value ?? ''}`)
 }

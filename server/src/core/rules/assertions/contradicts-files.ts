@@ -1,58 +1,83 @@
-/** Facts of foretell.yaml that a file tells otherwise. */
+/** Reports a datacenter, rack or address in foretell.yaml that contradicts the node's own files. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import { settingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingIn } from '../../model/thing.ts'
-import type { Fact } from '../../text/fact.ts'
-import { normaliseAddress } from '../../text/ip-network.ts'
-import type { Located } from '../../text/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { Located } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'assertions/contradicts-files',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'fact of foretell.yaml that a file tells otherwise',
-  why: 'foretell.yaml adds what no file says. Where a file of the node says something else, the file counts, and the line in foretell.yaml is out of date or about another node.',
-  remedy: 'Correct the one that is wrong; where the file is right, the line in foretell.yaml can go.',
-  sources: ['Foretell: files count over foretell.yaml'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- foretell.yaml\nnodes:\n  db3: { rack: r9 }\n#              ^^ 💡 warning[assertions/contradicts-files]: r3\n',
-    ),
-  good: () => exampleCluster('1x3', {}, '#- foretell.yaml\nnodes:\n  db3: { rack: r3, memory: 64GiB }\n'),
+  versions: 'all',
+  title: "node details in foretell.yaml that contradict the node's files",
+  description:
+    "Reports a datacenter, rack or address in foretell.yaml that differs from the value in the node's own files.",
+  rationale: joinSentences(
+    'foretell.yaml only adds facts that the other files do not contain.',
+    'If a file of the node has a different value, Foretell uses the value from that file.',
+    'The line in foretell.yaml is then out of date or describes another node.',
+  ),
+  remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",
+  sources: ['Foretell: the files of a node take precedence over foretell.yaml'],
+  invalid: `
+#- cluster: 1x3
+#- foretell.yaml
+nodes:
+  db3: { rack: r9 }
+#              ^^ 💡 warning[assertions/contradicts-files]: r3
+`,
+  valid: `
+#- cluster: 1x3
+#- foretell.yaml
+nodes:
+  db3: { rack: r3, memory: 64GiB }
+`,
   *check(cluster) {
     for (const node of cluster.nodes) {
-      const { declared, location } = node
-      if (declared.datacenter) yield* differing(node, 'datacenter', declared.datacenter, location.datacenter)
-      if (declared.rack) yield* differing(node, 'rack', declared.rack, location.rack)
-      const address = declared.address && normaliseAddress(declared.address.value)
-      // With WireGuard files it may be the address of the host, outside the tunnels.
-      if (declared.address && address !== undefined && node.wireguard.length === 0) {
-        const known = [node.addresses.listen, node.addresses.rpc, node.addresses.broadcastRpc].some(
+      const { config, location } = node
+      if (config.datacenter) yield* checkProperty(node, 'datacenter', config.datacenter, location.datacenter)
+      if (config.rack) yield* checkProperty(node, 'rack', config.rack, location.rack)
+      const address = config.address && normalizeIpAddress(config.address.value)
+      // If the node has WireGuard files, the configured address may be the host's address outside the tunnels.
+      if (config.address && address !== undefined && node.wireguard.length === 0) {
+        const isNodeAddress = [node.addresses.listen, node.addresses.rpc, node.addresses.broadcastRpc].some(
           fact => fact.kind === 'known' && fact.value === address,
         )
-        if (!known)
-          yield* differing(node, 'address', { ...declared.address, value: address }, node.addresses.effectiveBroadcast)
+        if (!isNodeAddress)
+          yield* checkProperty(
+            node,
+            'address',
+            { ...config.address, value: address },
+            node.addresses.effectiveBroadcast,
+          )
       }
     }
   },
 })
 
-function* differing(node: Node, what: string, declared: Located<string>, file: Fact<string>): Generator<Report> {
-  if (file.kind !== 'known' || !file.span || file.span.file === declared.span.file || file.value === declared.value)
+function* checkProperty(
+  node: Node,
+  property: string,
+  configured: Located<string>,
+  fact: Fact<string>,
+): Generator<Violation> {
+  if (fact.kind !== 'known' || !fact.span || fact.span.file === configured.span.file || fact.value === configured.value)
     return
-  const { span, value } = file
+  const { span, value } = fact
   yield {
-    at: declared.span,
-    message: `foretell.yaml gives ${node.name} the ${what} ${declared.value}, ${span.file.path} says ${value}; the file counts.`,
-    see: [{ at: span, message: `${what} of ${node.name}` }],
-    about: [settingIn(node, what)],
-    concerns: [node],
-    fixes: () => [{ title: `Write ${value} here`, safe: false, edits: [{ at: declared.span, newText: value }] }],
+    span: configured.span,
+    message: joinSentences(
+      msg`foretell.yaml gives node ${node} the ${property} ${configured.value}, but ${span.file.path} has ${value}.`,
+      'Foretell uses the value from that file. Correct the value that is wrong.',
+    ),
+    related: [{ span, message: `${property} of node ${node.name}` }],
+    entities: [settingEntity(node, property)],
+    relatedEntities: [node],
+    fixes: () => [{ title: `Replace with ${value}`, safe: false, edits: [{ span: configured.span, newText: value }] }],
   }
 }

@@ -1,49 +1,68 @@
-/** Promises that do not hold. */
-import { parseAssertion } from '../../model/declared/assertion.ts'
-import { datacenterNamed, keyspaceNamed, useOf } from '../../model/thing.ts'
-import { judgeAssertion } from '../../survival/promise-kept.ts'
-import { rule } from '../rule.ts'
+/** Reports an assertion in foretell.yaml that fails. */
 
-const files = (assertion: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-assertions:
-${assertion}`
+import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import { datacenterEntity, keyspaceEntity, workloadEntity } from '../../model/entity.ts'
+import { parseAssertion } from '../../model/project-config/assertion.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'assertions/failed',
   scope: 'cluster',
   effects: ['breaks-promise'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'promise that does not hold',
-  why: 'foretell.yaml promises what the cluster survives, and these files do not keep it: there is a loss within the promise after which requests fail.',
-  remedy: 'Change factors, racks, levels or tunnels until it holds; or change the promise.',
+  versions: 'all',
+  title: 'failed assertion',
+  description: joinSentences(
+    'Reports a failed assertion.',
+    'An assertion is a line in foretell.yaml that states what the cluster must survive.',
+    'The finding shows the smallest outage that breaks the assertion.',
+  ),
+  rationale: joinSentences(
+    'An assertion states what the cluster must survive.',
+    'If it fails, there is an outage that you expect the cluster to tolerate, but that will cause errors.',
+  ),
+  remedy:
+    'Change the replication factors, racks, consistency levels or tunnels until the assertion passes. ' +
+    'Alternatively, change the assertion.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Cassandra: NetworkTopologyStrategy'],
-  bad: () =>
-    files(`  - shop QUORUM from dc1 survives any 1 datacenter
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+assertions:
+  - shop QUORUM from dc1 survives any 1 datacenter
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[assertions/failed]: dc2
-`),
-  good: () => files('  - shop LOCAL_QUORUM from dc1 survives any 1 rack\n  - shop survives any 1 datacenter\n'),
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM from dc1 survives any 1 rack
+  - shop survives any 1 datacenter
+`,
   *check(cluster) {
-    for (const declared of cluster.declared.assertions) {
-      const assertion = parseAssertion(declared)
+    for (const source of cluster.config.assertions) {
+      const assertion = parseAssertion(source)
       if (assertion.kind === 'unreadable') continue
-      const verdict = judgeAssertion(cluster, assertion)
-      if (verdict.kind !== 'failed') continue
-      const keyspace = cluster.keyspaces.find(({ name }) => name === verdict.keyspace)
-      // Only a single thing that is fatal is what the failure/* rules tell of, too.
-      const explains = verdict.size <= 1 && verdict.keyspace !== undefined
-      const named = verdict.keyspace === undefined ? undefined : keyspaceNamed(cluster, verdict.keyspace)
+      const result = evaluateAssertion(cluster, assertion)
+      if (result.kind !== 'failed') continue
+      const keyspace = cluster.keyspaces.find(({ name }) => name === result.keyspace)
+      // The failure/* rules only report single points of failure, so only those can be duplicates of this finding.
+      const supersedesFailureRules = result.size <= 1 && result.keyspace !== undefined
+      const entity = result.keyspace === undefined ? undefined : keyspaceEntity(cluster, result.keyspace)
       yield {
-        at: declared.span,
-        message: `"${declared.value}" is not kept: ${verdict.because}.`,
-        see: keyspace ? [{ at: keyspace.statement, message: `replication of ${keyspace.name}` }] : [],
-        about: [named ?? cluster],
-        concerns: [
-          ...(explains && keyspace ? [useOf(keyspace)] : []),
-          ...verdict.datacenters.map(name => datacenterNamed(cluster, name)),
+        span: source.span,
+        message: `Assertion "${source.value}" failed. ${capitalize(result.reason)}.`,
+        related: keyspace ? [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] : [],
+        entities: [entity ?? cluster],
+        relatedEntities: [
+          ...(supersedesFailureRules && keyspace ? [workloadEntity(keyspace)] : []),
+          ...result.datacenters.map(name => datacenterEntity(cluster, name)),
           cluster,
         ],
       }

@@ -1,34 +1,38 @@
-/** Promises that nobody can judge from these files. */
-import { isLocal } from '../../analysis/requests/consistency-level.ts'
+/** Reports an assertion or a workload that cannot be evaluated because the files leave a fact unknown. */
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
+import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { parseAssertion, type ReadablePromise } from '../../model/declared/assertion.ts'
-import { workloadsOf } from '../../model/keyspace/workload.ts'
-import { useOf } from '../../model/thing.ts'
-import { judgeAssertion } from '../../survival/promise-kept.ts'
-import { existsIn, type NamedThing, namedIn } from '../../survival/things-of-a-promise.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
+import { workloadEntity } from '../../model/entity.ts'
+import { getWorkloads } from '../../model/keyspace/workload.ts'
+import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-const schema =
-  "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
-
-export default rule({
+export default defineRule({
   id: 'assertions/undecidable',
   scope: 'foretell',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'promise that cannot be judged',
-  why: 'Whether the promise holds depends on something that these files do not say: tokens, a node that is not here, the datacenter of the clients. It is neither kept nor broken as far as can be seen.',
-  remedy: 'Add the missing fact: the file of the node, its tokens, or the datacenter of the clients in foretell.yaml.',
-  sources: ['Foretell: facts that are not known'],
-  bad: () =>
-    exampleCluster(
-      '1x6',
-      {},
-      `#- dc1/db4/cassandra-rackdc.properties
+  versions: 'all',
+  title: 'assertion that cannot be checked',
+  description:
+    'Reports an entry under `assertions` in foretell.yaml that cannot be checked because a fact is unknown, such ' +
+    'as the tokens of a node. Also reports an entry under `workloads` that uses a local consistency level but ' +
+    'does not name the datacenter of its clients.',
+  rationale: joinSentences(
+    'The result can depend on tokens, on a node whose files are missing, or on the datacenter of the clients.',
+    'Without these facts, Foretell cannot tell whether the assertion passes or fails.',
+  ),
+  remedy: joinSentences(
+    'Add what is missing.',
+    'This can be the files of a node, its tokens, or the datacenter of the clients (`clients` in foretell.yaml).',
+  ),
+  sources: ['Foretell: unknown facts are never guessed'],
+  invalid: `
+#- cluster: 1x6
+#- dc1/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc1/db5/cassandra-rackdc.properties
@@ -47,53 +51,65 @@ assertions:
   - shop QUORUM survives any 1 rack
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[assertions/undecidable]: tokens
 `,
-    ),
-  good: () => `#- cluster: 1x3\n${schema}#- foretell.yaml\nassertions:\n  - shop LOCAL_QUORUM survives any 1 rack\n`,
-  *check({ declared, clusters }) {
-    for (const { value, span } of declared.assertions) {
-      const promise = parseAssertion({ value, span })
-      if (promise.kind === 'unreadable') continue
-      const judged = clusters.map(cluster => ({ cluster, verdict: judgeAssertion(cluster, promise) }))
-      const missing = judged.flatMap(({ cluster, verdict }) =>
-        verdict.kind === 'undecidable' ? [{ cluster, why: verdict.missing }] : [],
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM survives any 1 rack
+`,
+  *check({ config, clusters }) {
+    for (const { value, span } of config.assertions) {
+      const assertion = parseAssertion({ value, span })
+      if (assertion.kind === 'unreadable') continue
+      const results = clusters.map(cluster => ({ cluster, result: evaluateAssertion(cluster, assertion) }))
+      const undecided = results.flatMap(({ cluster, result }) =>
+        result.kind === 'undecidable' ? [{ cluster, reason: result.missing }] : [],
       )
-      const nowhere = judged.every(({ verdict }) => verdict.kind === 'elsewhere')
-        ? whyNowhere(clusters, promise)
+      const noClusterReason = results.every(({ result }) => result.kind === 'elsewhere')
+        ? explainNoMatchingCluster(clusters, assertion)
         : undefined
-      if (nowhere !== undefined) missing.push({ cluster: clusters[0]!, why: nowhere })
-      for (const { cluster, why } of missing)
-        yield { at: span, message: `Cannot tell whether "${value}" is kept: ${why}.`, about: [cluster] }
+      if (noClusterReason !== undefined) undecided.push({ cluster: clusters[0]!, reason: noClusterReason })
+      for (const { cluster, reason } of undecided)
+        yield { span, message: `Assertion "${value}" cannot be checked because ${reason}.`, entities: [cluster] }
     }
-    for (const cluster of clusters) yield* clientsMissing(cluster)
+    for (const cluster of clusters) yield* checkClientDatacenters(cluster)
   },
 })
 
-/** Why a promise is about none of the clusters; undefined where assertions/names-nothing says it. */
-function whyNowhere(clusters: readonly Cluster[], promise: ReadablePromise): string | undefined {
-  const things = namedIn(promise)
-  const found = (thing: NamedThing) => clusters.map(cluster => existsIn(cluster, thing.unit, thing.name))
-  if (clusters.length === 0 || things.some(thing => found(thing).every(exists => exists === 'no'))) return undefined
-  const missing = things.find(thing => !found(thing).includes('yes'))
-  if (missing) return `no ${missing.unit} "${missing.name}" is in these files`
-  return `no cluster has all of ${list(things.map(({ name }) => name))}`
+/**
+ * Explains why an assertion applies to none of the clusters. Returns undefined if assertions/names-nothing reports the
+ * cause.
+ */
+function explainNoMatchingCluster(clusters: readonly Cluster[], assertion: ValidAssertion): string | undefined {
+  const entities = listAssertedEntities(assertion)
+  const checkEachCluster = (entity: AssertedEntity) =>
+    clusters.map(cluster => checkEntityExists(cluster, entity.unit, entity.name))
+  if (clusters.length === 0 || entities.some(entity => checkEachCluster(entity).every(exists => exists === 'no')))
+    return undefined
+  const unconfirmed = entities.find(entity => !checkEachCluster(entity).includes('yes'))
+  if (unconfirmed) return `these files contain no ${unconfirmed.unit} "${unconfirmed.name}"`
+  return `no single cluster contains ${formatList(entities.map(({ name }) => name))}`
 }
 
-/** Workloads at a local level that do not say where their clients are. */
-function* clientsMissing({ keyspaces, datacenters }: Cluster): Generator<Report> {
+/** Reports workloads that use a local consistency level but do not list the datacenters of their clients. */
+function* checkClientDatacenters({ keyspaces, datacenters }: Cluster): Generator<Violation> {
   if (datacenters.length < 2) return
   for (const keyspace of keyspaces)
-    for (const { declared, clients, uses, levelsAssumed } of workloadsOf(keyspace)) {
-      const local = uses.find(({ level }) => isLocal(level))
-      if (!declared || clients.length > 0 || !local) continue
-      const level = `${local.level}${levelsAssumed ? ' (assumed)' : ''}`
+    for (const { config, clients, uses, levelsAssumed } of getWorkloads(keyspace)) {
+      const localUse = uses.find(({ level }) => isLocalLevel(level))
+      if (!config || clients.length > 0 || !localUse) continue
+      const level = `${localUse.level}${levelsAssumed ? ' (assumed)' : ''}`
       yield {
-        at: local.span ?? declared.places.get('keyspace') ?? declared.span,
-        message: sentences(
-          `Cannot tell what ${keyspace.name} survives at ${level}: the workload does not say where its clients are.`,
-          say`Add clients: [${datacenters[0]!.name}].`,
+        span: localUse.span ?? config.spans.get('keyspace') ?? config.span,
+        message: joinSentences(
+          msg`Foretell cannot check which failures keyspace ${code(keyspace)} tolerates at ${level},`,
+          'because its entry under `workloads` does not say which datacenter its clients are in.',
+          msg`Add the datacenter to that entry, for example ${code(`clients: [${datacenters[0]!.name}]`)}.`,
         ),
-        about: [keyspace],
-        concerns: [useOf(keyspace)],
+        entities: [keyspace],
+        relatedEntities: [workloadEntity(keyspace)],
       }
     }
 }

@@ -1,57 +1,74 @@
-/** The first nodes of a datacenter have nothing to copy when they join. */
-import { seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
+/** Reports nodes that will bootstrap in a new datacenter, where there is no data to stream yet. */
+
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, setting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
 import { appendLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-const mark = '\n#^^^^^^^^^^^^^^^^^ 💡 info[change/bootstraps-in-new-datacenter]: nothing to copy'
-const seeds = '"10.20.1.11,10.20.1.12"'
-
-export default rule({
+export default defineRule({
   id: 'change/bootstraps-in-new-datacenter',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'new datacenter whose nodes bootstrap',
-  why: 'A node that bootstraps copies what keyspaces keep in its datacenter, and none keeps anything there yet. The nodes wait for each other and copy nothing.',
+  versions: 'all',
+  title: 'unnecessary bootstrap in a new datacenter',
+  description: 'Reports nodes that will bootstrap in a new datacenter in which no keyspace has replicas yet.',
+  rationale:
+    'A bootstrapping node streams the data that keyspaces replicate to its datacenter. A new datacenter has no ' +
+    'replicas yet, so its nodes wait for each other and stream nothing.',
   remedy:
-    'Write `auto_bootstrap: false` for them, add the datacenter to the keyspaces once they have joined, and run `nodetool rebuild -- OLD` on each. Then take the line out.',
+    'Set `auto_bootstrap: false` on the new nodes. After they have joined, add the datacenter to the replication of ' +
+    'each keyspace and run `nodetool rebuild -- SOURCE_DC` on each new node. Then remove the setting.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'cassandra.yaml: auto_bootstrap'],
-  bad: () =>
-    `#- cluster: 2x3\n#- removed: dc2\n#- edit\n${exampleCluster('2x3', { 'dc2/db4': { cluster_name: `prod${mark}`, seeds }, 'dc2/db5': { seeds }, 'dc2/db6': { seeds } })}`,
-  good: () => '#- cluster: 2x2\n#- edit\n#- cluster: 2x2\n',
+  invalid: `
+#- cluster: 2x3
+#- removed: dc2
+#- edit
+#- cluster: 2x3
+#- dc2/*/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ 💡 info[change/bootstraps-in-new-datacenter]: nothing to stream
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+`,
+  valid: `
+#- cluster: 2x2
+#- edit
+#- cluster: 2x2
+`,
   *check({ before, after, added }) {
-    const settled = new Set(before.datacenters.map(({ name }) => name as string))
+    const existingDatacenters = new Set(before.datacenters.map(({ name }) => name as string))
     for (const datacenter of after.datacenters) {
-      if (settled.has(datacenter.name) || datacenter.declared?.state !== undefined) continue
-      if (after.keyspaces.some(keyspace => (factorsOf(keyspace)?.get(datacenter.name)?.total ?? 0) > 0)) continue
-      const waiting = datacenter.nodes.filter(
+      if (existingDatacenters.has(datacenter.name) || datacenter.config?.state !== undefined) continue
+      if (after.keyspaces.some(keyspace => (getReplicationFactors(keyspace)?.get(datacenter.name)?.total ?? 0) > 0))
+        continue
+      const bootstrapping = datacenter.nodes.filter(
         node =>
           added.includes(node) &&
-          knownValue(booleanSetting(node, 'auto_bootstrap')) !== false &&
-          !seedNodes(seedMap(after).resolved.get(node) ?? []).has(node),
+          knownValue(getBooleanSetting(node, 'auto_bootstrap')) !== false &&
+          !getSeedNodes(getResolvedSeedMap(after).allLists.get(node) ?? []).has(node),
       )
-      if (waiting.length === 0) continue
+      if (bootstrapping.length === 0) continue
       yield {
-        at: waiting[0]!.span,
-        message: sentences(
-          say`${waiting} [is|are] to bootstrap in ${datacenter}, where no keyspace has copies yet:`,
-          'there is nothing to copy.',
-          'Write auto_bootstrap: false, and run `nodetool rebuild` once keyspaces name the datacenter.',
+        span: bootstrapping[0]!.span,
+        message: joinSentences(
+          msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream,`,
+          'because no keyspace has replicas there yet.',
+          'Set `auto_bootstrap: false`, and run `nodetool rebuild` after you add the datacenter to the keyspaces.',
         ),
-        about: [datacenter],
-        concerns: waiting,
+        entities: [datacenter],
+        relatedEntities: bootstrapping,
         fixes: () => [
           {
-            title: 'Write auto_bootstrap: false',
+            title: 'Set auto_bootstrap to false',
             safe: false,
-            edits: [...new Map(waiting.map(node => [node.yaml, node])).values()].flatMap(editOf),
+            edits: [...new Map(bootstrapping.map(node => [node.yaml, node])).values()].flatMap(disableAutoBootstrap),
           },
         ],
       }
@@ -59,8 +76,8 @@ export default rule({
   },
 })
 
-function editOf(node: Node) {
-  const written = setting(node, 'auto_bootstrap')
-  if (written.kind === 'known' && written.span) return [{ at: written.span, newText: 'false' }]
+function disableAutoBootstrap(node: Node) {
+  const fact = getSetting(node, 'auto_bootstrap')
+  if (fact.kind === 'known' && fact.span) return [{ span: fact.span, newText: 'false' }]
   return node.yaml?.root ? [appendLines(node.yaml.root.span, 'auto_bootstrap: false')] : []
 }

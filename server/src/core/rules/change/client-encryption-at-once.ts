@@ -1,49 +1,71 @@
-/** Clients and nodes have to change to TLS one after the other. */
-import { clientEncryption } from '../../model/node/encryption.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting } from './change-words.ts'
+/**
+ * Reports client TLS that is turned on or off in one step, without a phase in which nodes accept both kinds of client.
+ */
 
-const keystore = '\n  keystore: /etc/cassandra/keystore.jks\n  keystore_password: example'
-const options = (more: string) => ({
-  'dc1/db3': {
-    client_encryption_options: `\n  enabled: true${more}${keystore}`,
-  },
-})
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getClientEncryption } from '../../model/node/encryption.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/client-encryption-at-once',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'TLS for clients that is switched in one step',
-  why: 'From its restart on a node takes clients with TLS only, or without TLS only: the others lose their connections, node after node.',
-  remedy: 'Write `optional: true` first, which takes both; change the clients; then write `optional: false`.',
+  versions: 'all',
+  title: 'client encryption switched in one step',
+  description:
+    'Reports a node that switches client TLS from off to required, or from required to off. The edit skips the step ' +
+    'in which TLS is optional.',
+  rationale:
+    'If you turn TLS on, each restarted node rejects clients without TLS. If you turn TLS off, each restarted ' +
+    'node rejects clients with TLS. These clients lose their connections, one node after another.',
+  remedy:
+    'First set `enabled: true` and `optional: true` in client_encryption_options, so that nodes accept both kinds ' +
+    'of client. Then switch the clients, and finally set `optional: false`. To turn TLS off, also set `enabled: ' +
+    'false` in that last step.',
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Measured: plain clients after a restart, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () => exampleEdit('1x3', options('\n#          ^^^^ warning[change/client-encryption-at-once]: optional: true')),
-  good: () => exampleEdit('1x3', options('\n  optional: true')),
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+#          ^^^^ warning[change/client-encryption-at-once]: optional: true
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+`,
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  optional: true
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(clientEncryption(node)))
-      const isSwitched = (was === 'off' && is === 'on') || (was === 'on' && is === 'off')
+      const [oldMode, newMode] = [before, after].map(node => knownValue(getClientEncryption(node)))
+      const isSwitched = (oldMode === 'off' && newMode === 'on') || (oldMode === 'on' && newMode === 'off')
       if (!isSwitched) continue
-      const name = 'client_encryption_options.enabled'
+      const settingName = 'client_encryption_options.enabled'
       yield {
-        at: placeOfSetting(after, name),
-        message: sentences(
-          `${nodeFirst(after)} cuts off clients ${is === 'on' ? 'without' : 'with'} TLS from its restart on.`,
-          'Write enabled: true and optional: true first, change the clients, then take the last step.',
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will reject clients ${newMode === 'on' ? 'without' : 'with'} TLS`,
+          'after its restart. First set `enabled: true` and `optional: true` in client_encryption_options.',
+          `Then turn TLS ${newMode === 'on' ? 'on' : 'off'} in the clients. Apply this edit last.`,
         ),
-        about: [settingOf(after, 'client_encryption_options')],
-        concerns: [after],
+        entities: [nodeSettingEntity(after, 'client_encryption_options')],
+        relatedEntities: [after],
       }
     }
   },

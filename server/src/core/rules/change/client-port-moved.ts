@@ -1,44 +1,55 @@
-/** Clients dial the port that they have been told. */
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { placeOfSetting, restoredSetting } from './change-words.ts'
+/** Reports a change of `native_transport_port`, after which clients that use the old port cannot connect. */
 
-const name = 'native_transport_port'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-export default rule({
+const settingName = 'native_transport_port'
+
+export default defineRule({
   id: 'change/client-port-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'another port for clients',
-  why: 'Contact points of clients, firewalls and load balancers have the old port. Drivers that learned the ports of nodes lose each one as it restarts.',
-  remedy: 'Open the new port everywhere and tell the clients both, then restart one node after another.',
+  versions: 'all',
+  title: 'changed client port',
+  description: 'Reports a node whose native_transport_port changes.',
+  rationale:
+    'Clients, firewalls and load balancers still use the old port. When a node restarts, a driver that has ' +
+    'learned the old port loses its connection to that node.',
+  remedy:
+    'Open the new port everywhere and configure the clients for both ports. Then restart the nodes one at a time.',
   sources: ['cassandra.yaml: native_transport_port', 'Measured: restarts of nodes, 3.11.19, 4.1.10 and 5.0.9'],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': { [name]: '9142\n#                      ^^^^ warning[change/client-port-moved]: 9042' },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { [name]: '9042' } }),
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+native_transport_port: 9142
+#                      ^^^^ warning[change/client-port-moved]: 9042
+`,
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+native_transport_port: 9042
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(numberSetting(node, name)))
-      if (was === undefined || is === undefined || was === is) continue
+      const [oldPort, newPort] = [before, after].map(node => knownValue(getNumberSetting(node, settingName)))
+      if (oldPort === undefined || newPort === undefined || oldPort === newPort) continue
       yield {
-        at: placeOfSetting(after, name),
-        message: sentences(
-          `Clients find ${sayNode(after)} at port ${is} instead of ${was} from its restart on.`,
-          'Change their contact points, firewalls and load balancers first.',
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will accept clients on port ${newPort} instead of ${oldPort}`,
+          'after its restart. Update contact points, firewalls and load balancers first.',
         ),
-        about: [settingOf(after, name)],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, name),
+        entities: [nodeSettingEntity(after, settingName)],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, settingName),
       }
     }
   },

@@ -1,47 +1,79 @@
-/** storage_compatibility_mode is a staircase, and every node has to be on a step before the next one. */
-import { textSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, restoredSetting } from './change-words.ts'
+/**
+ * Reports a change of `storage_compatibility_mode` that skips UPGRADING. Every node must reach one mode before any node
+ * moves on to the next.
+ */
 
-const name = 'storage_compatibility_mode'
-const mode = (value: string) => ({ 'dc1/db1': { [name]: value } })
-const release = '#- cassandra: 5.0\n'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
-export default rule({
+const settingName = 'storage_compatibility_mode'
+
+export default defineRule({
   id: 'change/compatibility-at-once',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'compatibility with the old release that ends in one step',
-  why: 'With NONE a node uses what nodes in the old mode do not understand yet. UPGRADING lies between: new formats on disk, old ones between nodes. From the first new table on there is no way back to 4.x.',
-  remedy: 'Write UPGRADING on every node and restart them one after another, then NONE in the same way.',
+  versions: 'all',
+  title: 'storage compatibility mode that skips UPGRADING',
+  description:
+    'Reports a storage_compatibility_mode that changes directly from a mode such as CASSANDRA_4 to NONE. Applies ' +
+    'only to clusters with more than one node.',
+  rationale:
+    'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
+    'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +
+    'nodes. Once a node has written an SSTable in the new format, you cannot roll back to 4.x.',
+  remedy:
+    'Set storage_compatibility_mode to `UPGRADING` on every node and do a rolling restart. Then set it to `NONE` ' +
+    'and do another rolling restart.',
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
-  bad: () =>
-    `${release}${exampleEdit('1x2', mode('NONE\n#                           ^^^^ 💡 warning[change/compatibility-at-once]: UPGRADING'), { before: mode('CASSANDRA_4') })}`,
-  good: () => `${release}${exampleEdit('1x2', mode('UPGRADING'), { before: mode('CASSANDRA_4') })}`,
+  invalid: `
+#- cluster: 1x2
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+#                           ^^^^ 💡 warning[change/compatibility-at-once]: UPGRADING
+`,
+  valid: `
+#- cluster: 1x2
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: UPGRADING
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const was = knownValue(textSetting(before, name))
-      const is = textSetting(after, name)
-      if (is.kind !== 'known' || !is.span || is.value !== 'NONE' || !was?.startsWith('CASSANDRA_')) continue
+      const oldMode = knownValue(getStringSetting(before, settingName))
+      const newMode = getStringSetting(after, settingName)
+      if (newMode.kind !== 'known' || !newMode.span || newMode.value !== 'NONE' || !oldMode?.startsWith('CASSANDRA_'))
+        continue
       yield {
-        at: is.span,
-        message: sentences(
-          `${nodeFirst(after)} uses what nodes in mode ${was} do not understand, from its restart on.`,
-          'Write UPGRADING on every node first; after that there is no way back to the old release.',
+        span: newMode.span,
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will restart in mode NONE`,
+          `and use features that nodes in mode ${oldMode} do not support.`,
+          'Set storage_compatibility_mode to `UPGRADING` on every node first.',
+          'Once a node runs in mode UPGRADING, you cannot roll back to the previous version.',
         ),
-        about: [settingOf(after, name)],
-        concerns: [after],
+        entities: [nodeSettingEntity(after, settingName)],
+        relatedEntities: [after],
         fixes: () => [
-          { title: 'Write UPGRADING', safe: false, edits: [{ at: is.span!, newText: 'UPGRADING' }] },
-          ...restoredSetting(before, after, name),
+          {
+            title: `Set ${settingName} to UPGRADING`,
+            safe: false,
+            edits: [{ span: newMode.span!, newText: 'UPGRADING' }],
+          },
+          ...createSettingRevertFixes(before, after, settingName),
         ],
       }
     }

@@ -1,61 +1,85 @@
-/** A mode that reads less than the node has written. */
-import { sstableGeneration } from '../../catalog/sstable-generation.ts'
-import { textSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
+/**
+ * Reports a change to a `storage_compatibility_mode` that cannot read the SSTables that the node has already written.
+ */
+import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
 import { appendLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, restoredSetting } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
-const name = 'storage_compatibility_mode'
-const release = '#- cassandra: 5.0\n'
-const mode = (value: string) => ({ 'dc1/db1': { [name]: value } })
+const settingName = 'storage_compatibility_mode'
 
-export default rule({
+export default defineRule({
   id: 'change/compatibility-lowered',
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'way back to a mode that cannot read the data',
-  why: 'In mode NONE or UPGRADING 5.0 writes tables that mode CASSANDRA_4 refuses to read. Without a line the mode is CASSANDRA_4: to delete the line is to go back.',
-  remedy: 'Keep the line as it was.',
+  versions: 'all',
+  title: 'storage compatibility mode that cannot read existing SSTables',
+  description:
+    'Reports a storage_compatibility_mode that changes to a mode with an older SSTable format. The node has already ' +
+    'been writing SSTables in a newer format.',
+  rationale:
+    'In mode NONE or UPGRADING, Cassandra 5.0 writes SSTables in a newer format. In mode CASSANDRA_4, the node ' +
+    'cannot read these SSTables and will not start. In 5.0, deleting the setting also selects CASSANDRA_4, ' +
+    'because that mode is the default.',
+  remedy: 'Restore the previous value of storage_compatibility_mode.',
+  errorMessages: ['Detected unreadable sstables …'],
   sources: [
     'Cassandra: StorageCompatibilityMode, BigFormat',
     'Measured: a restart of 5.0.9 in mode CASSANDRA_4 on data of mode NONE',
   ],
-  bad: () =>
-    `${release}${exampleEdit('1x1', mode('CASSANDRA_4\n#                           ^^^^^^^^^^^ 💡 error[change/compatibility-lowered]: NONE'), { before: mode('NONE') })}`,
-  good: () => `${release}${exampleEdit('1x1', mode('NONE'), { before: mode('CASSANDRA_4') })}`,
+  invalid: `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#                           ^^^^^^^^^^^ 💡 error[change/compatibility-lowered]: NONE
+`,
+  valid: `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
-      const { line } = after.release
-      if (before === after || before.release.line !== line) continue
-      const [was, is] = [textSetting(before, name), textSetting(after, name)]
-      if (was.kind !== 'known' || is.kind !== 'known') continue
-      if (sstableGeneration(line, is.value) >= sstableGeneration(line, was.value)) continue
-      const isGone = is.span === undefined
+      const { series } = after.version
+      if (before === after || before.version.series !== series) continue
+      const [oldMode, newMode] = [getStringSetting(before, settingName), getStringSetting(after, settingName)]
+      if (oldMode.kind !== 'known' || newMode.kind !== 'known') continue
+      if (getSstableFormatGeneration(series, newMode.value) >= getSstableFormatGeneration(series, oldMode.value))
+        continue
+      const isUnset = newMode.span === undefined
       yield {
-        at: is.span ?? after.span,
-        message: sentences(
-          `${nodeFirst(after)} refuses to start: in mode ${knownValue(was)} it has written tables`,
-          `that ${isGone ? `${is.value}, the mode without a line,` : `mode ${is.value}`} does not read.`,
-          `Write ${name}: ${was.value} again.`,
+        span: newMode.span ?? after.span,
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will not start.`,
+          `It has written SSTables in mode ${knownValue(oldMode)}`,
+          `that it cannot read in ${isUnset ? 'the default mode' : 'mode'} ${newMode.value}.`,
+          `Restore ${code(`${settingName}: ${oldMode.value}`)}.`,
         ),
-        about: [settingOf(after, name)],
-        concerns: [after],
+        entities: [nodeSettingEntity(after, settingName)],
+        relatedEntities: [after],
         fixes: () =>
-          isGone && after.yaml?.root
+          isUnset && after.yaml?.root
             ? [
                 {
-                  title: `Write ${name}: ${was.value}`,
+                  title: `Set ${settingName} to ${oldMode.value}`,
                   safe: false,
-                  edits: [appendLines(after.yaml.root.span, `${name}: ${was.value}`)],
+                  edits: [appendLines(after.yaml.root.span, `${settingName}: ${oldMode.value}`)],
                 },
               ]
-            : restoredSetting(before, after, name),
+            : createSettingRevertFixes(before, after, settingName),
       }
     }
   },

@@ -1,79 +1,125 @@
-/** A datacenter that a keyspace names from now on answers with nothing until it is rebuilt. */
-import { blockFor, isLocal } from '../../analysis/requests/consistency-level.ts'
-import { type ChangedFactor, changedFactors } from '../../changes/changed-factors.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
-import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports a datacenter that is added to a keyspace's replication. Its replicas return no data until they are rebuilt.
+ */
+import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { listReplicationFactorChanges, type ReplicationFactorChange } from '../../changes/changed-factors.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
+import { defineRule } from '../rule.ts'
 
-const schema = (factors: string) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
-const workload = (level: string) =>
-  `#- foretell.yaml\nworkloads: [{ keyspace: shop, read: ${level}, write: ${level}, clients: [dc1] }]\n`
-
-/** dc2 with three copies beside some in dc1. */
-const comes = (factor: number) => `${schema(`'dc1': ${factor}`)}#- edit\n${schema(`'dc1': ${factor}, 'dc2': 3`)}`
-const mark = `--${' '.repeat(38)}${'^'.repeat(56)}`
-
-export default rule({
+export default defineRule({
   id: 'change/datacenter-added',
   scope: 'change',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'new datacenter in a keyspace before it holds data',
-  why: 'From the statement on, the nodes of the new datacenter are replicas, and they are empty. A level that they can meet by themselves finds nothing there; LOCAL_QUORUM elsewhere never asks them.',
+  versions: 'all',
+  title: 'empty replicas in a datacenter added to a keyspace',
+  description:
+    'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if ' +
+    'clients in other datacenters may miss data. That can happen if the new, empty replicas are enough for the ' +
+    'consistency level of a read.',
+  rationale:
+    'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. A ' +
+    'read that only these replicas answer misses all existing rows. LOCAL_QUORUM reads in other datacenters never ' +
+    'use them.',
   remedy:
-    'In this order: the nodes with `auto_bootstrap: false`, this statement, `nodetool rebuild -- OLD` on each new node, then clients there. Until then clients ask at LOCAL_QUORUM.',
+    'Start the new nodes with `auto_bootstrap: false`, alter the keyspace, and run `nodetool rebuild -- SOURCE_DC` ' +
+    'on each new node. Only then send clients to the new datacenter. Until the rebuild is done, use LOCAL_QUORUM in ' +
+    'the other datacenters.',
   sources: [
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
   ],
-  bad: () => `#- cluster: 2x3\n${workload('THREE')}${comes(3)}${mark} warning[change/datacenter-added]: THREE\n`,
-  alsoBad: () => [
-    `#- cluster: 2x3\n${workload('LOCAL_QUORUM')}${comes(3)}${mark} info[change/datacenter-added]: rebuild -- dc1\n`,
+  invalid: `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: THREE, write: THREE, clients: [dc1] }]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/datacenter-added]: THREE
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/datacenter-added]: rebuild -- dc1
+`,
   ],
-  good: () => `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}#- edit\n#- cluster: 2x3\n`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- edit
+#- cluster: 2x3
+`,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs) {
-      const factors = changedFactors(pair) ?? []
-      const source = sourceOf(pair.before)
+      const rfChanges = listReplicationFactorChanges(pair) ?? []
+      const source = findRebuildSource(pair.before)
       if (source === undefined || pair.after.isSystem) continue
-      for (const factor of factors) {
-        const { datacenter, before, after } = factor
-        if (before > 0 || !cluster.datacenters.some(({ name }) => name === datacenter)) continue
-        const level = levelMetByItAlone(pair.after, factor)
-        const rebuilt = `until \`nodetool rebuild -- ${source}\` has run on each node there`
+      for (const rfChange of rfChanges) {
+        const { datacenter, before: oldRf, after: newRf } = rfChange
+        if (oldRf > 0 || !cluster.datacenters.some(({ name }) => name === datacenter)) continue
+        const level = findLevelMetByNewReplicas(pair.after, rfChange)
+        const keyspace = code(pair.after)
+        const rebuild = code(`nodetool rebuild -- ${source}`)
         yield {
-          at: pair.after.replication.span,
+          span: pair.after.replication.span,
           effect: level === undefined ? 'informs' : 'breaks-later',
-          message: sentences(
+          message:
             level === undefined
-              ? say`${pair.after} gets ${after} [copy|copies] in ${datacenter}, which [is|are] empty ${rebuilt}.`
-              : `${level} of ${pair.after.name} may be answered by ${datacenter} alone, which is empty ${rebuilt}.`,
-            level === undefined ? 'Let clients ask there only then.' : 'Until then let clients ask at LOCAL_QUORUM.',
-          ),
-          about: [pair.after, datacenterNamed(cluster, datacenter)],
+              ? joinSentences(
+                  msg`Keyspace ${keyspace} gets ${newRf} [replica|replicas] in datacenter ${datacenter},`,
+                  `which will have no data until you run ${rebuild} on each node there.`,
+                  `Do not send clients to ${datacenter} before that.`,
+                )
+              : joinSentences(
+                  `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,
+                  `The new replicas in datacenter ${datacenter} are empty, and a read may use only those replicas.`,
+                  `Use LOCAL_QUORUM until you have run ${rebuild} on each node of that datacenter.`,
+                ),
+          entities: [pair.after, datacenterEntity(cluster, datacenter)],
         }
       }
     }
   },
 })
 
-/** Where most copies are already. */
-function sourceOf(keyspace: Keyspace): string | undefined {
-  const replication = placedReplication(keyspace)
+/** Finds the datacenter that already has the most replicas, as the source for `nodetool rebuild`. */
+function findRebuildSource(keyspace: Keyspace): string | undefined {
+  const replication = getRingReplication(keyspace)
   if (replication?.kind !== 'networkTopology') return undefined
-  const held = [...replication.factors].filter(([, { all }]) => all > 0)
-  return held.sort(([a, one], [b, other]) => other.all - one.all || (a < b ? -1 : 1))[0]?.[0]
+  const replicated = [...replication.rfByDatacenter].filter(([, { total }]) => total > 0)
+  return replicated.sort(([nameA, rfA], [nameB, rfB]) => rfB.total - rfA.total || (nameA < nameB ? -1 : 1))[0]?.[0]
 }
 
-/** A level of the keyspace's clients elsewhere that copies of the new datacenter can meet without any other. */
-function levelMetByItAlone(keyspace: Keyspace, { datacenter, after }: ChangedFactor): string | undefined {
-  const replication = placedReplication(keyspace)
+/**
+ * Finds a read consistency level, used by clients in other datacenters, that the replicas of the new datacenter can
+ * meet on their own.
+ */
+function findLevelMetByNewReplicas(
+  keyspace: Keyspace,
+  { datacenter, after: newRf }: ReplicationFactorChange,
+): string | undefined {
+  const replication = getRingReplication(keyspace)
   if (!replication) return undefined
-  const uses = workloadsOf(keyspace).flatMap(({ uses, clients }) =>
+  const uses = getWorkloads(keyspace).flatMap(({ uses, clients }) =>
     clients.flatMap(client =>
       uses.filter(({ kinds }) => kinds.includes('read')).map(({ level }) => ({ level, client })),
     ),
@@ -81,8 +127,8 @@ function levelMetByItAlone(keyspace: Keyspace, { datacenter, after }: ChangedFac
   return uses.find(
     ({ level, client }) =>
       client !== datacenter &&
-      !isLocal(level) &&
+      !isLocalLevel(level) &&
       level !== 'EACH_QUORUM' &&
-      blockFor(level, replication, client) <= after,
+      computeBlockFor(level, replication, client) <= newRf,
   )?.level
 }

@@ -1,72 +1,105 @@
-/** A keyspace that leaves a datacenter while its nodes and clients are still there. */
-import { isLocal } from '../../analysis/requests/consistency-level.ts'
-import { changedFactors } from '../../changes/changed-factors.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
-import { workloadsOf } from '../../model/keyspace/workload.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { restored } from './change-words.ts'
+/**
+ * Reports a datacenter that is removed from a keyspace's replication while its nodes, and possibly its clients, remain.
+ */
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { getWorkloads } from '../../model/keyspace/workload.ts'
+import { defineRule } from '../rule.ts'
+import { createRevertFixes } from './change-messages.ts'
 
-const schema = (factors: string) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
-const workload = (clients: string, mark = '') =>
-  [
-    '#- foretell.yaml',
-    `workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [${clients}] }]`,
-    mark,
-  ].join('\n')
-const before = (clients: string, mark = '') =>
-  `#- cluster: 2x3\n${workload(clients, mark)}${schema("'dc1': 3, 'dc2': 3")}`
-const neverMet = `#${' '.repeat(35)}${'^'.repeat(12)} error[consistency/level-never-met]\n`
-const statement = '--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡'
-
-export default rule({
+export default defineRule({
   id: 'change/datacenter-dropped',
   scope: 'change',
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'datacenter without copies while its nodes remain',
-  why: 'From the statement on no node there is a replica: LOCAL_ONE and LOCAL_QUORUM of its clients fail at once, and the other levels go over the links between datacenters.',
+  versions: 'all',
+  title: 'datacenter removed from a keyspace while its nodes remain',
+  description:
+    'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
+    'if clients in that datacenter use a local consistency level, according to foretell.yaml.',
+  rationale:
+    'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
+    'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
-    'In this order: clients away, `nodetool repair --full` for what they wrote last, this statement, `nodetool decommission` on each node.',
+    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the other datacenter has ' +
+    'their latest writes. Then alter the keyspace. If you are removing the old datacenter, run `nodetool ' +
+    'decommission` on each of its nodes as the last step.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
-  bad: () => `${before('dc1')}#- edit\n${schema("'dc1': 3")}${statement} warning[change/datacenter-dropped]: dc2\n`,
-  alsoBad: () => [
-    `${before('dc1, dc2', neverMet)}#- edit\n${schema("'dc1': 3")}${statement} error[change/datacenter-dropped]: LOCAL_QUORUM\n`,
+  invalid: `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/datacenter-dropped]: dc2
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2] }]
+#                                   ^^^^^^^^^^^^ error[consistency/level-never-met]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/datacenter-dropped]: LOCAL_QUORUM
+`,
   ],
-  good: () => `#- cluster: 1x3\n${schema("'dc1': 3")}#- edit\n${schema("'dc1': 3")}`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs)
-      for (const { datacenter, after } of changedFactors(pair) ?? []) {
-        const there = cluster.datacenters.find(({ name }) => name === datacenter)
-        if (after > 0 || !there) continue
-        const level = localLevelThere(pair.after, datacenter) ?? localLevelThere(pair.before, datacenter)
+      for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
+        const remainingDatacenter = cluster.datacenters.find(({ name }) => name === datacenter)
+        if (newRf > 0 || !remainingDatacenter) continue
+        const level = findLocalClientLevel(pair.after, datacenter) ?? findLocalClientLevel(pair.before, datacenter)
         yield {
-          at: pair.after.replication.span,
+          span: pair.after.replication.span,
           effect: level === undefined ? 'breaks-later' : 'never-works',
           message:
             level === undefined
-              ? sentences(
-                  say`${pair.after} has no copy in ${datacenter} any more, and its nodes run on.`,
-                  'Move clients away before, and decommission the nodes after it, one by one.',
+              ? joinSentences(
+                  `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter},`,
+                  'but that datacenter still has nodes.',
+                  'Before this change, move its clients away and run a full repair.',
+                  'If you are removing the datacenter, decommission its nodes one at a time afterward.',
                 )
-              : sentences(
-                  `Clients of ${pair.after.name} in ${datacenter} ask at ${level}, and no copy is left there:`,
-                  'each of their requests fails. Move them to another datacenter first.',
+              : joinSentences(
+                  `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,
+                  'because no replica is left there. Move the clients to another datacenter first.',
                 ),
-          about: [pair.after, datacenterNamed(cluster, datacenter)],
-          fixes: () => restored(pair.after.replication.span, pair.before.replication.span),
+          entities: [pair.after, datacenterEntity(cluster, datacenter)],
+          fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
         }
       }
   },
 })
 
-/** Of declared clients only. */
-function localLevelThere(keyspace: Keyspace, datacenter: string): string | undefined {
-  return workloadsOf(keyspace)
-    .filter(({ declared, clients }) => declared && clients.includes(datacenter))
+/** Finds a local consistency level that clients in the datacenter use. Only workloads from foretell.yaml count. */
+function findLocalClientLevel(keyspace: Keyspace, datacenter: string): string | undefined {
+  return getWorkloads(keyspace)
+    .filter(({ config, clients }) => config && clients.includes(datacenter))
     .flatMap(({ uses }) => uses)
-    .find(({ level }) => isLocal(level))?.level
+    .find(({ level }) => isLocalLevel(level))?.level
 }

@@ -1,47 +1,58 @@
-/** Nodes hold silent ones for dead sooner. */
-import { convictionSeconds } from '../../analysis/failure/failure-detection.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
+/** Reports a lowered `phi_convict_threshold`, which makes a node mark unresponsive nodes down sooner. */
+import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-const name = 'phi_convict_threshold'
+const settingName = 'phi_convict_threshold'
 
-export default rule({
+export default defineRule({
   id: 'change/detection-faster',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'nodes that are held for dead sooner',
-  why: 'A lower phi_convict_threshold shortens the silence after which others mark a node down. Short losses of a link then take a whole datacenter down and up again.',
-  remedy: 'Keep 12 where datacenters are far apart.',
+  versions: 'all',
+  title: 'lowered failure detection threshold',
+  description: 'Reports a node in a multi-node cluster whose phi_convict_threshold is lowered.',
+  rationale:
+    'With a lower phi_convict_threshold, a node marks an unresponsive node down sooner. A short interruption of a ' +
+    'link can then cause a whole datacenter to be marked down and up again.',
+  remedy: 'Keep phi_convict_threshold at 12 if the datacenters are far apart.',
   sources: ['Cassandra: FailureDetector', 'cassandra.yaml: phi_convict_threshold'],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': { [name]: '6\n#                      ^ info[change/detection-faster]: 13.8 s' },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { [name]: '8' } }),
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+phi_convict_threshold: 6
+#                      ^ info[change/detection-faster]: 13.8 s
+`,
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+phi_convict_threshold: 8
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(numberSetting(node, name)))
-      if (was === undefined || is === undefined || is >= was) continue
-      const seconds = (phi: number) => `${trimNumber(convictionSeconds(phi))} s`
+      const [oldPhi, newPhi] = [before, after].map(node => knownValue(getNumberSetting(node, settingName)))
+      if (oldPhi === undefined || newPhi === undefined || newPhi >= oldPhi) continue
+      const formatDelay = (phi: number) => `${formatDecimal(computeConvictionSeconds(phi))} s`
       yield {
-        at: placeOfSetting(after, name),
-        message: sentences(
-          `${nodeFirst(after)} marks others down after ${seconds(is)} of silence instead of ${seconds(was)}.`,
-          'A short loss of a link between datacenters may be enough.',
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will mark other nodes down`,
+          `after ${formatDelay(newPhi)} without a heartbeat, instead of ${formatDelay(oldPhi)}.`,
+          'A short interruption of a link between datacenters may be enough for it to mark the remote nodes down.',
         ),
-        about: [settingOf(after, name)],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, name),
+        entities: [nodeSettingEntity(after, settingName)],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, settingName),
       }
     }
   },

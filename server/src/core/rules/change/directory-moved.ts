@@ -1,78 +1,95 @@
-/** A node finds its files where its settings say, and nowhere else. */
-import type { Pair } from '../../changes/pair-up.ts'
+/** Reports a changed data, commit log or hints directory. The node no longer finds the files in the old directory. */
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { setting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { withoutEnding } from '../../text/text-ends.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { trimEndChars } from '../../strings/trim.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-const directory = (path: string) => ({ 'dc1/db3': { commitlog_directory: path } })
-
-export default rule({
+export default defineRule({
   id: 'change/directory-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'directory of data, commit log or hints that is another one',
-  why: 'Without its data directory a node starts as a new, empty one. Rows that only the old commit log holds are lost after anything but a clean stop, and hints in the old directory are never sent.',
+  versions: 'all',
+  title: 'changed data, commit log or hints directory',
+  description:
+    'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
+    'hints_directory.',
+  rationale:
+    'A node that does not find its data counts as a new node. It will not start if another running node knows the ' +
+    "node's address. If no running node knows the address, the node can start empty. Writes that are only in the " +
+    'old commit log are lost unless the node was shut down cleanly. Hints in the old directory are never ' +
+    'delivered.',
   remedy:
-    'Run `nodetool drain`, stop the node, move the files to the new directory, then start it; one node at a time.',
+    'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
+    'node.',
+  errorMessages: ['A node with address … already exists, cancelling join'],
   sources: [
     'cassandra.yaml: data_file_directories, commitlog_directory, hints_directory',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      directory('/mnt/log\n#                    ^^^^^^^^ 💡 warning[change/directory-moved]: commitlog'),
-      {
-        before: directory('/var/lib/cassandra/commitlog'),
-      },
-    ),
-  good: () =>
-    exampleEdit(
-      '1x3',
-      { 'dc1/db3': { data_file_directories: '[/srv/a, /srv/b]' } },
-      { before: { 'dc1/db3': { data_file_directories: '[/srv/a]' } } },
-    ),
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+commitlog_directory: /var/lib/cassandra/commitlog
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+commitlog_directory: /mnt/log
+#                    ^^^^^^^^ 💡 warning[change/directory-moved]: commitlog
+`,
+  valid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+data_file_directories: [/srv/a]
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+data_file_directories: [/srv/a, /srv/b]
+`,
   *check({ nodes }) {
     for (const pair of nodes)
-      for (const name of Object.keys(effects)) {
-        const left = directoriesLeft(pair, name)
-        if (left.length === 0) continue
+      for (const name of Object.keys(consequences)) {
+        const abandoned = listAbandonedDirectories(pair, name)
+        if (abandoned.length === 0) continue
         yield {
-          at: placeOfSetting(pair.after, name),
-          message: sentences(
-            say`${nodeFirst(pair.after)} no longer looks into ${left} (${name}): ${effects[name]!}.`,
-            'Run `nodetool drain`, stop it, move the files, then start it.',
+          span: getSettingSpan(pair.after, name),
+          message: joinSentences(
+            msg`${describeNodeCapitalized(pair.after)} will no longer use ${abandoned} (${name}).`,
+            consequences[name],
+            'Run `nodetool drain` and stop the node.',
+            'Move the contents of the old directory to the new directory, and then start the node.',
           ),
-          about: [settingOf(pair.after, name)],
-          concerns: [pair.after],
-          fixes: () => restoredSetting(pair.before, pair.after, name),
+          entities: [nodeSettingEntity(pair.after, name)],
+          relatedEntities: [pair.after],
+          fixes: () => createSettingRevertFixes(pair.before, pair.after, name),
         }
       }
   },
 })
 
-const effects: Readonly<Record<string, string>> = {
-  data_file_directories: 'unless its data are moved it starts empty, as a new node',
-  commitlog_directory: 'after anything but a clean stop, what only the old commit log holds is lost',
-  hints_directory: 'hints that it keeps for others there are never sent',
+const consequences: Readonly<Record<string, string>> = {
+  data_file_directories: joinSentences(
+    'The data there will be missing. A node with no data at all counts as a new node,',
+    'and will not start while a peer that knows its address is up.',
+  ),
+  commitlog_directory: 'Writes that are only in the old commit log will be lost unless the shutdown is clean.',
+  hints_directory: 'The hints stored there will never be delivered.',
 }
 
-/** Directories that both revisions state, without those that are still looked into. */
-function directoriesLeft({ before, after }: Pair<Node>, name: string): readonly string[] {
-  const [was, is] = [setting(before, name), setting(after, name)]
-  if (was.kind !== 'known' || is.kind !== 'known') return []
-  const now = new Set([is.value].flat().map(plain))
-  return [was.value]
+/**
+ * Lists the directories of the old revision that the new revision no longer uses. Empty unless the setting is known in
+ * both.
+ */
+function listAbandonedDirectories({ before, after }: BeforeAfter<Node>, name: string): readonly string[] {
+  const [oldFact, newFact] = [getSetting(before, name), getSetting(after, name)]
+  if (oldFact.kind !== 'known' || newFact.kind !== 'known') return []
+  const newPaths = new Set([newFact.value].flat().map(normalizePath))
+  return [oldFact.value]
     .flat()
-    .map(plain)
-    .filter(path => !now.has(path))
+    .map(normalizePath)
+    .filter(path => !newPaths.has(path))
 }
 
-const plain = (path: unknown) => withoutEnding(String(path), '/')
+const normalizePath = (path: unknown) => trimEndChars(String(path), '/')

@@ -1,93 +1,148 @@
-/** During a rolling restart nodes of both kinds have to talk to each other. */
-import { isCertainlyBefore } from '../../catalog/release.ts'
-import { fallsBackFromTls, internodeEncryption } from '../../model/node/encryption.ts'
+/**
+ * Reports a change of internode encryption that prevents restarted nodes from connecting to the remaining nodes during
+ * a rolling restart.
+ */
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getInternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, setting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting } from './change-words.ts'
+import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-const keystore = '\n  keystore: /etc/cassandra/keystore.jks\n  keystore_password: example'
-const options = (words: string, mark = '') => `\n  internode_encryption: ${words}${mark}${keystore}\n  optional: true`
-const both = (value: string) => ({
-  'dc1/db1': { server_encryption_options: value },
-  'dc1/db2': { server_encryption_options: value },
-})
-const mark = '\n#                       ^^^ warning[change/encryption-at-once]'
-const mode = 'server_encryption_options.internode_encryption'
+const settingName = 'server_encryption_options.internode_encryption'
 
-export default rule({
+export default defineRule({
   id: 'change/encryption-at-once',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'encryption between nodes that is switched in one step',
-  why: 'A node that was restarted with encryption dials its peers by TLS, and those that were not restarted yet do not take it: it finds no peer and refuses to start. Before 5.0 `optional: true` helps only the side that accepts a connection; from 5.0 on a node that has it dials again without TLS.',
+  versions: 'all',
+  title: 'internode encryption switched in one step',
+  description:
+    'Reports a change of internode encryption that breaks a rolling restart. Restarted nodes and nodes with the old ' +
+    'settings cannot connect to each other.',
+  rationale:
+    'A node that restarts with encryption connects to its peers with TLS, and peers that still run with the old ' +
+    'settings reject the connection. The node finds no peer and will not start. Before 5.0, `optional: true` ' +
+    'affects only incoming connections. In 5.0 and later, a node with that setting also retries outgoing ' +
+    'connections without TLS.',
   remedy:
-    'From 4.0 on three rolling restarts: keystores with `internode_encryption: none`; then `all` with `optional: true`; then `optional: false`. Back in the reverse order. 3.11 needs a planned stop of all nodes, or a new datacenter.',
+    'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +
+    '`internode_encryption: none`. Second, set `internode_encryption: all` and `optional: true`. Third, set ' +
+    '`optional: false`. Reverse the order to turn encryption off. In 3.11, plan a shutdown of the whole cluster.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: OutboundConnectionSettings',
     'cassandra.yaml: server_encryption_options',
     'Measured: a rolling restart of two nodes of 4.1.10 and 5.0.9',
   ],
-  yieldsTo: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
-  bad: () => exampleEdit('1x2', both(options('all', mark)), { given: '#- foretell.yaml\ncassandra: "4.1"\n' }),
-  good: () => exampleEdit('1x2', both(options('all')), { before: both(options('none')) }),
+  supersededBy: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x2
+#- foretell.yaml
+cassandra: "4.1"
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[change/encryption-at-once]
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+#- dc1/db2/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[change/encryption-at-once]
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+`,
+  valid: `
+#- cluster: 1x2
+#- dc1/*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: none
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+#- edit
+#- dc1/*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [speechOf(before), speechOf(after)]
-      if (!was || !is || (understands(was, is) && understands(is, was))) continue
-      const isOld = isCertainlyBefore(after.release, '4.0')
+      const [oldTls, newTls] = [getTlsSupport(before), getTlsSupport(after)]
+      if (!oldTls || !newTls || (canAccept(oldTls, newTls) && canAccept(newTls, oldTls))) continue
+      const isBeforeVersion4 = isCertainlyBefore(after.version, '4.0')
       yield {
-        at: placeOfSetting(after, mode),
-        message: sentences(
-          `${nodeFirst(after)} ${is.dialsTls ? 'dials its peers by TLS' : 'dials its peers without TLS'} after its restart,`,
-          'and those that were not restarted yet refuse that: it finds no peer and does not start.',
-          isOld
-            ? 'This release has no way between: stop all nodes for it, or move to a new datacenter.'
-            : sentences(
-                'Take three rolling restarts: keystores with internode_encryption: none, then all with optional: true,',
-                `then optional: false${is.dialsTls ? '' : '; here in the reverse order'}.`,
-              ),
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will not start during a rolling restart.`,
+          `It will connect ${newTls.initiatesTls ? 'with' : 'without'} TLS,`,
+          'and nodes that still run with the old settings will reject the connection.',
+          isBeforeVersion4
+            ? 'Before 4.0 there is no rolling procedure, so stop all nodes for this change.'
+            : describeRollout(newTls),
         ),
-        about: [settingOf(after, 'server_encryption_options')],
-        concerns: [after],
+        entities: [nodeSettingEntity(after, 'server_encryption_options')],
+        relatedEntities: [after],
       }
     }
   },
 })
 
-/** How a node talks to others, and what it takes from them. */
-interface Speech {
-  readonly dialsTls: boolean
-  readonly dialsPlain: boolean
-  readonly takesTls: boolean
-  readonly takesPlain: boolean
+function describeRollout({ initiatesTls }: TlsSupport): string {
+  return initiatesTls
+    ? joinSentences(
+        'Use three steps, with a rolling restart after each step.',
+        'First add the keystores and keep `internode_encryption: none`.',
+        'Second, set `internode_encryption: all` and `optional: true`. Third, set `optional: false`.',
+      )
+    : joinSentences(
+        'Use three steps, with a rolling restart after each step. First set `optional: true`.',
+        'Second, set `internode_encryption: none`. Third, set `optional: false`.',
+      )
 }
 
-const understands = (listener: Speech, caller: Speech) =>
-  (caller.dialsTls && listener.takesTls) || (caller.dialsPlain && listener.takesPlain)
+/** The kinds of internode connection that a node initiates and accepts. */
+interface TlsSupport {
+  readonly initiatesTls: boolean
+  readonly initiatesPlaintext: boolean
+  readonly acceptsTls: boolean
+  readonly acceptsPlaintext: boolean
+}
 
-function speechOf(node: Node): Speech | undefined {
-  const encryption = internodeEncryption(node)
+const canAccept = (server: TlsSupport, client: TlsSupport) =>
+  (client.initiatesTls && server.acceptsTls) || (client.initiatesPlaintext && server.acceptsPlaintext)
+
+function getTlsSupport(node: Node): TlsSupport | undefined {
+  const encryption = getInternodeEncryption(node)
   if (encryption.kind !== 'known') return undefined
-  const dialsTls = encryption.value !== 'none'
-  if (isCertainlyBefore(node.release, '4.0'))
-    return { dialsTls, dialsPlain: !dialsTls, takesTls: dialsTls, takesPlain: !dialsTls }
-  const optional = knownValue(booleanSetting(node, 'server_encryption_options.optional'))
-  const keystore = setting(node, 'server_encryption_options.keystore')
-  // With a keystore of its own a node without encryption takes both, unless it is told not to.
-  const hasStores = keystore.kind === 'known' && keystore.span !== undefined
+  const initiatesTls = encryption.value !== 'none'
+  if (isCertainlyBefore(node.version, '4.0'))
+    return {
+      initiatesTls,
+      initiatesPlaintext: !initiatesTls,
+      acceptsTls: initiatesTls,
+      acceptsPlaintext: !initiatesTls,
+    }
+  const optional = knownValue(getBooleanSetting(node, 'server_encryption_options.optional'))
+  const keystore = getSetting(node, 'server_encryption_options.keystore')
+  // A node without encryption accepts both kinds if it has a configured keystore, unless `optional` is false.
+  const hasKeystore = keystore.kind === 'known' && keystore.span !== undefined
   return {
-    dialsTls,
-    dialsPlain: !dialsTls || (optional === true && fallsBackFromTls(node)),
-    takesTls: dialsTls || (hasStores && optional !== false),
-    takesPlain: !dialsTls || optional === true,
+    initiatesTls,
+    initiatesPlaintext: !initiatesTls || (optional === true && supportsTlsFallback(node)),
+    acceptsTls: initiatesTls || (hasKeystore && optional !== false),
+    acceptsPlaintext: !initiatesTls || optional === true,
   }
 }

@@ -1,47 +1,60 @@
-/** Hints are kept for a shorter time: repairs are owed earlier. */
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
+/** Reports a lowered `max_hint_window`, after which shorter outages need a repair. */
 
-const name = 'max_hint_window'
+import { formatDuration } from '../../format/duration.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-export default rule({
+const settingName = 'max_hint_window'
+
+export default defineRule({
   id: 'change/hint-window-lowered',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'hints that are kept for a shorter time',
-  why: 'A node that is down for longer than max_hint_window misses writes until it is repaired.',
+  title: 'shortened hint window',
+  description: 'Reports a node whose max_hint_window is lowered.',
+  rationale:
+    'A node that is down for longer than max_hint_window misses writes until it is repaired. With a shorter window, ' +
+    'shorter outages need a repair.',
   remedy:
-    'Repair nodes after shorter outages than before, or keep the longer window. `nodetool setmaxhintwindow` changes it without a restart.',
+    'Repair nodes after any outage that is longer than the new window, or keep the longer window. `nodetool ' +
+    'setmaxhintwindow` changes the window without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
-  yieldsTo: [{ rule: 'hints/outlived-by-outage', sharing: 'setting' }],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': { [name]: '30m\n#                ^^^ info[change/hint-window-lowered]: 3 h' },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { [name]: '180m' } }),
+  supersededBy: [{ rule: 'hints/outlived-by-outage', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+max_hint_window: 30m
+#                ^^^ info[change/hint-window-lowered]: 3 h
+`,
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+max_hint_window: 180m
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(numberSetting(node, name)))
-      if (was === undefined || is === undefined || is >= was) continue
+      const [oldWindow, newWindow] = [before, after].map(node => knownValue(getNumberSetting(node, settingName)))
+      if (oldWindow === undefined || newWindow === undefined || newWindow >= oldWindow) continue
       yield {
-        at: placeOfSetting(after, name),
-        message: sentences(
-          `${nodeFirst(after)} keeps hints for ${sayMillis(is)} instead of ${sayMillis(was)}:`,
-          'nodes that were down for longer have to be repaired.',
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will store hints for ${formatDuration(newWindow)}`,
+          `instead of ${formatDuration(oldWindow)}.`,
+          'A node that is down for longer than the new window will need a repair.',
         ),
-        about: [settingOf(after, name)],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, name),
+        entities: [nodeSettingEntity(after, settingName)],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, settingName),
       }
     }
   },

@@ -1,68 +1,83 @@
-/** A node that has joined keeps what it took then, whatever its files ask for. */
-import { takingUpOf } from '../../catalog/taking-effect.ts'
-import type { Pair } from '../../changes/pair-up.ts'
-import { savedStateConflicts } from '../../changes/saved-state.ts'
-import { settingChanges } from '../../changes/setting-changes.ts'
+/** Reports an edit that has no effect because the node keeps the values that it saved when it joined the cluster. */
+import { getSettingActivation } from '../../catalog/setting-activation.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { findSavedStateConflicts } from '../../changes/saved-state.ts'
+import { listSettingChanges } from '../../changes/setting-changes.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { claimedDatacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterOfPlace, settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-/** Taken away once a datacenter is built, as it should be. */
-const quietly: ReadonlySet<string> = new Set(['auto_bootstrap'])
+/** Not reported, because `auto_bootstrap` is meant to be removed once a datacenter is built. */
+const exemptSettings: ReadonlySet<string> = new Set(['auto_bootstrap'])
 
-export default rule({
+export default defineRule({
   id: 'change/ignored-edit',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'edit that a node which has joined never takes up',
-  why: 'Tokens are taken when a node joins, and saved. initial_token and allocate_tokens_for_… say something to new nodes only; 6.0 keeps the registered datacenter, rack and number of tokens, too.',
-  remedy: 'Leave the line for nodes that join later, or take it back. To change a node, let it leave and join anew.',
+  versions: 'all',
+  title: 'edit with no effect on an existing node',
+  description:
+    'Reports an edit of a value that a node uses only when it first joins the cluster, such as initial_token.',
+  rationale:
+    'A node chooses its tokens when it joins, and saves them. initial_token and the allocate_tokens_for_… settings ' +
+    'affect only new nodes. Cassandra 6.0 also keeps the datacenter, rack and number of tokens that the node ' +
+    'registered with.',
+  remedy:
+    'Keep the edit if it is meant for nodes that join later, or revert it. To change an existing node, decommission ' +
+    'it and add it again as a new node.',
   sources: [
     'Cassandra: StorageService (Using saved tokens)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': {
-        allocate_tokens_for_local_replication_factor:
-          '3\n#                                             ^ info[change/ignored-edit]: keeps its tokens',
-      },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { auto_bootstrap: 'true' } }),
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ info[change/ignored-edit]: will keep its tokens
+`,
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+auto_bootstrap: true
+`,
   *check({ nodes }) {
     for (const pair of nodes) {
-      yield* registeredFacts(pair)
-      for (const { name, after, side } of settingChanges(pair)) {
-        if (side === 'before' || after === undefined || quietly.has(name)) continue
-        if (takingUpOf(pair.after.release.line, name).when !== 'ignored') continue
+      yield* checkRegisteredState(pair)
+      for (const { name, after, side } of listSettingChanges(pair)) {
+        if (side === 'before' || after === undefined || exemptSettings.has(name)) continue
+        if (getSettingActivation(pair.after.version.series, name).when !== 'ignored') continue
         yield {
-          at: placeOfSetting(pair.after, name),
-          message: `${nodeFirst(pair.after)} keeps its tokens: ${name} is for nodes that have yet to join.`,
-          about: [settingOf(pair.after, name)],
-          concerns: [pair.after, datacenterOfPlace(pair.after)],
+          span: getSettingSpan(pair.after, name),
+          message: joinSentences(
+            `${describeNodeCapitalized(pair.after)} will keep its tokens, so this edit has no effect on it.`,
+            `${name} affects only nodes that have not joined the cluster yet.`,
+          ),
+          entities: [nodeSettingEntity(pair.after, name)],
+          relatedEntities: [pair.after, claimedDatacenterEntity(pair.after)],
         }
       }
     }
   },
 })
 
-function* registeredFacts(pair: Pair<Node>) {
-  for (const { fact, saved, written, answer, at } of savedStateConflicts(pair)) {
-    if (answer !== 'keeps') continue
-    const what = fact === 'num_tokens' ? `${saved} tokens` : `${fact} ${saved}`
+function* checkRegisteredState(pair: BeforeAfter<Node>) {
+  for (const { fact, saved, configured, reaction, span } of findSavedStateConflicts(pair)) {
+    if (reaction !== 'keeps') continue
+    const savedText = fact === 'num_tokens' ? `${saved} tokens` : `${fact} ${saved}`
     yield {
-      at: at ?? pair.after.span,
-      message: sentences(
-        `${nodeFirst(pair.after)} keeps ${what}: what it registered when it joined counts, not ${written}.`,
-        'To change it, let it leave and join anew.',
+      span: span ?? pair.after.span,
+      message: joinSentences(
+        `${describeNodeCapitalized(pair.after)} will keep the ${savedText} that it registered when it joined,`,
+        `and will ignore the new value ${code(configured)}.`,
+        'To apply the change, decommission the node and add it again as a new node.',
       ),
-      about: [settingOf(pair.after, fact)],
-      concerns: [pair.after, datacenterOfPlace(pair.after)],
+      entities: [nodeSettingEntity(pair.after, fact)],
+      relatedEntities: [pair.after, claimedDatacenterEntity(pair.after)],
     }
   }
 }

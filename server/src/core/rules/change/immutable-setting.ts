@@ -1,121 +1,136 @@
-/** What a node saved when it joined cannot be edited: it is compared at each start. */
-import type { Pair } from '../../changes/pair-up.ts'
-import { type SavedStateConflict, savedStateConflicts } from '../../changes/saved-state.ts'
+/** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterOfPlace, rackOfPlace, settingOf, type Thing } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { nodeFirst, restored } from './change-words.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { createRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/immutable-setting',
   scope: 'change',
   effects: ['refuses', 'loses-data'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'edit of what a node has saved for good',
-  why: sentences(
-    'A node saves the name of its cluster, its partitioner, the number of its tokens, its datacenter and its rack when',
-    'it joins, and compares them at each start. It refuses to start when the files say something else; 5.0 with another',
-    'partitioner skips all of its tables and joins as an empty node.',
-  ),
-  remedy: sentences(
-    'Write the old value again. To change it for real, take the nodes out one by one and let them join anew, or add a',
-    'new datacenter that has the new value.',
-  ),
+  versions: 'all',
+  title: 'changed setting that is fixed once a node has joined',
+  description:
+    'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +
+    'After the change, the node will not start, or will start without its data.',
+  rationale:
+    'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins, and checks ' +
+    'them at every start. It will not start if the configuration differs. The exception is a different ' +
+    'partitioner in Cassandra 5.0. In that case, the node skips all its SSTables and acts as a new, empty node.',
+  remedy:
+    'Restore the old value. To change the number of tokens, datacenter or rack, decommission the nodes one at a ' +
+    'time and add them again as new nodes, or add a new datacenter with the new value. This does not work for ' +
+    'cluster_name or partitioner, because nodes with different values do not gossip with each other.',
+  errorMessages: [
+    'Saved cluster name … != configured name …',
+    'Cannot change the number of tokens from … to …',
+    "Cannot start node if snitch's data center (…) differs from previous data center (…)",
+    "Cannot start node if snitch's rack (…) differs from previous rack (…)",
+    'Cannot open …; partitioner … does not match system partitioner …',
+  ],
   sources: [
     'Cassandra: SystemKeyspace.checkHealth (Saved cluster name)',
     'Cassandra: StorageService (Cannot change the number of tokens)',
     'Cassandra: StartupChecks (Cannot start node if snitch)',
     'Measured: restarts of nodes with data, 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      {},
-      {
-        files:
-          '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=row7\n#    ^^^^ 💡 error[change/immutable-setting]: r3\n',
-      },
-    ),
-  alsoBad: () => [
-    exampleEdit('1x1', {
-      'dc1/db1': {
-        partitioner:
-          'RandomPartitioner\n#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: starts empty',
-      },
-    }),
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=row7
+#    ^^^^ 💡 error[change/immutable-setting]: r3
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+partitioner: RandomPartitioner
+#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: without its data
+`,
   ],
-  good: () => exampleEdit('1x3', { 'dc1/db3': { partitioner: 'Murmur3Partitioner' } }),
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+partitioner: Murmur3Partitioner
+`,
   *check({ nodes }) {
-    for (const pair of nodes) yield* reportsOf(pair)
+    for (const pair of nodes) yield* checkSavedState(pair)
   },
-  checkTemplateEdit: reportsOf,
+  checkTemplateEdit: checkSavedState,
 })
 
-function* reportsOf(pair: Pair<Node>): Iterable<Report> {
-  for (const conflict of savedStateConflicts(pair)) {
-    if (conflict.answer !== 'refuses' && conflict.answer !== 'starts-empty') continue
-    // One line that moves both datacenter and rack is one fault.
-    if (conflict.fact === 'rack' && isSaidWithDatacenter(pair, conflict)) continue
+function* checkSavedState(pair: BeforeAfter<Node>): Iterable<Violation> {
+  for (const conflict of findSavedStateConflicts(pair)) {
+    if (conflict.reaction !== 'refuses' && conflict.reaction !== 'starts-empty') continue
+    // A single line that changes both the datacenter and the rack is reported once.
+    if (conflict.fact === 'rack' && sharesSpanWithDatacenter(pair, conflict)) continue
     yield {
-      at: conflict.at ?? pair.after.span,
-      effect: conflict.answer === 'refuses' ? 'refuses' : 'loses-data',
-      message: wordsOf(pair.after, conflict),
-      about: [thingOf(pair.after, conflict)],
-      concerns: [pair.after],
-      fixes: () => fixesOf(pair.after, conflict),
+      span: conflict.span ?? pair.after.span,
+      effect: conflict.reaction === 'refuses' ? 'refuses' : 'loses-data',
+      message: describeConflict(pair.after, conflict),
+      entities: [getConflictEntity(pair.after, conflict)],
+      relatedEntities: [pair.after],
+      fixes: () => createFixes(pair.after, conflict),
     }
   }
 }
 
-function isSaidWithDatacenter(pair: Pair<Node>, rack: SavedStateConflict): boolean {
-  return savedStateConflicts(pair).some(
-    ({ fact, at }) => fact === 'datacenter' && at?.file === rack.at?.file && at?.start === rack.at?.start,
+function sharesSpanWithDatacenter(pair: BeforeAfter<Node>, rackConflict: SavedStateConflict): boolean {
+  return findSavedStateConflicts(pair).some(
+    ({ fact, span }) =>
+      fact === 'datacenter' && span?.file === rackConflict.span?.file && span?.start === rackConflict.span?.start,
   )
 }
 
-function thingOf(node: Node, { fact }: SavedStateConflict): Thing {
-  if (fact === 'datacenter') return datacenterOfPlace(node)
-  return fact === 'rack' ? rackOfPlace(node) : settingOf(node, fact)
+function getConflictEntity(node: Node, { fact }: SavedStateConflict): Entity {
+  if (fact === 'datacenter') return claimedDatacenterEntity(node)
+  return fact === 'rack' ? claimedRackEntity(node) : nodeSettingEntity(node, fact)
 }
 
-function wordsOf(node: Node, { fact, saved, written, at, answer }: SavedStateConflict): string {
-  const refuses = `${nodeFirst(node)} refuses to start`
+function describeConflict(node: Node, { fact, saved, configured, span, reaction }: SavedStateConflict): string {
+  const subject = describeNodeCapitalized(node)
+  const restore = `Restore ${code(saved)}.`
+  const describeStartupFailure = (property: string) =>
+    `${subject} will not start because its ${property} changed from ${code(saved)} to ${code(configured)}.`
   switch (fact) {
     case 'cluster_name':
-      return sentences(
-        `${refuses}: its data are of cluster "${saved}", not "${written}".`,
-        `A cluster keeps its name: write ${saved} again.`,
-      )
+      return joinSentences(describeStartupFailure('cluster name'), restore)
     case 'partitioner':
-      return answer === 'refuses'
-        ? `${refuses}: its data are placed by ${saved}, not ${written}. Write ${saved} again.`
-        : sentences(
-            `${nodeFirst(node)} starts empty: it skips every table that ${saved} has placed, and joins as a new node.`,
-            `Write ${saved} again.`,
+      return reaction === 'refuses'
+        ? joinSentences(describeStartupFailure(fact), restore)
+        : joinSentences(
+            `${subject} will start without its data, as a new node, because its partitioner changed.`,
+            `It will skip every SSTable that was written with ${saved}.`,
+            restore,
           )
     case 'num_tokens':
-      return sentences(
-        at
-          ? `${refuses}: it has ${saved} tokens, and num_tokens says ${written}.`
-          : `${refuses}: it has ${saved} tokens, and without num_tokens it is to have ${written}.`,
-        `Write num_tokens: ${saved}; another number is for nodes that join anew.`,
+      return joinSentences(
+        `${subject} will not start because it has ${saved} ${saved === '1' ? 'token' : 'tokens'},`,
+        span ? `but num_tokens is ${configured}.` : `but num_tokens is not set and defaults to ${configured}.`,
+        `Set ${code(`num_tokens: ${saved}`)}. Only new nodes can use a different number.`,
       )
     case 'datacenter':
     case 'rack':
-      return sentences(
-        `${refuses}: its data say ${fact} ${saved}, its files ${written}.`,
-        `Write ${saved} again; to move it, decommission it and let it join anew.`,
+      return joinSentences(
+        describeStartupFailure(fact),
+        restore,
+        'To move the node, decommission it and add it again as a new node.',
       )
   }
 }
 
-function fixesOf(node: Node, { fact, saved, at, wasAt }: SavedStateConflict): readonly Fix[] {
-  if (at) return restored(at, wasAt)
+function createFixes(node: Node, { fact, saved, span, previousSpan }: SavedStateConflict): readonly Fix[] {
+  if (span) return createRevertFixes(span, previousSpan)
   if (fact !== 'num_tokens' || !node.yaml?.root) return []
   const line = `num_tokens: ${saved}`
-  return [{ title: `Write ${line}`, safe: false, edits: [appendLines(node.yaml.root.span, line)] }]
+  return [{ title: `Set num_tokens to ${saved}`, safe: false, edits: [appendLines(node.yaml.root.span, line)] }]
 }

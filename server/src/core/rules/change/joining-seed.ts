@@ -1,48 +1,82 @@
-/** A node that is its own seed copies nothing when it joins. */
-import { rewriteLists, seedMap, seedNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/** Reports a new node that is in its own seed list, and therefore joins without streaming its data. */
 
-const newNode = (seeds: string) =>
-  exampleCluster('1x4', { 'dc1/db4': { seeds } }, '#- dc1/db4/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n')
-const before = '#- cluster: 1x4\n#- removed: dc1/db4\n#- edit\n'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatSeedAddress, getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/joining-seed',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'new node that is a seed of its own',
-  why: 'A node in its own seed list takes itself for one of the first: it joins without a bootstrap, owns its ranges at once and answers reads of them with nothing.',
-  remedy: 'Leave it out of its own list until it has joined; then every node may name it.',
+  versions: 'all',
+  title: 'new node in its own seed list',
+  description: 'Reports a node that is added to an existing datacenter and lists itself as a seed.',
+  rationale:
+    'A node in its own seed list does not bootstrap. It owns its token ranges immediately, and answers reads for ' +
+    'them without having the data.',
+  remedy: 'Remove the node from its own seed list until it has joined. After that, any node can list it as a seed.',
+  errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node'],
   sources: ['Cassandra: StorageService.shouldBootstrap', 'Cassandra: DatabaseDescriptor.getSeeds'],
-  bad: () =>
-    `${before}${newNode('"10.20.1.11,10.20.1.14"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/joining-seed]: db4')}`,
-  good: () => `${before}${newNode('"10.20.1.11,10.20.1.12"')}`,
+  invalid: `
+#- cluster: 1x4
+#- removed: dc1/db4
+#- edit
+#- cluster: 1x4
+#- dc1/db4/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.14"
+#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/joining-seed]: db4
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+`,
+  valid: `
+#- cluster: 1x4
+#- removed: dc1/db4
+#- edit
+#- cluster: 1x4
+#- dc1/db4/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+`,
   *check({ before: cluster, after, added }) {
-    const settled = new Set(cluster.datacenters.map(({ name }) => name as string))
+    const existingDatacenters = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {
       const datacenter = knownValue(node.location.datacenter)
-      const list = seedMap(after).listOf.get(node)
-      if (!list || !seedNodes(list).has(node) || datacenter === undefined || !settled.has(datacenter)) continue
-      if (knownValue(booleanSetting(node, 'auto_bootstrap')) === false || node.seeds.kind !== 'known') continue
+      const seedList = getResolvedSeedMap(after).editableLists.get(node)
+      if (
+        !seedList ||
+        !getSeedNodes(seedList).has(node) ||
+        datacenter === undefined ||
+        !existingDatacenters.has(datacenter)
+      )
+        continue
+      if (knownValue(getBooleanSetting(node, 'auto_bootstrap')) === false || node.seeds.kind !== 'known') continue
       yield {
-        at: node.seeds.span ?? node.span,
-        message: sentences(
-          `${node.name} is in its own seed list: it joins without copying its data, and answers reads with nothing.`,
-          'Take it out of its list until it has joined.',
+        span: node.seeds.span ?? node.span,
+        message: joinSentences(
+          `Node ${node.name} is in its own seed list, so it will join without bootstrapping.`,
+          'It will answer reads without having the data. Remove it from its seed list until it has joined.',
         ),
-        about: [settingOf(node, 'seed_provider')],
-        concerns: [node],
+        entities: [nodeSettingEntity(node, 'seed_provider')],
+        relatedEntities: [node],
         fixes: () => {
-          const own = seedTextOf(node)
-          const edits = node.yamlIsShared ? [] : rewriteLists([node], all => all.filter(address => address !== own))
-          return edits.length > 0 ? [{ title: `Take ${own} out`, safe: false, edits }] : []
+          const ownAddress = formatSeedAddress(node)
+          const edits = node.yamlIsShared
+            ? []
+            : rewriteSeedLists([node], addresses => addresses.filter(address => address !== ownAddress))
+          return edits.length > 0 ? [{ title: `Remove ${ownAddress} from the seed list`, safe: false, edits }] : []
         },
       }
     }

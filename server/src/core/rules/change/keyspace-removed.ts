@@ -1,36 +1,53 @@
-/** A keyspace does not leave a cluster with the file that made it. */
-import { sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
+/** Reports a keyspace that is removed from the files, which does not drop it from the cluster. */
+import { code, joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
 
-const schema = (name: string) =>
-  `#- ${name}.cql\nCREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n`
-
-const mark = '--              ^^^^^ info[change/keyspace-removed]: audit\n'
-
-export default rule({
+export default defineRule({
   id: 'change/keyspace-removed',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'keyspace that no file makes any more',
-  why: 'Nothing happens in the cluster: the keyspace and its data stay, and nobody who reads the files knows of them.',
-  remedy: 'Run `DROP KEYSPACE` where it is to go, or leave the statement where it is.',
+  versions: 'all',
+  title: 'keyspace removed from the files',
+  description: 'Reports a keyspace that the files defined before the edit and no longer define.',
+  rationale:
+    'Deleting a CREATE KEYSPACE statement from the files changes nothing in the cluster. The keyspace and its data ' +
+    'remain, but readers of the files no longer know about them.',
+  remedy:
+    'Run `DROP KEYSPACE` if you want to delete the keyspace and its data. Otherwise, keep its definition in the ' +
+    'files.',
   sources: ['Cassandra: DropKeyspaceStatement'],
-  bad: () => `#- cluster: 1x3\n${schema('shop')}${schema('audit')}${mark}#- edit\n#- removed: audit.cql\n`,
-  good: () =>
-    `#- cluster: 1x3\n${schema('shop')}#- edit\n#- removed: shop.cql\n#- schema/all.cql\n${schema('shop').replace(/^.*\n/, '')}`,
+  invalid: `
+#- cluster: 1x3
+#- shop.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- audit.cql
+CREATE KEYSPACE audit WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--              ^^^^^ info[change/keyspace-removed]: audit
+#- edit
+#- removed: audit.cql
+`,
+  valid: `
+#- cluster: 1x3
+#- shop.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- removed: shop.cql
+#- schema/all.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check({ after, keyspaces }) {
     for (const keyspace of keyspaces.removed) {
       if (keyspace.isSystem) continue
       yield {
-        at: keyspace.nameSpan,
-        message: sentences(
-          `${keyspace.name} is gone from the files, and stays in the cluster with its data.`,
-          'DROP KEYSPACE removes it, if that is meant.',
+        span: keyspace.nameSpan,
+        message: joinSentences(
+          `Keyspace ${code(keyspace)} is no longer defined in the files.`,
+          'If this edit adds `DROP KEYSPACE`, running that statement will delete the keyspace with all its data.',
+          'Otherwise, the keyspace stays in the cluster.',
         ),
-        about: [after],
-        concerns: [keyspace],
+        entities: [after],
+        relatedEntities: [keyspace],
       }
     }
   },

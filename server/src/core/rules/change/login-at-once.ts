@@ -1,50 +1,64 @@
-/** A login that is demanded from one restart to the next. */
-import { classSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
+/**
+ * Reports an edit that enables authentication, so that each node rejects clients without credentials once it restarts.
+ */
 
-const open = 'AllowAllAuthenticator'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getClassSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-export default rule({
+const allowAllAuthenticator = 'AllowAllAuthenticator'
+
+export default defineRule({
   id: 'change/login-at-once',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'login that clients have to know from one restart to the next',
-  why: 'Each node asks for a login from its restart on, and refuses clients that send none. A login is read from system_auth: while its replicas are down, nobody gets in.',
+  versions: 'all',
+  title: 'authentication enabled in one step',
+  description: 'Reports a node whose authenticator changes from AllowAllAuthenticator to another class.',
+  rationale:
+    'After its restart, each node rejects clients that send no credentials. Logins are checked against keyspace ' +
+    '`system_auth`, so they fail while its replicas are down.',
   remedy:
-    'In this order: system_auth replicated in every datacenter and repaired; clients that send a login, which AllowAllAuthenticator ignores; then the authenticator, node after node; the authorizer last.',
+    'First replicate `system_auth` to every datacenter and repair it. Enable the authenticator on one node that ' +
+    'no client uses, and create the roles there. Configure all clients with credentials. Nodes that still use ' +
+    'AllowAllAuthenticator ignore the credentials. Then enable the authenticator on the other nodes, one at a ' +
+    'time. Enable the authorizer last.',
   sources: [
     'Cassandra: PasswordAuthenticator',
     'Measured: clients without a password after a restart, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': {
-        authenticator:
-          'PasswordAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ warning[change/login-at-once]: system_auth',
-      },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { authenticator: open } }),
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#              ^^^^^^^^^^^^^^^^^^^^^ warning[change/login-at-once]: system_auth
+`,
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: AllowAllAuthenticator
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(classSetting(node, 'authenticator')))
-      if (was !== open || is === undefined || is === open) continue
+      const [oldClass, newClass] = [before, after].map(node => knownValue(getClassSetting(node, 'authenticator')))
+      if (oldClass !== allowAllAuthenticator || newClass === undefined || newClass === allowAllAuthenticator) continue
       yield {
-        at: placeOfSetting(after, 'authenticator'),
-        message: sentences(
-          `${nodeFirst(after)} refuses clients without a login from its restart on.`,
-          'Replicate system_auth to every datacenter and repair it, and let all clients send a login first.',
+        span: getSettingSpan(after, 'authenticator'),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will reject clients without credentials after its restart.`,
+          'First replicate keyspace `system_auth` to every datacenter and repair it.',
+          'Then create the roles on one node that no client uses, and configure all clients with credentials.',
         ),
-        about: [settingOf(after, 'authenticator')],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, 'authenticator'),
+        entities: [nodeSettingEntity(after, 'authenticator')],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, 'authenticator'),
       }
     }
   },

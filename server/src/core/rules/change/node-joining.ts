@@ -1,46 +1,80 @@
-/** Nodes that come take over data from the others, one at a time. */
-import { booleanSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports nodes that are added to an existing datacenter. They take over data from the other nodes and must join one at
+ * a time.
+ */
 
-const mark = '\n#^^^^^^^^^^^^^^^^^ info[change/node-joining]: cleanup'
+import type { ChangedCluster } from '../../changes/comparison.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { describeRackRejection, isOperatorManaged } from './operator-scaling.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/node-joining',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'node that has yet to join',
-  why: 'A new node copies its part of the data while it joins, and 3.11 to 5.0 refuse a second one meanwhile. The others keep what they no longer own until a cleanup.',
+  versions: 'all',
+  title: 'new node in an existing datacenter',
+  description: 'Reports nodes that are added to an existing datacenter and do not set `auto_bootstrap: false`.',
+  rationale:
+    'A new node streams its share of the data while it bootstraps. In 3.11 to 5.0, another new node will not ' +
+    'start until that bootstrap has finished. The existing nodes keep the data that they no longer own until a ' +
+    'cleanup.',
   remedy:
-    'Start new nodes one after another. When all have joined, run `nodetool cleanup` on the others of the datacenter.',
+    'Start the new nodes one at a time. After all of them have joined, run `nodetool cleanup` on the other nodes of ' +
+    'the datacenter. K8ssandra and cass-operator start the nodes themselves, and by default also run the cleanup.',
+  errorMessages: ['Other bootstrapping/leaving/moving nodes detected'],
   sources: [
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
     'Apache Cassandra documentation: adding nodes (nodetool cleanup)',
   ],
-  bad: () =>
-    `#- cluster: 1x4\n#- removed: dc1/db4\n#- edit\n${exampleCluster('1x4', { 'dc1/db4': { cluster_name: `prod${mark}` } })}`,
-  good: () => '#- cluster: 1x4\n#- edit\n#- cluster: 1x4\n',
-  *check({ before, after, added }) {
+  invalid: `
+#- cluster: 1x4
+#- removed: dc1/db4
+#- edit
+#- cluster: 1x4
+#- dc1/db4/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[change/node-joining]: cleanup
+`,
+  valid: `
+#- cluster: 1x4
+#- edit
+#- cluster: 1x4
+`,
+  *check(change) {
+    const { before, after, added } = change
     for (const datacenter of after.datacenters) {
       if (!before.datacenters.some(({ name }) => name === datacenter.name)) continue
-      const coming = datacenter.nodes.filter(
-        node => added.includes(node) && knownValue(booleanSetting(node, 'auto_bootstrap')) !== false,
+      const joining = datacenter.nodes.filter(
+        node => added.includes(node) && knownValue(getBooleanSetting(node, 'auto_bootstrap')) !== false,
       )
-      if (coming.length === 0) continue
+      if (joining.length === 0) continue
       yield {
-        at: coming[0]!.span,
-        message: sentences(
-          say`${coming} [takes|take] over a part of the data of ${datacenter} while [it joins|they join].`,
-          coming.length > 1 && 'Start them one after another.',
-          say`Then run \`nodetool cleanup\` on the others there.`,
-        ),
-        about: [datacenter],
-        concerns: coming,
+        span: joining[0]!.span,
+        message: describeJoin(change, datacenter.name, joining),
+        entities: [datacenter],
+        relatedEntities: joining,
       }
     }
   },
 })
+
+function describeJoin(change: ChangedCluster, datacenter: string, joining: readonly Node[]): string {
+  const rejection = describeRackRejection(change, datacenter)
+  if (rejection !== undefined) return joinSentences(msg`[Node|Nodes] ${joining} will not be added.`, rejection)
+  const takeover = msg`[Node|Nodes] ${joining} will join datacenter ${datacenter} and take over part of its data.`
+  if (joining.every(isOperatorManaged))
+    return joinSentences(
+      takeover,
+      'The Kubernetes operator starts new nodes itself, and by default runs a cleanup afterward.',
+    )
+  return joinSentences(
+    takeover,
+    joining.length > 1 && 'Start them one at a time.',
+    'Afterward, run `nodetool cleanup` on the other nodes of the datacenter.',
+  )
+}

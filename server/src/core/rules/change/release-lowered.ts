@@ -1,68 +1,86 @@
-/** A release reads the tables of older ones, and not those of newer ones. */
-import { sstableGeneration } from '../../catalog/sstable-generation.ts'
-import { releaseChanges } from '../../changes/release-changes.ts'
+/** Reports a downgrade of Cassandra. A version can read older SSTable formats, but not newer ones. */
+import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
+import { listVersionChanges } from '../../changes/version-changes.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
-import { textSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const runs = (line: string) => `#- foretell.yaml\ncassandra: "${line}"\n`
-
-export default rule({
+export default defineRule({
   id: 'change/release-lowered',
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'way back to an older release',
-  why: 'A node refuses to start when its data were written in a newer format: 4.x writes what 3.11 cannot read, and so does 5.0, unless storage_compatibility_mode is CASSANDRA_4.',
-  remedy: 'Stay on the newer release, or restore a backup that was made before the upgrade.',
+  versions: 'all',
+  title: 'downgrade to an older Cassandra version',
+  description:
+    'Reports nodes whose Cassandra version is lowered. The finding is an error if the older version cannot read the ' +
+    'SSTables that the nodes have written.',
+  rationale:
+    'A node will not start if its SSTables have a newer format than it can read. Cassandra 3.11 cannot read the ' +
+    'SSTables of any later version. Cassandra 4.x can read the SSTables of 5.0 only if they were written with ' +
+    '`storage_compatibility_mode: CASSANDRA_4`.',
+  remedy: 'Stay on the newer version, or restore a backup from before the upgrade.',
+  errorMessages: ['Detected unreadable sstables …'],
   sources: [
     'Cassandra: BigFormat, StorageCompatibilityMode',
     'Measured: 3.11.19 on data of 4.1.10, and 4.1.10 on data of 5.0.9 in both modes',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x1',
-      { 'dc1/db1': {} },
-      {
-        before: { 'dc1/db1': { storage_compatibility_mode: 'NONE' } },
-        given: runs('5.0'),
-        files: `${runs('4.1')}#^^^^^^^^^^^^^^^ error[change/release-lowered]: newer\n`,
-      },
-    ),
-  alsoBad: () => [
-    exampleEdit(
-      '1x1',
-      {},
-      { given: runs('5.0'), files: `${runs('4.1')}#^^^^^^^^^^^^^^^ warning[change/release-lowered]: 4.1 read\n` },
-    ),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+#- foretell.yaml
+cassandra: "5.0"
+#- edit
+#- dc1/db1/cassandra.yaml (patch, without storage_compatibility_mode)
+#- foretell.yaml
+cassandra: "4.1"
+#^^^^^^^^^^^^^^^ error[change/release-lowered]: newer
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- foretell.yaml
+cassandra: "5.0"
+#- edit
+#- foretell.yaml
+cassandra: "4.1"
+#^^^^^^^^^^^^^^^ warning[change/release-lowered]: 4.1 can read
+`,
   ],
-  good: () => exampleEdit('1x1', {}, { given: runs('4.1'), files: runs('5.0') }),
+  valid: `
+#- cluster: 1x1
+#- foretell.yaml
+cassandra: "4.1"
+#- edit
+#- foretell.yaml
+cassandra: "5.0"
+`,
   *check(change) {
-    for (const { before, after, isLowered, nodes, at } of releaseChanges(change)) {
-      if (!isLowered) continue
-      const isUnreadable = nodes.some(pair => generationOf(pair.after) < generationOf(pair.before))
+    for (const { before, after, isDowngrade, nodes, span } of listVersionChanges(change)) {
+      if (!isDowngrade) continue
+      const isUnreadable = nodes.some(pair => getFormatGeneration(pair.after) < getFormatGeneration(pair.before))
       yield {
-        at,
+        span,
         effect: isUnreadable ? 'refuses' : 'breaks-later',
         message: isUnreadable
-          ? sentences(
-              `Nodes refuse to start: ${before} has written data in a newer format than ${after} reads.`,
-              'Stay on it, or restore a backup from before the upgrade.',
+          ? joinSentences(
+              `Nodes will not start on Cassandra ${after}, because ${before} has written SSTables in a newer format.`,
+              `Stay on ${before}, or restore a backup from before the upgrade.`,
             )
-          : sentences(
-              `Nodes of ${after} read what ${before} has written so far.`,
-              'Go back one node after another, and change no schema until all are back.',
+          : joinSentences(
+              `This edit downgrades Cassandra from ${before} to ${after}.`,
+              `Version ${after} can read the SSTables written so far.`,
+              'Downgrade one node at a time, and do not change the schema until all nodes are done.',
             ),
-        about: [change.after],
-        concerns: nodes.map(pair => pair.after),
+        entities: [change.after],
+        relatedEntities: nodes.map(pair => pair.after),
       }
     }
   },
 })
 
-const generationOf = (node: Node) =>
-  sstableGeneration(node.release.line, knownValue(textSetting(node, 'storage_compatibility_mode')))
+const getFormatGeneration = (node: Node) =>
+  getSstableFormatGeneration(node.version.series, knownValue(getStringSetting(node, 'storage_compatibility_mode')))

@@ -1,38 +1,52 @@
-/** An upgrade that goes too far in one step. */
-import { stopOnTheWay } from '../../catalog/upgrade-path.ts'
-import { releaseChanges } from '../../changes/release-changes.ts'
-import { sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
+/** Reports an upgrade that skips a required intermediate version of Cassandra. */
+import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
+import { listVersionChanges } from '../../changes/version-changes.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
 
-const runs = (line: string) => `#- foretell.yaml\ncassandra: "${line}"\n`
-const node = '#- cluster: 1x2\n'
-
-export default rule({
+export default defineRule({
   id: 'change/release-skipped',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'upgrade that skips a release which must lie between',
-  why: 'While nodes are upgraded one after another, old and new ones have to talk to each other. 5.0 speaks only to 4.0 and later: the first upgraded node would find no cluster.',
-  remedy: 'Upgrade all nodes to the release between, then go on.',
+  versions: 'all',
+  title: 'upgrade that skips a required version',
+  description: 'Reports a multi-node cluster that is upgraded from Cassandra 3.x directly to 5.0 or later.',
+  rationale:
+    'During a rolling upgrade, old and new nodes must communicate with each other. Cassandra 5.0 communicates only ' +
+    'with 4.0 and later, so the first upgraded node would not find the cluster.',
+  remedy: 'Upgrade all nodes to the intermediate version first, and then to the target version.',
   sources: ['Cassandra: MessagingService.accept_messaging', 'Apache Cassandra NEWS: upgrading'],
-  bad: () =>
-    `${node}${runs('3.11')}#- edit\n${runs('5.0')}#^^^^^^^^^^^^^^^ warning[change/release-skipped]: 4.1 first\n`,
-  good: () => `${node}${runs('4.1')}#- edit\n${runs('5.0')}`,
+  invalid: `
+#- cluster: 1x2
+#- foretell.yaml
+cassandra: "3.11"
+#- edit
+#- foretell.yaml
+cassandra: "5.0"
+#^^^^^^^^^^^^^^^ warning[change/release-skipped]: 4.1 first
+`,
+  valid: `
+#- cluster: 1x2
+#- foretell.yaml
+cassandra: "4.1"
+#- edit
+#- foretell.yaml
+cassandra: "5.0"
+`,
   *check(change) {
     if (change.before.nodes.length < 2) return
-    for (const { before, after, nodes, at } of releaseChanges(change)) {
-      const between = stopOnTheWay(before, after)
-      if (between === undefined) continue
+    for (const { before, after, nodes, span } of listVersionChanges(change)) {
+      const intermediate = findIntermediateSeries(before, after)
+      if (intermediate === undefined) continue
       yield {
-        at,
-        message: sentences(
-          `Nodes of ${before} and ${after} do not talk to each other: the first upgraded one finds no cluster.`,
-          `Upgrade all nodes to ${between} first.`,
+        span,
+        message: joinSentences(
+          `Cassandra ${before} and ${after} cannot communicate, so the first upgraded node will not find the cluster.`,
+          `Upgrade all nodes to ${intermediate} first.`,
         ),
-        about: [change.after],
-        concerns: nodes.map(pair => pair.after),
+        entities: [change.after],
+        relatedEntities: nodes.map(pair => pair.after),
       }
     }
   },

@@ -1,48 +1,62 @@
-/** A node that has joined cannot replace another one any more. */
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
+/**
+ * Reports `cassandra.replace_address` on a node that has already joined the cluster and cannot replace another node.
+ */
+
+import { code, joinSentences } from '../../format/message-template.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNodeCapitalized } from './change-messages.ts'
 
-const property = 'cassandra.replace_address'
-const flag = `#- dc1/db3/jvm-server.options\n-D${property}`
+const propertyName = 'cassandra.replace_address'
 
-export default rule({
+export default defineRule({
   id: 'change/replace-flag-left',
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'replace_address on a node that has joined',
-  why: 'The property is for the first start of an empty node. One that has data refuses to start with it.',
-  remedy: 'Remove the line, or write replace_address_first_boot, which later starts ignore.',
+  versions: 'all',
+  title: 'replace_address on an existing node',
+  description:
+    'Reports `-Dcassandra.replace_address` in the JVM options of a node that has already joined the cluster. Checks ' +
+    'only nodes that the edit changes.',
+  rationale:
+    'This property is only for the first start of an empty replacement node. A node that has already joined the ' +
+    'cluster will not start with it.',
+  remedy:
+    'Remove the option, or use `-Dcassandra.replace_address_first_boot`, which is ignored after the node has ' +
+    'joined.',
+  errorMessages: ['Cannot replace address with a node that is already bootstrapped'],
   sources: [
     'Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      {},
-      {
-        files: `${flag}=10.20.1.19\n#${'^'.repeat(37)} 💡 error[change/replace-flag-left]: db3\n`,
-      },
-    ),
-  good: () => exampleEdit('1x3', {}, { files: `${flag}_first_boot=10.20.1.19\n` }),
+  invalid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address=10.20.1.19
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/replace-flag-left]: db3
+`,
+  valid: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address_first_boot=10.20.1.19
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
-      const found = before === after ? undefined : jvmFacts(after).properties.get(property)
-      if (!found || found.value === '' || found.placeholder) continue
+      const property = before === after ? undefined : getJvmFacts(after).properties.get(propertyName)
+      if (!property || property.value === '' || property.placeholder) continue
       yield {
-        at: found.span,
-        message: sentences(
-          `${nodeFirst(after)} refuses to start: it has joined already, and cannot replace ${found.value}.`,
-          'Remove the line.',
+        span: property.span,
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will not start,`,
+          `because it has already joined the cluster and cannot replace ${property.value}.`,
+          `Remove ${code(`-D${propertyName}`)}.`,
         ),
-        about: [after],
-        fixes: () => [{ title: 'Remove the line', safe: false, edits: [deleteLines(found.span)] }],
+        entities: [after],
+        fixes: () => [{ title: 'Remove the line', safe: false, edits: [deleteLines(property.span)] }],
       }
     }
   },

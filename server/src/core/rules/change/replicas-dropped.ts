@@ -1,45 +1,70 @@
-/** Fewer copies: what they tolerate is less at once, their disk space is free after a cleanup. */
-import { quorumOf } from '../../analysis/requests/consistency-level.ts'
-import { changedFactors } from '../../changes/changed-factors.ts'
-import { sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { restored } from './change-words.ts'
+/**
+ * Reports a lowered replication factor. Fault tolerance drops immediately, but disk space is only freed by a cleanup.
+ */
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
+import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { defineRule } from '../rule.ts'
+import { createRevertFixes } from './change-messages.ts'
 
-const schema = (factor: number) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factor}};\n`
-
-const mark = `--${' '.repeat(38)}${'^'.repeat(46)}`
-
-export default rule({
+export default defineRule({
   id: 'change/replicas-dropped',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'fewer copies of a keyspace',
-  why: 'With a lower factor fewer lost nodes are survived from that moment on. The nodes that are no replicas any more keep the data until a cleanup.',
+  versions: 'all',
+  title: 'lowered replication factor',
+  description: 'Reports a keyspace whose replication factor in a datacenter is lowered but stays above zero.',
+  rationale:
+    'With a lower replication factor, the keyspace immediately tolerates fewer node failures. Nodes that are no ' +
+    'longer replicas keep the data on disk until a cleanup.',
   remedy:
-    'Lower it only where the fewer copies are enough, then run `nodetool cleanup` for the keyspace on each node of the datacenter.',
+    'Lower the replication factor only if the remaining replicas are enough. Run a full repair first, because some ' +
+    'writes may exist only on the replicas that are dropped. After the change, run `nodetool cleanup` for the ' +
+    'keyspace on each node of the datacenter.',
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
-  bad: () => `#- cluster: 1x5\n${schema(5)}#- edit\n${schema(3)}${mark} 💡 info[change/replicas-dropped]: cleanup\n`,
-  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
+  invalid: `
+#- cluster: 1x5
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 5};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[change/replicas-dropped]: cleanup
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check({ keyspaces }) {
     for (const pair of keyspaces.pairs) {
-      const lowered = changedFactors(pair)?.filter(({ before, after }) => 0 < after && after < before) ?? []
-      for (const { datacenter, before, after } of lowered) {
-        const survived = (factor: number) => factor - quorumOf(factor)
+      const lowered =
+        listReplicationFactorChanges(pair)?.filter(({ before: oldRf, after: newRf }) => 0 < newRf && newRf < oldRf) ??
+        []
+      for (const { datacenter, before: oldRf, after: newRf } of lowered) {
+        const getTolerance = (rf: number) => rf - computeQuorum(rf)
         yield {
-          at: pair.after.replication.span,
-          message: sentences(
-            `${pair.after.name} keeps ${count(after, 'copy', 'copies')} in ${datacenter}, not ${before}.`,
-            survived(after) < survived(before) &&
-              `A quorum there survives ${count(survived(after), 'lost copy', 'lost copies')} instead of ${survived(before)}.`,
-            `Run \`nodetool cleanup ${pair.after.name}\` on each node there to free the disks.`,
+          span: pair.after.replication.span,
+          message: joinSentences(
+            `Keyspace ${code(pair.after)} goes from RF ${oldRf} to RF ${newRf} in datacenter ${datacenter}.`,
+            getTolerance(newRf) < getTolerance(oldRf) &&
+              `A quorum there will tolerate ${pluralize(getTolerance(newRf), 'replica')} down ` +
+                `instead of ${getTolerance(oldRf)}.`,
+            'Run a full repair before this change, so that the remaining replicas have every write.',
+            `Afterward, run ${code(`nodetool cleanup ${pair.after.name}`)} on each node there to free disk space.`,
           ),
-          about: [pair.after],
-          cause: `${pair.after.name} ${before} ${after}`,
-          fixes: () => restored(pair.after.replication.span, pair.before.replication.span),
+          entities: [pair.after],
+          cause: `${pair.after.name} ${oldRf} ${newRf}`,
+          fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
         }
       }
     }

@@ -1,94 +1,126 @@
-/** Copies that a cluster counts on before they hold anything: nothing streams by itself. */
-import { quorumOf } from '../../analysis/requests/consistency-level.ts'
-import { changedFactors } from '../../changes/changed-factors.ts'
+/**
+ * Reports a change of replication factor, strategy or rack that creates empty replicas. Cassandra uses the new replicas
+ * immediately, but does not stream data to them.
+ */
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
+import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { movedData } from '../../changes/moved-data.ts'
-import type { Pair } from '../../changes/pair-up.ts'
-import { savedStateConflicts } from '../../changes/saved-state.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { type Report, rule } from '../rule.ts'
-import { restored } from './change-words.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { computeMovedData } from '../../changes/moved-data.ts'
+import { findSavedStateConflicts } from '../../changes/saved-state.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { createRevertFixes } from './change-messages.ts'
 
-const schema = (factor: number) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factor}};\n`
-
-const mark = `--${' '.repeat(38)}${'^'.repeat(46)}`
-
-export default rule({
+export default defineRule({
   id: 'change/replicas-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'copies that hold nothing until a repair',
-  why: 'Another factor, strategy or rack changes at once which nodes are asked, and copies no data. Until a full repair the new replicas answer as if rows had never been written; where they are as many as a quorum, even a quorum finds nothing.',
+  versions: 'all',
+  title: 'new replicas that are empty until a repair',
+  description:
+    'Reports an edit that assigns token ranges to nodes that do not have their data. The cause is a higher ' +
+    'replication factor, another replication strategy, or a rack change. A rack change has this effect only if ' +
+    'the startup check of the rack is disabled.',
+  rationale:
+    'A change of replication or rack immediately affects which nodes are replicas, but it streams no data. Until ' +
+    'a full repair, the new replicas answer as if the existing rows had never been written. If there are enough ' +
+    'new replicas to form a quorum, even quorum reads can miss data.',
   remedy:
-    'Raise a factor by one, run `nodetool repair --full` for the keyspace on every node of the datacenter, then raise it again.',
+    'Raise the replication factor by 1, run `nodetool repair --full` for the keyspace on every node of the ' +
+    'datacenter, and only then raise it again.',
+  errorMessages: ['When increasing replication factor you need to run a full (-full) repair to distribute the data'],
   sources: [
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: altering a keyspace (run a full repair after increasing the replication factor)',
   ],
-  bad: () => `#- cluster: 1x3\n${schema(2)}#- edit\n${schema(3)}${mark} 💡 warning[change/replicas-moved]: 2 → 3\n`,
-  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3).replace("'dc1': 3", "'dc1': '3'")}`,
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/replicas-moved]: 2 → 3
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': '3'};
+`,
   *check(change) {
     for (const pair of change.keyspaces.pairs) {
-      const message = messageOf(pair, change)
+      const message = describeReplicationChange(pair, change)
       if (message === undefined) continue
       yield {
-        at: pair.after.replication.span,
+        span: pair.after.replication.span,
         message,
-        about: [pair.after],
-        fixes: () => restored(pair.after.replication.span, pair.before.replication.span),
+        entities: [pair.after],
+        fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
       }
     }
-    yield* movedRacks(change)
+    yield* checkRackChanges(change)
   },
 })
 
-function messageOf(pair: Pair<Keyspace>, change: ChangedCluster): string | undefined {
+function describeReplicationChange(pair: BeforeAfter<Keyspace>, change: ChangedCluster): string | undefined {
   const { name } = pair.after
   const kinds = [pair.before, pair.after].map(({ replication }) => replication.kind)
-  const moved = movedData(change).find(({ keyspace }) => keyspace === name)
+  const moved = computeMovedData(change).find(({ keyspace }) => keyspace === name)
   if (!moved || moved.copies === 0) return undefined
-  const repair = `\`nodetool repair --full ${name}\``
+  const repairCommand = `\`nodetool repair --full ${name}\``
   if (kinds[0] !== kinds[1])
-    return sentences(
-      `${name} is placed by another strategy, so that ranges belong to nodes which hold nothing of them.`,
-      `Reads may miss data until ${repair} has run on every node.`,
+    return joinSentences(
+      `Keyspace ${code(name)} changes its replication strategy,`,
+      'so token ranges will move to nodes that do not have their data.',
+      `Reads may miss data until you have run ${repairCommand} on every node.`,
     )
-  const raised = changedFactors(pair)?.filter(({ before, after }) => before > 0 && after > before) ?? []
+  const raised =
+    listReplicationFactorChanges(pair)?.filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf) ?? []
   if (raised.length === 0) return undefined
-  const factors = list(raised.map(({ datacenter, before, after }) => `${datacenter}: ${before} → ${after}`))
-  const isQuorumEmpty = raised.some(({ before, after }) => after - before >= quorumOf(after))
-  return sentences(
-    say`${name} counts on more copies (${factors}), and the new ones are empty`,
-    say`until ${repair} has run on each node of ${raised.map(({ datacenter }) => datacenter)}.`,
-    isQuorumEmpty
-      ? 'Until then even a quorum may find nothing: raise the factor by one at a time.'
-      : 'Until then reads at ONE may miss data.',
+  const rfChanges = formatList(
+    raised.map(({ datacenter, before: oldRf, after: newRf }) => `${datacenter}: ${oldRf} → ${newRf}`),
+  )
+  const canQuorumBeEmpty = raised.some(({ before: oldRf, after: newRf }) => newRf - oldRf >= computeQuorum(newRf))
+  return joinSentences(
+    `Keyspace ${code(name)} gets a higher replication factor (${rfChanges}).`,
+    `The new replicas will be empty until you have run ${repairCommand}`,
+    msg`on each node of [datacenter|datacenters] ${raised.map(({ datacenter }) => datacenter)}.`,
+    canQuorumBeEmpty
+      ? 'Until then, even quorum reads may miss data, so raise the replication factor by 1 at a time.'
+      : 'Until then, reads at ONE may miss data.',
   )
 }
 
-/** Nodes that start in another rack all the same. */
-function* movedRacks(change: ChangedCluster): Iterable<Report> {
-  const moved = movedData(change).flatMap(({ keyspace, copies }) => (copies === 0 ? [] : [keyspace]))
-  if (moved.length === 0) return
+/** Reports nodes whose rack has changed and that will start despite the change. */
+function* checkRackChanges(change: ChangedCluster): Iterable<Violation> {
+  const movedKeyspaces = computeMovedData(change).flatMap(({ keyspace, copies }) => (copies === 0 ? [] : [keyspace]))
+  if (movedKeyspaces.length === 0) return
   for (const pair of change.nodes)
-    for (const { fact, answer, written, at } of savedStateConflicts(pair)) {
-      if (answer !== 'accepted' || fact !== 'rack') continue
+    for (const { fact, reaction, configured, span } of findSavedStateConflicts(pair)) {
+      if (reaction !== 'accepted' || fact !== 'rack') continue
       const datacenter = pair.after.location.datacenter
       yield {
-        at: at ?? pair.after.span,
-        message: sentences(
-          say`${pair.after} starts in rack ${written}, and ranges of ${moved} belong to other nodes from then on.`,
-          'Nothing streams: reads may miss data until `nodetool repair --full` has run on each node of the datacenter;',
-          'then run `nodetool cleanup`.',
+        span: span ?? pair.after.span,
+        message: joinSentences(
+          msg`Node ${pair.after} will start in rack ${configured},`,
+          msg`so token ranges of [keyspace|keyspaces] ${movedKeyspaces.map(code)} will move without their data.`,
+          'Reads may miss data until you have run `nodetool repair --full` on each node of the datacenter.',
+          'Afterward, run `nodetool cleanup`.',
         ),
-        about: [pair.after],
-        concerns: datacenter.kind === 'known' ? [datacenterNamed(change.after, datacenter.value)] : [],
+        entities: [pair.after],
+        relatedEntities: datacenter.kind === 'known' ? [datacenterEntity(change.after, datacenter.value)] : [],
       }
     }
 }

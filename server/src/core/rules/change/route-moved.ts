@@ -1,55 +1,121 @@
-/** A prefix belongs to one peer of an interface: the one that gets it takes it from the other at once. */
-import { changedEnds } from '../../changes/changed-ends.ts'
-import type { Pair } from '../../changes/pair-up.ts'
-import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { peerOf, prefixIn, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { prefixKey } from '../../text/ip-network.ts'
-import { sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { exampleEnd, exampleMesh } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports an AllowedIPs prefix that moves from one peer to another. A prefix belongs to only one peer of an interface,
+ * so the old peer loses it immediately.
+ */
+import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { getIpPrefixMapKey } from '../../ip/ip-network.ts'
+import { interfaceTunnelEntity, ipPrefixEntity, peerEntity } from '../../model/entity.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
 
-const prefix = '10.30.0.0/16'
-const via = (n: 2 | 3, marked = '') =>
-  `#- dc1/db1/wg0.conf\n${exampleEnd(1, 3, { peers: { [n]: { AllowedIPs: `10.20.1.1${n}/32, ${prefix}${marked}` } } })}`
-
-const mark = `\n#${' '.repeat(27)}${'^'.repeat(prefix.length)} warning[change/route-moved]: db3`
-
-export default rule({
+export default defineRule({
   id: 'change/route-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'network that is reached through another peer',
-  why: 'wg gives a prefix to the peer that is set last and takes it from the other in the same moment. Packets go the new way before the host there routes them on, and answers may still come the old way, where they are dropped.',
+  versions: 'all',
+  title: 'AllowedIPs prefix moved to another peer',
+  description: 'Reports an AllowedIPs prefix that moves from one existing peer of a WireGuard interface to another.',
+  rationale:
+    'WireGuard assigns a prefix to the peer that is configured last, and removes it from the old peer at the same ' +
+    'moment. Packets can reach the new peer before that peer is set up to forward them. Replies can still arrive ' +
+    'through the old peer, and WireGuard then drops them.',
   remedy:
-    'First let the new peer route the network and allow the addresses of this host, then move the prefix here, then take it out at the old one.',
+    'First configure the new peer to forward traffic to the network of the prefix. The new peer must also allow ' +
+    'the addresses of the host whose AllowedIPs you are editing. Then move the prefix on that host. Finally, ' +
+    'remove the route on the old peer.',
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
     { rule: 'wireguard/stolen-prefix', sharing: 'peer' },
     { rule: 'wireguard/peer-without-prefix', sharing: 'peer' },
     { rule: 'reach/missing-path', sharing: 'node' },
   ],
-  bad: () => `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(3, mark)}`,
-  good: () => `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(2)}`,
+  invalid: `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/16
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- edit
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32, 10.30.0.0/16
+#                           ^^^^^^^^^^^^ warning[change/route-moved]: db3
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/16
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- edit
+`,
   *check(change) {
-    for (const pair of changedEnds(change))
-      for (const { text, at, from, to } of movedPrefixes(pair)) {
-        const [old, next] = [from, to].map(nameOfPeer)
+    for (const pair of listChangedInterfaces(change))
+      for (const { text, span, oldPeer, newPeer } of listMovedPrefixes(pair)) {
+        const [oldName, newName] = [oldPeer, newPeer].map(formatPeerName)
         yield {
-          at,
-          message: sentences(
-            `${nameOfEnd(pair.after)} reaches ${text} through ${next} instead of ${old} as soon as it takes this file.`,
-            `Let ${next} route it on and allow the answers first.`,
+          span,
+          message: joinSentences(
+            `Host ${formatInterfaceName(pair.after)} will route ${text} through ${newName} instead of ${oldName}`,
+            'as soon as it loads this file.',
+            `First configure ${newName} to forward that traffic, and to let the replies pass back to this host.`,
           ),
-          about: [prefixIn(pair.after.file, text)],
-          concerns: [
-            peerOf(pair.after.file, to.peer),
-            ...(to.to ? [tunnelOfEnds(pair.after, to.to)] : []),
+          entities: [ipPrefixEntity(pair.after.file, text)],
+          relatedEntities: [
+            peerEntity(pair.after.file, newPeer.section),
+            ...(newPeer.remote ? [interfaceTunnelEntity(pair.after, newPeer.remote)] : []),
             ...(pair.after.node ? [pair.after.node] : []),
           ],
         }
@@ -59,31 +125,42 @@ export default rule({
 
 interface MovedPrefix {
   readonly text: string
-  readonly at: Span
-  readonly from: MeshPeer
-  readonly to: MeshPeer
+  readonly span: Span
+  readonly oldPeer: MeshPeer
+  readonly newPeer: MeshPeer
 }
 
-/** Prefixes whose old and new peers are both there before and after. */
-function movedPrefixes({ before, after }: Pair<MeshEnd>): readonly MovedPrefix[] {
-  const keyOf = ({ peer }: MeshPeer) => knownValue(peer.publicKey)
-  const owners = new Map(
+/** Lists the prefixes that move between two peers that both exist in both revisions. */
+function listMovedPrefixes({ before, after }: BeforeAfter<MeshInterface>): readonly MovedPrefix[] {
+  const getPublicKey = ({ section }: MeshPeer) => knownValue(section.publicKey)
+  const oldPeerByPrefix = new Map(
     before.peers.flatMap(peer =>
-      peer.prefixes.flatMap(one => (one.lost ? [] : [[prefixKey(one.prefix), peer] as const])),
+      peer.prefixes.flatMap(route => (route.isOverridden ? [] : [[getIpPrefixMapKey(route.prefix), peer] as const])),
     ),
   )
-  const were = new Set(before.peers.map(keyOf))
-  const are = new Set(after.peers.map(keyOf))
-  return after.peers.flatMap(to =>
-    to.prefixes.flatMap(({ prefix, written, lost }) => {
-      const from = owners.get(prefixKey(prefix))
-      const [old, next] = [from && keyOf(from), keyOf(to)]
-      if (lost || !from || !old || !next || old === next || !were.has(next) || !are.has(old)) return []
-      return [{ text: written.text, at: written.span, from, to }]
+  const oldKeys = new Set(before.peers.map(getPublicKey))
+  const newKeys = new Set(after.peers.map(getPublicKey))
+  return after.peers.flatMap(newPeer =>
+    newPeer.prefixes.flatMap(({ prefix, entry, isOverridden }) => {
+      const oldPeer = oldPeerByPrefix.get(getIpPrefixMapKey(prefix))
+      const [oldKey, newKey] = [oldPeer && getPublicKey(oldPeer), getPublicKey(newPeer)]
+      if (
+        isOverridden ||
+        !oldPeer ||
+        !oldKey ||
+        !newKey ||
+        oldKey === newKey ||
+        !oldKeys.has(newKey) ||
+        !newKeys.has(oldKey)
+      )
+        return []
+      return [{ text: entry.text, span: entry.span, oldPeer, newPeer }]
     }),
   )
 }
 
-function nameOfPeer({ to, peer }: MeshPeer): string {
-  return to ? nameOfEnd(to) : (peer.name ?? `the peer ${(knownValue(peer.publicKey) ?? '').slice(0, 8)}…`)
+function formatPeerName({ remote, section }: MeshPeer): string {
+  return remote
+    ? formatInterfaceName(remote)
+    : (section.name ?? `the peer ${(knownValue(section.publicKey) ?? '').slice(0, 8)}…`)
 }

@@ -1,45 +1,68 @@
-/** Nodes dial each other at the port that they know. */
-import { isCertainlyBefore } from '../../catalog/release.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEdit } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
+/**
+ * Reports a change of `storage_port`. During a rolling restart, nodes that have not restarted still connect to the old
+ * port.
+ */
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
-const port = (value: string) => ({ 'dc1/db1': { storage_port: value }, 'dc1/db2': { storage_port: value } })
-
-export default rule({
+export default defineRule({
   id: 'change/storage-port-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'another port between nodes',
-  why: 'During a rolling restart old nodes dial the old port and new ones listen on the new one. 3.x dials its own number at every peer; from 4.0 on the port of a peer travels by gossip, which has to reach it first.',
+  versions: 'all',
+  title: 'changed internode port',
+  description: 'Reports a node in a multi-node cluster whose storage_port changes.',
+  rationale:
+    'During a rolling restart, restarted nodes listen on the new port while the others still connect to the old ' +
+    'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
+    'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
   remedy:
-    'Stop all nodes for it, or move to a new datacenter. From 4.0 on the seed lists need the port, too: `address:port`.',
+    'Stop all nodes for this change. In 4.0 and later, you can instead migrate the cluster to a new datacenter ' +
+    'that uses the new port. With either method, in 4.0 and later, also add the new port to the seed lists, as ' +
+    '`address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
-  yieldsTo: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
-  bad: () => exampleEdit('1x2', port('7100\n#             ^^^^ warning[change/storage-port-moved]: 7000')),
-  good: () => exampleEdit('1x2', port('7000')),
+  supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
+  invalid: `
+#- cluster: 1x2
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_port: 7100
+#             ^^^^ warning[change/storage-port-moved]: 7000
+#- dc1/db2/cassandra.yaml (patch)
+storage_port: 7100
+#             ^^^^ warning[change/storage-port-moved]: 7000
+`,
+  valid: `
+#- cluster: 1x2
+#- edit
+#- dc1/*/cassandra.yaml (patch)
+storage_port: 7000
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
-      const [was, is] = [knownValue(before.storagePort), knownValue(after.storagePort)]
-      if (was === undefined || is === undefined || was === is) continue
+      const [oldPort, newPort] = [knownValue(before.storagePort), knownValue(after.storagePort)]
+      if (oldPort === undefined || newPort === undefined || oldPort === newPort) continue
       yield {
-        at: placeOfSetting(after, 'storage_port'),
-        message: sentences(
-          `${nodeFirst(after)} listens on ${is} from its restart on,`,
-          `and the nodes that were not restarted yet dial ${was}:`,
-          isCertainlyBefore(after.release, '4.0')
-            ? 'the cluster is in two parts until the last restart. Stop all nodes for it.'
-            : 'they lose it until they are restarted, too. Stop all nodes for it, and name the port in the seed lists.',
+        span: getSettingSpan(after, 'storage_port'),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} will listen on port ${newPort} after its restart,`,
+          `but nodes that have not restarted yet will still connect to port ${oldPort}.`,
+          isCertainlyBefore(after.version, '4.0')
+            ? 'The cluster will be split in two until the last node restarts. Stop all nodes for this change.'
+            : joinSentences(
+                'They will not reach the node until they restart too.',
+                'Stop all nodes for this change, and add the new port to the seed lists.',
+              ),
         ),
-        about: [settingOf(after, 'storage_port')],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, 'storage_port'),
+        entities: [nodeSettingEntity(after, 'storage_port')],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, 'storage_port'),
       }
     }
   },

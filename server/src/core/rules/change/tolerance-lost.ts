@@ -1,67 +1,96 @@
-/** A loss that clients did not notice before the edit, and will after it. */
-import { replicationText } from '../../changes/list-changes.ts'
-import { type ResilienceChange, resilienceChanges } from '../../changes/resilience-changes.ts'
-import { requestsOfKeyspace } from '../../survival/workload-requests.ts'
-import { sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-
-const schema = (factor: number) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factor}};\n`
-/** Who does not want to hear of single losses still hears of a new one. */
-const quiet = '#- foretell.yaml\nrules: { failure: "off" }\n'
-const mark = `--${'^'.repeat(85)} warning[change/tolerance-lost]: LOCAL_QUORUM\n`
+/**
+ * Reports a replication change after which client requests no longer tolerate a single failure that they tolerated
+ * before.
+ */
+import { formatKeyspaceReplication } from '../../changes/list-changes.ts'
+import { listResilienceChanges, type ResilienceChange } from '../../changes/resilience-changes.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { listKeyspaceRequests } from '../../simulation/workload-requests.ts'
+import { defineRule } from '../rule.ts'
 
 const unitNames = { nodes: 'node', racks: 'rack', datacenters: 'datacenter', tunnels: 'tunnel', gateways: 'gateway' }
 
-export default rule({
+export default defineRule({
   id: 'change/tolerance-lost',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'loss that is survived no more',
-  why: 'What clients asked went on while one node, rack or datacenter was down. After the edit it fails for a part of the data.',
+  versions: 'all',
+  title: 'failure that is no longer tolerated',
+  description:
+    'Reports a replication change that makes client requests fail during an outage that they survived before. ' +
+    'Checks the outage of one node, rack, datacenter, tunnel or gateway.',
+  rationale:
+    'Before the edit, requests to the keyspace succeeded while any one node, rack or datacenter was down. After ' +
+    'the edit, requests for part of the data fail during such an outage.',
   remedy:
-    'Take the edit back, or make sure that nobody counts on it: `foretell resilience` shows what each keyspace survives.',
-  sources: ['Foretell: simulation of every loss before and after the edit', 'Cassandra: ConsistencyLevel'],
-  // What else is new and speaks of the keyspace says why.
-  yieldsTo: [
+    'Revert the edit, or confirm that no client depends on tolerating this failure. `foretell resilience` shows the ' +
+    'failures that each keyspace tolerates.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
+  sources: ['Foretell: simulation of every failure before and after the edit', 'Cassandra: ConsistencyLevel'],
+  // Another new finding about the keyspace names the cause.
+  supersededBy: [
     { rule: 'failure/*', sharing: 'keyspace' },
-    { rule: 'replication/*', sharing: 'keyspace', ifAtLeast: 'warning' },
-    { rule: 'consistency/*', sharing: 'keyspace', ifAtLeast: 'warning' },
+    { rule: 'replication/*', sharing: 'keyspace', minSeverity: 'warning' },
+    { rule: 'consistency/*', sharing: 'keyspace', minSeverity: 'warning' },
     { rule: 'change/datacenter-dropped', sharing: 'keyspace' },
   ],
-  bad: () => `#- cluster: 1x3\n${quiet}${schema(3)}#- edit\n${schema(2)}${mark}`,
-  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
+  // The failure/* rules are turned off, and the edit is still reported.
+  invalid: `
+#- cluster: 1x3
+#- foretell.yaml
+rules: { failure: "off" }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+--^^^^^^^^^^^^^^^^^^... warning[change/tolerance-lost]: LOCAL_QUORUM
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(change) {
-    const lost = resilienceChanges(change).filter(({ before, after }) => survivesOne(before) && !survivesOne(after))
+    const regressions = listResilienceChanges(change).filter(
+      ({ before, after }) => toleratesOneFailure(before) && !toleratesOneFailure(after),
+    )
     for (const { before, after: keyspace } of change.keyspaces.pairs) {
-      // What the mesh or the places of nodes do to it, rules about these say.
-      if (replicationText(before) === replicationText(keyspace)) continue
-      const own = lost.filter(one => one.keyspace === keyspace.name)
-      const asked = requestsOfKeyspace(keyspace).filter(request => own.some(one => isOf(one, request)))
-      const met = own.filter(one => asked.some(request => isOf(one, request)))
-      if (met.length === 0) continue
-      const levels = [...new Set(met.map(({ level }) => level))]
-      const units = [...new Set(met.map(({ unit }) => `any one ${unitNames[unit]}`))]
+      // If the cause is a change to the mesh or to node locations, the rules for those changes report it.
+      if (formatKeyspaceReplication(before) === formatKeyspaceReplication(keyspace)) continue
+      const keyspaceRegressions = regressions.filter(regression => regression.keyspace === keyspace.name)
+      const requests = listKeyspaceRequests(keyspace).filter(request =>
+        keyspaceRegressions.some(regression => matchesRequest(regression, request)),
+      )
+      const affected = keyspaceRegressions.filter(regression =>
+        requests.some(request => matchesRequest(regression, request)),
+      )
+      if (affected.length === 0) continue
+      const levels = [...new Set(affected.map(({ level }) => level))]
+      const units = [...new Set(affected.map(({ unit }) => `one ${unitNames[unit]}`))]
       yield {
-        at: keyspace.statement,
-        message: sentences(
-          `Clients of ${keyspace.name} at ${list(levels)} notice the loss of ${list(units)} from now on:`,
-          'before this edit it was survived.',
+        span: keyspace.statement,
+        message: joinSentences(
+          `Requests to keyspace ${code(keyspace)} at ${formatList(levels)}`,
+          `will no longer tolerate the failure of ${units.join(' or ')}.`,
+          'Before this edit, they succeeded during such a failure.',
         ),
-        about: [keyspace],
+        entities: [keyspace],
       }
     }
   },
 })
 
-const survivesOne = (smallestFatal: number | null) => smallestFatal === null || smallestFatal > 1
+const toleratesOneFailure = (minCutSize: number | null) => minCutSize === null || minCutSize > 1
 
-function isOf(
+function matchesRequest(
   { operation, level, clientDatacenter }: ResilienceChange,
-  request: ReturnType<typeof requestsOfKeyspace>[number],
+  request: ReturnType<typeof listKeyspaceRequests>[number],
 ): boolean {
   return request.operation === operation && request.level === level && request.client === clientDatacenter
 }

@@ -1,55 +1,95 @@
-/** A port that changes in all files changes on no two hosts at once. */
-import { changedEnds } from '../../changes/changed-ends.ts'
+/**
+ * Reports a changed ListenPort of a WireGuard interface. Even if all files are updated, the hosts do not apply them at
+ * the same moment.
+ */
+import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEnd, exampleMesh } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { hostEntity } from '../../model/entity.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const moved = (mark: string) =>
-  [
-    `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2, { interface: { ListenPort: `51821${mark}` } })}`,
-    `#- dc1/db2/wg0.conf\n${exampleEnd(2, 2, { peers: { 1: { Endpoint: '192.0.2.1:51821' } } })}`,
-  ].join('')
-
-export default rule({
+export default defineRule({
   id: 'change/tunnel-moved',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'new port of a WireGuard interface',
-  why: 'Until both ends have the new files, the others dial a port where nobody listens. Where the moved end sends by itself (PersistentKeepalive), they learn its port within that time.',
-  remedy: 'Open the new port in the firewall, then apply the files on the moved host first.',
+  versions: 'all',
+  title: 'changed WireGuard listen port',
+  description:
+    "Reports a WireGuard interface whose ListenPort changes. Applies only if a peer's Endpoint has the new port.",
+  rationale:
+    'Until both ends have loaded the new WireGuard configuration, peers send to a port on which nothing listens. ' +
+    'If the host with the new port has PersistentKeepalive set, its peers learn the new port from its next ' +
+    'keepalive.',
+  remedy:
+    'Open the new port in the firewall. Then apply the new WireGuard configuration, starting with the host whose ' +
+    'port changes.',
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
-  yieldsTo: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
-  bad: () => `${exampleMesh(2, {}, true)}#- edit\n${moved('\n#            ^^^^^ info[change/tunnel-moved]: 51821')}`,
-  good: () => `${exampleMesh(2, {}, true)}#- edit\n`,
+  supersededBy: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51821
+#            ^^^^^ info[change/tunnel-moved]: 51821
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51821
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+`,
   *check(change) {
-    for (const { before, after } of changedEnds(change)) {
+    for (const { before, after } of listChangedInterfaces(change)) {
       const port = after.file.interface.listenPort
-      const [was, is] = [knownValue(before.file.interface.listenPort), knownValue(port)]
-      if (was === undefined || is === undefined || was === is || port.kind !== 'known') continue
-      if (!isFollowed(change, after, is)) continue
-      const keepalive = Math.max(0, ...after.peers.map(({ peer }) => knownValue(peer.keepalive) ?? 0))
+      const [oldPort, newPort] = [knownValue(before.file.interface.listenPort), knownValue(port)]
+      if (oldPort === undefined || newPort === undefined || oldPort === newPort || port.kind !== 'known') continue
+      if (!hasPeerUsingPort(change, after, newPort)) continue
+      const keepalive = Math.max(0, ...after.peers.map(({ section }) => knownValue(section.keepalive) ?? 0))
       yield {
-        at: port.span ?? after.span,
-        message: sentences(
-          `${nameOfEnd(after)} listens on ${is} instead of ${was}:`,
-          'its tunnels are down until both ends have the new files',
-          keepalive > 0 ? `or it sends by itself, which takes up to ${keepalive} s.` : 'or it sends something.',
-          'Open the port in the firewall first.',
+        span: port.span ?? after.span,
+        message: joinSentences(
+          `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
+          'Its tunnels will be down until both ends have loaded the new WireGuard configuration,',
+          keepalive > 0
+            ? `or until this host sends a keepalive (within ${keepalive} s).`
+            : 'or until this host sends a packet.',
+          'Open the new port in the firewall first.',
         ),
-        about: [hostOf(after)],
+        entities: [hostEntity(after)],
       }
     }
   },
 })
 
-/** Some other end dials the new port. */
-function isFollowed({ after: { mesh } }: ChangedCluster, end: MeshEnd, port: number): boolean {
-  return (mesh?.ends ?? []).some(({ peers }) => peers.some(({ to, endpoint }) => to === end && endpoint?.port === port))
+/** Checks whether another interface has an endpoint for `iface` with this port. */
+function hasPeerUsingPort({ after: { mesh } }: ChangedCluster, iface: MeshInterface, port: number): boolean {
+  return (mesh?.interfaces ?? []).some(({ peers }) =>
+    peers.some(({ remote, endpoint }) => remote === iface && endpoint?.port === port),
+  )
 }

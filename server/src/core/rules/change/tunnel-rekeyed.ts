@@ -1,44 +1,80 @@
-/** A key that changes in all files changes on no two hosts at once. */
-import { changedEnds } from '../../changes/changed-ends.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleEnd, exampleKeys, exampleMesh } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports a changed key of a WireGuard interface. Even if all files are updated, the hosts do not apply them at the
+ * same moment.
+ */
+import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { hostEntity } from '../../model/entity.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { defineRule } from '../rule.ts'
 
-const mark = `\n#            ${'^'.repeat(44)} info[change/tunnel-rekeyed]: db1`
-const rekeyed = (marked: string) =>
-  [
-    `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2, { interface: { PrivateKey: exampleKeys[2].private + marked } })}`,
-    `#- dc1/db2/wg0.conf\n${exampleEnd(2, 2, { peers: { 1: { PublicKey: exampleKeys[2].public } } })}`,
-  ].join('')
-
-export default rule({
+export default defineRule({
   id: 'change/tunnel-rekeyed',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'new key of a WireGuard interface',
-  why: 'A host has one private key, and a peer is its public key. From the first host that takes the new files to the last, handshakes between them fail; a session that stands lives for up to three minutes.',
+  versions: 'all',
+  title: 'changed WireGuard key',
+  description: 'Reports a WireGuard interface whose key changes.',
+  rationale:
+    'An interface has one private key, and its peers identify it by the matching public key. Handshakes between ' +
+    'two hosts fail while only one of them has loaded its new WireGuard configuration. An established session ' +
+    'keeps working for at most three more minutes.',
   remedy:
-    'Apply the files everywhere within the hint window, at a time when the loss of that host is survived. Without a gap: a second interface with the new key, then the routes move there.',
+    'Apply the new WireGuard configuration on all hosts within the hint window (max_hint_window). Choose a time ' +
+    'when the cluster can tolerate an outage of the host whose key changes. To avoid any interruption, add a ' +
+    'second interface with the new key and then move the routes to that interface.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
-  yieldsTo: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
-  bad: () => `${exampleMesh(2, {}, true)}#- edit\n${rekeyed(mark)}`,
-  good: () => `${exampleMesh(2, {}, true)}#- edit\n`,
+  supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/tunnel-rekeyed]: db1
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+`,
   *check(change) {
-    for (const { before, after } of changedEnds(change)) {
+    for (const { before, after } of listChangedInterfaces(change)) {
       if (!before.publicKey || !after.publicKey || before.publicKey === after.publicKey) continue
       const { privateKey } = after.file.interface
-      const name = nameOfEnd(after)
+      const name = formatInterfaceName(after)
       yield {
-        at: privateKey.kind === 'known' ? privateKey.value.span : after.span,
-        message: sentences(
-          `${name} has a new key: its tunnels are down from the first host that takes the new files to the last.`,
-          `Apply them within the hint window, while the loss of ${name} is survived.`,
+        span: privateKey.kind === 'known' ? privateKey.value.span : after.span,
+        message: joinSentences(
+          `Host ${name} gets a new WireGuard key.`,
+          'Each of its tunnels will be down while only one end has loaded its new WireGuard configuration.',
+          'Apply the new configuration on all hosts within the hint window.',
+          `Choose a time when the cluster can tolerate ${name} being down.`,
         ),
-        about: [hostOf(after)],
+        entities: [hostEntity(after)],
       }
     }
   },

@@ -1,47 +1,68 @@
-/** The compaction limit is shared by all compactors. */
+/** Reports a `compaction_throughput` that is too low for the number of compactors, which all share the limit. */
 
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sayBytes } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes, pluralize } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
-const enough = 8 * 2 ** 20
+/** In bytes per second. */
+const minRatePerCompactor = 8 * 2 ** 20
 
-export default rule({
+export default defineRule({
   id: 'compaction/throttle-per-compactor',
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'many compactors under a small limit',
-  why: 'compaction_throughput is the sum over all compactors. Many of them with a few MiB/s each fall behind the writes: reads touch more and more files.',
-  remedy: 'Raise the limit, or run fewer compactors.',
+  title: 'compaction throughput too low for the number of compactors',
+  description: 'Reports a compaction_throughput that leaves less than 8 MiB/s for each of the concurrent_compactors.',
+  rationale: joinSentences(
+    'All compactors share compaction_throughput.',
+    'With only a few MiB/s each, compaction falls behind the writes, and reads have to access more and more SSTables.',
+  ),
+  remedy: 'Raise compaction_throughput or lower concurrent_compactors.',
   sources: ['cassandra.yaml: compaction_throughput', 'Cassandra: CompactionManager'],
-  yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        concurrent_compactors: '16\n#                      ^^ info[compaction/throttle-per-compactor]: 2 MiB',
-        compaction_throughput: '32MiB/s',
-      },
-    }),
-  good: () => exampleCluster('1x1', { 'dc1/db1': { concurrent_compactors: '4', compaction_throughput: '64MiB/s' } }),
+  supersededBy: [supersededByOutOfRange],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+concurrent_compactors: 16
+#                      ^^ info[compaction/throttle-per-compactor]: 2 MiB
+compaction_throughput: 32MiB/s
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+concurrent_compactors: 4
+compaction_throughput: 64MiB/s
+`,
   *check(node) {
-    const compactors = numberSetting(node, 'concurrent_compactors')
-    const limit = numberSetting(node, 'compaction_throughput')
-    const number = knownValue(compactors)
+    const compactors = getNumberSetting(node, 'concurrent_compactors')
+    const limit = getNumberSetting(node, 'compaction_throughput')
+    const compactorCount = knownValue(compactors)
     const rate = knownValue(limit)
-    if (!number || !rate || rate <= 0 || rate / number >= enough || compactors.kind !== 'known') return
+    if (
+      !compactorCount ||
+      !rate ||
+      rate <= 0 ||
+      rate / compactorCount >= minRatePerCompactor ||
+      compactors.kind !== 'known'
+    )
+      return
     yield {
-      at: compactors.span ?? node.span,
-      message: `${sayBytes(rate)}/s over ${number} compactors is ${sayBytes(rate / number)}/s each: compaction falls behind the writes. Raise the limit or run fewer.`,
-      see: limit.kind === 'known' && limit.span ? [{ at: limit.span, message: 'the limit' }] : [],
-      about: [settingOf(node, 'compaction_throughput')],
-      concerns: [node],
+      span: compactors.span ?? node.span,
+      message: joinSentences(
+        `The compaction throughput of ${formatBytes(rate)}/s is shared by ${pluralize(compactorCount, 'compactor')},`,
+        `which leaves ${formatBytes(rate / compactorCount)}/s for each. Compaction will fall behind the writes.`,
+        'Raise the throughput limit or lower concurrent_compactors.',
+      ),
+      related: limit.kind === 'known' && limit.span ? [{ span: limit.span, message: 'throughput limit' }] : [],
+      entities: [nodeSettingEntity(node, 'compaction_throughput')],
+      relatedEntities: [node],
     }
   },
 })

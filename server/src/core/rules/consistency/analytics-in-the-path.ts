@@ -1,63 +1,80 @@
-/** Operational requests that may wait for a datacenter that runs analytics or search. */
-import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
-import { useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { capital, levelFix, localLevel, placeOfLevel, sayUse } from '../workload-words.ts'
+/** Reports operational requests whose consistency level may make them wait for an analytics or search datacenter. */
 
-const schema = (workload: string) => `#- cluster: 2x3
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
+import { workloadEntity } from '../../model/entity.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
+import { defineRule } from '../rule.ts'
+import { createLevelFixes, describeWorkloadUse, locateConsistencyLevel, toLocalLevel } from '../workload-messages.ts'
+
+const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
+
+export default defineRule({
+  id: 'consistency/analytics-in-the-path',
+  scope: 'keyspace',
+  effects: ['breaks-later'],
+  certainty: 'advice',
+  versions: 'all',
+  title: 'requests that may wait for an analytics datacenter',
+  description: joinSentences(
+    'Reports a consistency level that counts replicas in an analytics or search datacenter, although the clients are',
+    'in another datacenter.',
+    'Uses `workloads` and the `role` of each datacenter from foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'An analytics or search datacenter is kept separate so that long scans do not slow down the application.',
+    'If a consistency level counts the replicas in that datacenter, requests go there anyway.',
+    'These requests become slow whenever that datacenter is busy.',
+  ),
+  remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the datacenter that serves the application.',
+  sources: ['Apache Cassandra documentation: Dynamo, multiple datacenters', 'Cassandra: ConsistencyLevel'],
+  invalid: `
+#- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
 datacenters: { dc2: { role: analytics } }
 workloads:
-${workload}`
-
-const waiting = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
-
-export default rule({
-  id: 'consistency/analytics-in-the-path',
-  scope: 'keyspace',
-  effects: ['breaks-later'],
-  certainty: 'advice',
-  releases: 'all',
-  title: 'requests that may wait for an analytics datacenter',
-  why: 'A datacenter for analytics or search is kept apart so that long scans do not slow the operational one. Levels that count its copies send requests there again: they wait for its busiest hour.',
-  remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the operational datacenter.',
-  sources: ['Apache Cassandra documentation: Dynamo, multiple datacenters', 'Cassandra: ConsistencyLevel'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
+  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ 💡 warning[consistency/analytics-in-the-path]: dc2
-`),
-  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+datacenters: { dc2: { role: analytics } }
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
-    const apart = cluster.datacenters.filter(({ declared, name }) => {
-      const holds = replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0
-      return holds && (declared?.role === 'analytics' || declared?.role === 'search')
+    const analyticsDatacenters = cluster.datacenters.filter(({ config, name }) => {
+      const hasReplicas = replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0
+      return hasReplicas && (config?.role === 'analytics' || config?.role === 'search')
     })
-    for (const workload of workloadsOf(keyspace)) {
-      if (!workload.declared) continue
-      const concerned = apart.filter(
+    for (const workload of getWorkloads(keyspace)) {
+      if (!workload.config) continue
+      const remote = analyticsDatacenters.filter(
         ({ name }) =>
           !workload.clients.includes(name) && (workload.clients.length > 0 || cluster.datacenters.length > 1),
       )
-      if (concerned.length === 0) continue
-      const roles = list([...new Set(concerned.map(({ declared }) => declared!.role!))])
+      if (remote.length === 0) continue
+      const roles = formatList([...new Set(remote.map(({ config }) => config!.role!))])
       for (const use of workload.uses) {
-        if (!waiting.has(use.level)) continue
+        if (!nonLocalLevels.has(use.level)) continue
         yield {
-          ...placeOfLevel(workload, use),
-          message: sentences(
-            say`${capital(sayUse(keyspace, use))} may wait for ${concerned}, which [runs|run] ${roles}.`,
-            say`${localLevel(use.level)} does not.`,
+          ...locateConsistencyLevel(workload, use),
+          message: joinSentences(
+            msg`${capitalize(describeWorkloadUse(keyspace, use))} may wait for [datacenter|datacenters] ${remote},`,
+            msg`which you use for ${roles}. If you do not need consistency across datacenters,`,
+            msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
           ),
-          about: [keyspace],
-          concerns: [useOf(keyspace), ...concerned],
-          fixes: () => levelFix({ workload, use }, localLevel(use.level)),
+          entities: [keyspace],
+          relatedEntities: [workloadEntity(keyspace), ...remote],
+          fixes: () => createLevelFixes({ workload, use }, toLocalLevel(use.level)),
         }
       }
     }

@@ -1,102 +1,147 @@
-/** Levels that the server refuses whatever is up. */
-import { isCertainlyBefore } from '../../catalog/release.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { DeclaredWorkload } from '../../model/declared/declared.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
-import { isRefused, type UseKind } from '../../model/keyspace/workload.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+/** Reports a consistency level that Cassandra rejects for an operation, regardless of which nodes are up. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { workloadEntity } from '../../model/entity.ts'
+import { isConsistencyLevelRejected, type WorkloadOperation } from '../../model/keyspace/workload.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { setting } from '../../model/node/setting.ts'
-import { useOf } from '../../model/thing.ts'
-import { memo } from '../../text/memo.ts'
-import type { Span } from '../../text/span.ts'
-import { rule } from '../rule.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
 
-const schema = (workload: string) => `#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
-const kinds: { readonly [K in UseKind]: { readonly noun: string; readonly refused: string } } = {
-  read: { noun: 'reads', refused: 'ANY exists only for writes' },
-  write: { noun: 'plain writes', refused: 'serial levels are for conditional updates (IF …) and for reads' },
-  serial: { noun: 'conditional updates', refused: 'they take SERIAL or LOCAL_SERIAL' },
+const operationTexts: {
+  readonly [K in WorkloadOperation]: { readonly noun: string; readonly rejectionReason: string }
+} = {
+  read: { noun: 'reads', rejectionReason: 'ANY is only valid for writes. Use another consistency level.' },
+  write: {
+    noun: 'writes',
+    rejectionReason: 'Serial levels are only valid for lightweight transactions and reads. Use a non-serial level.',
+  },
+  serial: { noun: 'lightweight transactions', rejectionReason: 'Use SERIAL or LOCAL_SERIAL.' },
 }
 
-export default rule({
+export default defineRule({
   id: 'consistency/level-refused',
   scope: 'keyspace',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'consistency level that Cassandra rejects',
-  why: 'Some levels exist for reads or for writes only, NODE_LOCAL needs a flag at the start of the node, and from 4.1 an operator can forbid levels with a guardrail. Each request at such a level comes back as invalid.',
-  remedy: 'Use a level that the operation takes, or allow it on every node that clients talk to.',
+  description: joinSentences(
+    'Reports a consistency level that Cassandra rejects.',
+    'Either the level is invalid for the operation, or the nodes that the clients connect to do not allow it.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'Some consistency levels are valid only for reads or only for writes.',
+    'NODE_LOCAL needs a system property at startup.',
+    'From 4.1 on, a guardrail can disallow any level.',
+    'Cassandra rejects every request at such a level as invalid.',
+  ),
+  remedy: joinSentences(
+    'Use a consistency level that is valid for the operation,',
+    'or allow the level on every node that clients connect to.',
+  ),
+  errorMessages: [
+    'InvalidRequestException',
+    'ANY ConsistencyLevel is only supported for writes',
+    'You must use conditional updates for serializable writes',
+    'Invalid consistency for conditional update. Must be one of SERIAL or LOCAL_SERIAL',
+    'NODE_LOCAL consistency level is highly dangerous and should be used only for debugging purposes',
+    'Provided values … are not allowed for … (disallowed values are: …)',
+  ],
   sources: [
     'Cassandra: ConsistencyLevel.validateForRead, validateForWrite',
     'Cassandra: Guardrails.readConsistencyLevels, writeConsistencyLevels',
   ],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^ error[consistency/level-refused]: reads
-`),
-  good: () => schema('  - { keyspace: shop, read: LOCAL_ONE, write: ANY, clients: [dc1] }\n'),
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_ONE, write: ANY, clients: [dc1] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     if (!cluster) return
-    for (const workload of cluster.declared.workloads.filter(each => each.keyspace === keyspace.name))
+    for (const workload of cluster.config.workloads.filter(candidate => candidate.keyspace === keyspace.name))
       for (const kind of ['read', 'write', 'serial'] as const) {
         const level = workload[kind]
-        const reason = level === undefined ? undefined : reasonAgainst(keyspace, workload, kind, level)
-        if (level === undefined || !reason) continue
+        const rejection = level === undefined ? undefined : findRejection(keyspace, workload, kind, level)
+        if (level === undefined || !rejection) continue
         yield {
-          at: workload.places.get(kind) ?? workload.span,
-          message: `Cassandra rejects ${kinds[kind].noun} of ${keyspace.name} at ${level}: ${reason.why}.`,
-          see: reason.at ? [{ at: reason.at, message: 'forbidden here' }] : [],
-          about: [keyspace],
-          concerns: [useOf(keyspace)],
+          span: workload.spans.get(kind) ?? workload.span,
+          message: joinSentences(
+            msg`Cassandra will reject ${operationTexts[kind].noun} of keyspace ${code(keyspace)} at ${level}.`,
+            rejection.reason,
+          ),
+          related: rejection.span ? [{ span: rejection.span, message: 'disallowed here' }] : [],
+          entities: [keyspace],
+          relatedEntities: [workloadEntity(keyspace)],
         }
       }
   },
 })
 
-function reasonAgainst(
+function findRejection(
   keyspace: Keyspace,
-  workload: DeclaredWorkload,
-  kind: UseKind,
+  workload: WorkloadConfig,
+  kind: WorkloadOperation,
   level: string,
-): { readonly why: string; readonly at?: Span | undefined } | undefined {
-  if (isRefused(kind, level)) return { why: kinds[kind].refused }
+): { readonly reason: string; readonly span?: Span | undefined } | undefined {
+  if (isConsistencyLevelRejected(kind, level)) return { reason: operationTexts[kind].rejectionReason }
   if (level === 'NODE_LOCAL') {
-    if (isCertainlyBefore(keyspace.release, '4.0')) return { why: 'NODE_LOCAL exists from 4.0 on' }
-    const without = coordinators(keyspace, workload).find(node => {
-      const facts = jvmFacts(node)
-      return facts.complete && facts.properties.get('cassandra.enable_nodelocal_queries')?.value !== 'true'
+    if (isCertainlyBefore(keyspace.version, '4.0')) return { reason: 'NODE_LOCAL needs Cassandra 4.0 or later.' }
+    const nodeWithoutFlag = listCoordinators(keyspace, workload).find(node => {
+      const facts = getJvmFacts(node)
+      return facts.isComplete && facts.properties.get('cassandra.enable_nodelocal_queries')?.value !== 'true'
     })
-    return without && { why: `it needs -Dcassandra.enable_nodelocal_queries=true, and ${without.name} starts without` }
+    return (
+      nodeWithoutFlag && {
+        reason: joinSentences(
+          'NODE_LOCAL needs `-Dcassandra.enable_nodelocal_queries=true`,',
+          msg`but node ${nodeWithoutFlag} starts without this option.`,
+        ),
+      }
+    )
   }
-  const setting = kind === 'read' ? 'read_consistency_levels_disallowed' : 'write_consistency_levels_disallowed'
-  const forbidding = forbiddenLevels(keyspace.cluster!).find(
-    each =>
-      each.setting === setting && each.levels.includes(level) && coordinators(keyspace, workload).includes(each.node),
+  const settingName = kind === 'read' ? 'read_consistency_levels_disallowed' : 'write_consistency_levels_disallowed'
+  const guardrail = listLevelGuardrails(keyspace.cluster!).find(
+    candidate =>
+      candidate.setting === settingName &&
+      candidate.levels.includes(level) &&
+      listCoordinators(keyspace, workload).includes(candidate.node),
   )
-  return forbidding && { why: `${setting} of ${forbidding.node.name} forbids it`, at: forbidding.span }
+  if (!guardrail) return undefined
+  return { reason: msg`Node ${guardrail.node} lists this level in ${settingName}.`, span: guardrail.span }
 }
 
-interface ForbiddenLevels {
+interface LevelGuardrail {
   readonly node: Node
   readonly setting: string
   readonly levels: readonly unknown[]
   readonly span: Span | undefined
 }
 
-/** Guardrails of the cluster's nodes that forbid some level. */
-const forbiddenLevels: (cluster: Cluster) => readonly ForbiddenLevels[] = memo(cluster =>
+/** Lists the guardrails of the cluster's nodes that disallow at least one consistency level. */
+const listLevelGuardrails: (cluster: Cluster) => readonly LevelGuardrail[] = memoize(cluster =>
   cluster.nodes.flatMap(node =>
-    ['read_consistency_levels_disallowed', 'write_consistency_levels_disallowed'].flatMap((name): ForbiddenLevels[] => {
-      const fact = setting(node, name)
+    ['read_consistency_levels_disallowed', 'write_consistency_levels_disallowed'].flatMap((name): LevelGuardrail[] => {
+      const fact = getSetting(node, name)
       return fact.kind === 'known' && Array.isArray(fact.value) && fact.value.length > 0
         ? [{ node, setting: name, levels: fact.value, span: fact.span }]
         : []
@@ -104,10 +149,12 @@ const forbiddenLevels: (cluster: Cluster) => readonly ForbiddenLevels[] = memo(c
   ),
 )
 
-/** The nodes that clients of a workload talk to; all where it does not say. */
-function coordinators(keyspace: Keyspace, workload: DeclaredWorkload): readonly Node[] {
+/**
+ * Lists the nodes that the clients of a workload connect to, or all nodes if the workload does not list its clients.
+ */
+function listCoordinators(keyspace: Keyspace, workload: WorkloadConfig): readonly Node[] {
   const datacenters = keyspace.cluster?.datacenters ?? []
-  const chosen =
+  const clientDatacenters =
     workload.clients.length === 0 ? datacenters : datacenters.filter(({ name }) => workload.clients.includes(name))
-  return chosen.flatMap(({ nodes }) => nodes)
+  return clientDatacenters.flatMap(({ nodes }) => nodes)
 }

@@ -1,36 +1,46 @@
-/** Conditional updates that two datacenters decide apart. */
-import { quorumOf } from '../../analysis/requests/consistency-level.ts'
-import { factorIn, type PlacedReplication, totalFactor } from '../../analysis/ring/cluster-shape.ts'
-import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
-import { datacenterNamed, useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { levelFix, placeOfLevel } from '../workload-words.ts'
+/** Reports lightweight transactions at LOCAL_SERIAL from several datacenters, which run Paxos independently. */
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
+import { defineRule } from '../rule.ts'
+import { createLevelFixes, formatDatacenters, locateConsistencyLevel } from '../workload-messages.ts'
 
-const schema = (workload: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
-export default rule({
+export default defineRule({
   id: 'consistency/local-serial-in-two-datacenters',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'LOCAL_SERIAL used from several datacenters',
-  why: 'LOCAL_SERIAL lets the copies of one datacenter decide who wins. Two datacenters that decide about the same row do not see each other: both conditional updates can be told that they won, and the later timestamp stays.',
-  remedy: 'Use SERIAL, or make conditional updates of a keyspace in one datacenter only.',
+  description:
+    'Reports clients in two or more datacenters that run lightweight transactions on the same keyspace at ' +
+    'LOCAL_SERIAL.',
+  rationale: joinSentences(
+    'At LOCAL_SERIAL, only the replicas in one datacenter take part in Paxos.',
+    'Transactions on the same row in two datacenters do not see each other.',
+    'Both can be reported as applied, and the write with the later timestamp wins.',
+  ),
+  remedy: 'Use SERIAL, or run the lightweight transactions of a keyspace in only one datacenter.',
   sources: ['Cassandra: Paxos, electorate of LOCAL_SERIAL'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }
-#                                                                      ^^^^^^^^^^^^ warning[consistency/local-serial-in-two-datacenters]: dc1 and dc2
-`),
-  alsoBad: () => [
-    `#- cluster: 3x3
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - keyspace: shop
+    read: LOCAL_QUORUM
+    write: LOCAL_QUORUM
+    serial: LOCAL_SERIAL
+#           ^^^^^^^^^^^^ warning[consistency/local-serial-in-two-datacenters]: dc1 and dc2
+    clients: [dc1, dc2]
+`,
+  moreInvalid: [
+    `
+#- cluster: 3x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3, 'dc3': 3};
 #- foretell.yaml
@@ -41,51 +51,64 @@ workloads:
     clients: [dc1, dc2]
 `,
   ],
-  good: () =>
-    schema(
-      '  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1], failover: [dc2] }\n',
-    ),
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - keyspace: shop
+    read: LOCAL_QUORUM
+    write: LOCAL_QUORUM
+    serial: LOCAL_SERIAL
+    clients: [dc1]
+    failover: [dc2]
+`,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
-    const deciding = workloadsOf(keyspace).flatMap(workload =>
+    const serialUses = getWorkloads(keyspace).flatMap(workload =>
       workload.uses
         .filter(({ level, kinds }) => level === 'LOCAL_SERIAL' && kinds.includes('serial'))
         .map(use => ({ workload, use })),
     )
-    const holds = (name: string) => replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0
-    const datacenters = [...new Set(deciding.flatMap(({ workload }) => workload.clients))].filter(holds)
-    const first = deciding.find(({ workload }) => workload.clients.some(holds))
+    const hasReplicas = (name: string) =>
+      replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0
+    const datacenters = [...new Set(serialUses.flatMap(({ workload }) => workload.clients))].filter(hasReplicas)
+    const first = serialUses.find(({ workload }) => workload.clients.some(hasReplicas))
     if (!first || datacenters.length < 2) return
-    const place = placeOfLevel(first.workload, first.use, 'serial')
+    const location = locateConsistencyLevel(first.workload, first.use, 'serial')
     yield {
-      at: place.at,
-      message: sentences(
-        say`Clients in ${datacenters} update ${keyspace.name} conditionally at LOCAL_SERIAL.`,
-        'Each datacenter decides alone, so two conditional updates of one row can both win.',
-        isServedWithoutAny(replication)
-          ? 'Use SERIAL, or update from one datacenter.'
-          : 'Update from one datacenter, or use SERIAL, which fails when a datacenter is lost.',
+      span: location.span,
+      message: joinSentences(
+        msg`Clients in ${formatDatacenters(datacenters, 3)} run lightweight transactions`,
+        msg`on keyspace ${code(keyspace)} at LOCAL_SERIAL.`,
+        'Each datacenter runs Paxos on its own, so two conflicting updates of the same row can both be applied.',
+        toleratesDatacenterFailure(replication)
+          ? 'Use SERIAL, or run the transactions in only one datacenter.'
+          : 'Run the transactions in only one datacenter, or use SERIAL, which will fail during a datacenter outage.',
       ),
-      see: deciding.slice(deciding.indexOf(first) + 1).map(({ workload, use }) => ({
-        at: placeOfLevel(workload, use, 'serial').at,
-        message: `from ${list(workload.clients)} here`,
+      related: serialUses.slice(serialUses.indexOf(first) + 1).map(({ workload, use }) => ({
+        span: locateConsistencyLevel(workload, use, 'serial').span,
+        message: `also used by clients in ${formatList(workload.clients)}`,
       })),
-      about: [keyspace],
-      concerns: [useOf(keyspace), ...datacenters.map(name => datacenterNamed(cluster, name))],
+      entities: [keyspace],
+      relatedEntities: [workloadEntity(keyspace), ...datacenters.map(name => datacenterEntity(cluster, name))],
       fixes: () => {
-        if (!isServedWithoutAny(replication)) return []
-        const edits = deciding.flatMap(each => levelFix(each, 'SERIAL')[0]?.edits ?? [])
+        if (!toleratesDatacenterFailure(replication)) return []
+        const edits = serialUses.flatMap(serialUse => createLevelFixes(serialUse, 'SERIAL')[0]?.edits ?? [])
         return edits.length === 0 ? [] : [{ title: 'Use SERIAL', safe: false, edits }]
       },
     }
   },
 })
 
-/** Whether SERIAL, which asks a majority of all copies, gets one without any one datacenter. */
-function isServedWithoutAny(replication: PlacedReplication): boolean {
+/** Checks whether SERIAL, which needs a majority of all replicas, still succeeds while any one datacenter is down. */
+function toleratesDatacenterFailure(replication: RingReplication): boolean {
   if (replication.kind === 'simple') return false
-  const total = totalFactor(replication)
-  return [...replication.factors.keys()].every(name => total - factorIn(replication, name) >= quorumOf(total))
+  const total = getTotalRf(replication)
+  return [...replication.rfByDatacenter.keys()].every(
+    name => total - getDatacenterRf(replication, name) >= computeQuorum(total),
+  )
 }

@@ -1,77 +1,104 @@
-/** Levels that may wait for another datacenter. */
-import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import { placedReplication, type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
-import { useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list, sayMillis } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { capital, levelFix, localLevel, placeOfLevel, roundTripBetween, sayUse } from '../workload-words.ts'
+/** Reports a consistency level that may make requests wait for another datacenter. */
 
-const schema = (workload: string) => `#- cluster: 2x3
+import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { workloadEntity } from '../../model/entity.ts'
+import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
+import { defineRule } from '../rule.ts'
+import {
+  createLevelFixes,
+  describeWorkloadUse,
+  findLinkWithRoundTrip,
+  formatDatacenters,
+  locateConsistencyLevel,
+  toLocalLevel,
+} from '../workload-messages.ts'
+
+const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL', 'SERIAL'])
+
+export default defineRule({
+  id: 'consistency/non-local-level',
+  scope: 'keyspace',
+  effects: ['costs'],
+  certainty: 'advice',
+  versions: 'all',
+  title: 'consistency level that may wait for another datacenter',
+  description: joinSentences(
+    'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL to a keyspace with replicas in a remote datacenter.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
+  ),
+  rationale:
+    'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the replicas in every datacenter. A request at one of these ' +
+    'levels may wait for a cross-datacenter round trip. The request then depends on the link between the ' +
+    'datacenters.',
+  remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL, unless the other datacenter must take part in the request.',
+  sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
+  invalid: `
+#- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
 network: { links: [{ between: [dc1, dc2], roundTrip: 80ms }] }
 workloads:
-${workload}`
-
-const global = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL', 'SERIAL'])
-
-export default rule({
-  id: 'consistency/non-local-level',
-  scope: 'keyspace',
-  effects: ['costs'],
-  certainty: 'advice',
-  releases: 'all',
-  title: 'level that may wait for another datacenter',
-  why: 'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the copies of every datacenter. A request may then wait for a round trip over the WAN, and it depends on the link between the datacenters.',
-  remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL unless the other datacenter must take part.',
-  sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
+  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ 💡 info[consistency/non-local-level]: 80 ms
-`),
-  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 80ms }] }
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!cluster || !replication || cluster.datacenters.length < 2) return
-    for (const workload of workloadsOf(keyspace))
+    for (const workload of getWorkloads(keyspace))
       for (const use of workload.uses) {
-        if (!workload.declared || !global.has(use.level)) continue
-        const others = elsewhere(cluster, replication, workload)
-        if (others === undefined) continue
+        if (!workload.config || !nonLocalLevels.has(use.level)) continue
+        const remote = describeRemoteDatacenters(cluster, replication, workload)
+        if (remote === undefined) continue
         yield {
-          ...placeOfLevel(workload, use),
-          message: sentences(
-            say`${capital(sayUse(keyspace, use))} may wait for ${others}.`,
-            say`${localLevel(use.level)} stays in the datacenter of the clients.`,
+          ...locateConsistencyLevel(workload, use),
+          message: joinSentences(
+            msg`${capitalize(describeWorkloadUse(keyspace, use))} may wait for replicas in ${remote}.`,
+            'If you do not need consistency across datacenters,',
+            msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
           ),
-          about: [keyspace],
-          concerns: [useOf(keyspace)],
-          fixes: () => levelFix({ workload, use }, localLevel(use.level)),
+          entities: [keyspace],
+          relatedEntities: [workloadEntity(keyspace)],
+          fixes: () => createLevelFixes({ workload, use }, toLocalLevel(use.level)),
         }
       }
   },
 })
 
 /**
- * Datacenters with copies that some client is not in, with the round trip where it is declared. Those for analytics are
- * another rule's.
+ * Describes the datacenters with replicas that are remote for at least one client, with their round trips if
+ * configured. Analytics and search datacenters are left to consistency/analytics-in-the-path.
  */
-function elsewhere(cluster: Cluster, replication: PlacedReplication, { clients }: Workload): string | undefined {
-  const holders = cluster.datacenters
-    .filter(({ declared }) => declared?.role !== 'analytics' && declared?.role !== 'search')
+function describeRemoteDatacenters(
+  cluster: Cluster,
+  replication: RingReplication,
+  { clients }: Workload,
+): string | undefined {
+  const replicaDatacenters = cluster.datacenters
+    .filter(({ config }) => config?.role !== 'analytics' && config?.role !== 'search')
     .map(({ name }) => name as string)
-    .filter(name => replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0)
-  if (clients.length === 0) return holders.length > 1 ? list(holders, 4) : undefined
-  const others = holders.filter(name => clients.some(client => client !== name))
-  const told = others.map(name => {
-    const trips = clients.flatMap(client =>
-      client === name ? [] : (roundTripBetween(cluster, client, name)?.roundTripMillis ?? []),
+    .filter(name => replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0)
+  if (clients.length === 0) return replicaDatacenters.length > 1 ? formatDatacenters(replicaDatacenters) : undefined
+  const remoteNames = replicaDatacenters.filter(name => clients.some(client => client !== name))
+  const descriptions = remoteNames.map(name => {
+    const roundTrips = clients.flatMap(client =>
+      client === name ? [] : (findLinkWithRoundTrip(cluster, client, name)?.roundTripMillis ?? []),
     )
-    return trips.length > 0 ? `${name} (${sayMillis(Math.max(...trips))} away)` : name
+    return roundTrips.length > 0 ? `${name} (${formatDuration(Math.max(...roundTrips))} round trip)` : name
   })
-  return told.length > 0 ? list(told, 4) : undefined
+  return descriptions.length > 0 ? formatDatacenters(descriptions) : undefined
 }

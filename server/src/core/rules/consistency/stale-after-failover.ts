@@ -1,54 +1,76 @@
-/** What clients do not see after they move to another datacenter. */
-import { isLocal } from '../../analysis/requests/consistency-level.ts'
-import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
-import { datacenterNamed, useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { placeOfLevel } from '../workload-words.ts'
+/**
+ * Reports a workload that writes at a local consistency level and may miss its last writes after a failover to another
+ * datacenter.
+ */
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
+import { defineRule } from '../rule.ts'
+import { formatDatacenters, locateConsistencyLevel } from '../workload-messages.ts'
 
-const schema = (workload: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
-export default rule({
+export default defineRule({
   id: 'consistency/stale-after-failover',
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'failover after local writes',
-  why: 'A write at a LOCAL level is acknowledged by the local copies; the other datacenter gets it a moment later, or from hints, or only by repair. Clients that move there may miss the last writes, and miss them again when they move back too early.',
-  remedy:
-    'Plan for it: move back only after hints are delivered, or after a repair when the outage was longer than the hint window. Data that must not be missed needs EACH_QUORUM writes, which stop when a datacenter does.',
+  versions: 'all',
+  title: 'stale reads after a failover',
+  description: joinSentences(
+    'Reports clients that write at a local consistency level and can fail over to another datacenter with replicas.',
+    'Uses `workloads` in foretell.yaml.',
+  ),
+  rationale:
+    'Only local replicas acknowledge a write at a LOCAL_* level. Other datacenters normally receive the write a ' +
+    'moment later. If they miss it, they receive it from hints or only through repair. Clients that fail over may ' +
+    'therefore miss the latest writes. They may miss writes again if they move back before their original ' +
+    'datacenter has caught up.',
+  remedy: joinSentences(
+    'Move clients back only after hints have been delivered,',
+    'or after a repair if the outage was longer than the hint window.',
+    'If reads must never miss a write, write at EACH_QUORUM.',
+    'These writes fail while any datacenter is down.',
+  ),
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
 #                                                ^^^^^^^^^^^^ info[consistency/stale-after-failover]: dc2
-`),
-  good: () =>
-    schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1], failover: [dc2] }\n'),
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1], failover: [dc2] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
-    for (const workload of workloadsOf(keyspace)) {
-      const use = workload.uses.find(({ kinds, level }) => kinds.includes('write') && isLocal(level))
-      const holds = (name: string) => replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0
+    for (const workload of getWorkloads(keyspace)) {
+      const use = workload.uses.find(({ kinds, level }) => kinds.includes('write') && isLocalLevel(level))
+      const hasReplicas = (name: string) =>
+        replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0
       const failover = workload.failover.filter(
-        name => !(workload.clients.length === 1 && workload.clients[0] === name) && holds(name),
+        name => !(workload.clients.length === 1 && workload.clients[0] === name) && hasReplicas(name),
       )
-      if (!workload.declared || !use || failover.length === 0) continue
+      if (!workload.config || !use || failover.length === 0) continue
       yield {
-        ...placeOfLevel(workload, use, 'write'),
-        message: sentences(
-          say`After a failover to ${failover}, reads of ${keyspace.name} may miss the last writes at ${use.level}.`,
-          'Move clients back only when hints are delivered, or after a repair.',
+        ...locateConsistencyLevel(workload, use, 'write'),
+        message: joinSentences(
+          msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${code(keyspace)}`,
+          msg`may miss the latest ${use.level} writes.`,
+          'The same can happen when clients return to their original datacenter.',
+          'Move them back only after hints have been delivered or a repair has finished.',
         ),
-        about: [keyspace],
-        concerns: [useOf(keyspace), ...failover.map(name => datacenterNamed(cluster, name))],
+        entities: [keyspace],
+        relatedEntities: [workloadEntity(keyspace), ...failover.map(name => datacenterEntity(cluster, name))],
       }
     }
   },

@@ -1,99 +1,117 @@
-/** A schema that uses what its nodes have switched off. */
+/** Reports a schema that uses a feature that is disabled on every node. */
+
+import { addToGroup } from '../../collections/group-by.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, writtenName } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
-import type { FeatureUse, SwitchedFeature } from '../../verdicts/cql/switched-feature.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
+import { getBooleanSetting, getNodeSettingName } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { GatedFeature, GatedFeatureUse } from '../../validation/cql/gated-features.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-interface FeatureWords {
-  /** `… are switched off`. */
-  readonly what: string
-  /** What else does it, or what to know before it is switched on. */
-  readonly instead: string
+interface FeatureText {
+  /** The name of the feature in messages. */
+  readonly label: string
+  /** Continues "Set … on every node" with an alternative to the feature or a caveat about enabling it. */
+  readonly advice: string
 }
 
-const words: { readonly [F in SwitchedFeature]: FeatureWords } = {
+const featureTexts: { readonly [F in GatedFeature]: FeatureText } = {
   materialized_views_enabled: {
-    what: 'materialized views',
-    instead: 'or keep a second table, since views are experimental',
+    label: 'materialized views',
+    advice: 'or maintain a second table instead, because materialized views are experimental',
   },
-  user_defined_functions_enabled: { what: 'functions', instead: 'or work the value out in the application' },
-  sasi_indexes_enabled: { what: 'SASI indexes', instead: 'or use another index, since SASI is experimental' },
-  drop_compact_storage_enabled: { what: 'DROP COMPACT STORAGE', instead: 'for as long as the change takes' },
-  cdc_enabled: { what: 'change data capture', instead: 'or leave the option out' },
+  user_defined_functions_enabled: {
+    label: 'user-defined functions',
+    advice: 'or compute the value in the application',
+  },
+  sasi_indexes_enabled: { label: 'SASI indexes', advice: 'or use another index type, because SASI is experimental' },
+  drop_compact_storage_enabled: {
+    label: 'DROP COMPACT STORAGE statements',
+    advice: 'but only until the schema change is complete',
+  },
+  cdc_enabled: { label: 'change data capture (CDC)', advice: 'or remove the cdc option from the table' },
 }
 
-export default rule({
+export default defineRule({
   id: 'cql/feature-switched-off',
   scope: 'keyspace',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'schema that uses a feature which its nodes have switched off',
-  why: 'Views, functions, SASI indexes and DROP COMPACT STORAGE are refused while their switch in cassandra.yaml is off, which is the default from 4.0 on. A table with cdc = true is taken, but nothing writes its change log.',
-  remedy: 'Set the switch that the message names on every node and restart them one by one, or do without the feature.',
+  versions: 'all',
+  title: 'schema that uses a disabled feature',
+  description: joinSentences(
+    'Reports a schema that uses a feature that is disabled on every node.',
+    'Checks materialized views, user-defined functions, SASI indexes, DROP COMPACT STORAGE and change data capture',
+    '(CDC).',
+  ),
+  rationale: joinSentences(
+    'Cassandra rejects materialized views, user-defined functions,',
+    'SASI indexes and DROP COMPACT STORAGE while they are disabled in cassandra.yaml,',
+    'which is the default from 4.0 on.',
+    'While cdc_enabled is false, it accepts a table with `cdc = true`, but writes no change data capture (CDC) log for it.',
+  ),
+  remedy:
+    'Enable the setting that the message names on every node and do a rolling restart, or do not use the feature.',
+  errorMessages: [
+    'Materialized views are disabled. Enable in cassandra.yaml to use.',
+    'User-defined functions are disabled in cassandra.yaml',
+    'SASI indexes are disabled. Enable in cassandra.yaml to use.',
+    'DROP COMPACT STORAGE is disabled. Enable in cassandra.yaml to use.',
+  ],
   sources: [
     'Cassandra: CreateViewStatement.apply, UDFunction.assertUdfsEnabled, CreateIndexStatement.apply, AlterTableStatement',
     "Cassandra: SchemaKeyspace (Only add CDC-enabled flag to schema if it's enabled on the node)",
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `#- cassandra: 4.1
+  invalid: `
+#- cluster: 1x3
+#- cassandra: 4.1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid)
   WITH cdc = true;
---           ^^^^ error[cql/feature-switched-off]: change log
+--           ^^^^ error[cql/feature-switched-off]: change data capture
 CREATE MATERIALIZED VIEW shop.by_customer AS SELECT * FROM shop.orders
 --                            ^^^^^^^^^^^ error[cql/feature-switched-off]: materialized_views_enabled
   WHERE customer IS NOT NULL AND id IS NOT NULL PRIMARY KEY (customer, id);
 `,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `#- schema.cql
+  valid: `
+#- cluster: 1x3
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid);
 `,
-    ),
   *check(keyspace) {
     const nodes = keyspace.cluster?.nodes ?? []
-    const byFeature = new Map<SwitchedFeature, FeatureUse[]>()
-    for (const use of keyspace.features) addTo(byFeature, use.feature, use)
+    const byFeature = new Map<GatedFeature, GatedFeatureUse[]>()
+    for (const use of keyspace.features) addToGroup(byFeature, use.feature, use)
     for (const [feature, uses] of byFeature)
-      if (nodes.length > 0 && nodes.every(node => isOff(node, feature))) yield report(nodes[0]!, feature, uses)
+      if (nodes.length > 0 && nodes.every(node => isDisabled(node, feature)))
+        yield createViolation(nodes[0]!, feature, uses)
   },
 })
 
-function isOff(node: Node, feature: SwitchedFeature): boolean {
-  return node.yaml?.root !== undefined && knownValue(booleanSetting(node, feature)) === false
+function isDisabled(node: Node, feature: GatedFeature): boolean {
+  return node.yaml?.root !== undefined && knownValue(getBooleanSetting(node, feature)) === false
 }
 
-function report(node: Node, feature: SwitchedFeature, [first, ...rest]: readonly FeatureUse[]): Report {
-  const { what, instead } = words[feature]
-  const name = writtenName(node, feature)
-  const isTaken = feature === 'cdc_enabled'
-  const verdict = isTaken
-    ? `No node writes a change log of this table: \`${name}\` is false.`
-    : `Cassandra refuses this statement: ${what} need \`${name}: true\`, and it is false on every node.`
+function createViolation(node: Node, feature: GatedFeature, [first, ...rest]: readonly GatedFeatureUse[]): Violation {
+  const { label, advice } = featureTexts[feature]
+  const name = getNodeSettingName(node, feature)
+  const isAccepted = feature === 'cdc_enabled'
+  const problem = isAccepted
+    ? `No node will write a ${label} log for this table because ${name} is false.`
+    : `Cassandra will reject this statement because ${label} are disabled on every node.`
   return {
-    at: first!.at,
-    effect: isTaken ? 'never-works' : 'refuses',
-    message: sentences(
-      verdict,
-      `Set it on every node, ${instead}.`,
-      rest.length > 0 && `The same holds for ${count(rest.length, 'more statement')}.`,
+    span: first!.span,
+    effect: isAccepted ? 'never-works' : 'refuses',
+    message: joinSentences(
+      problem,
+      `Set ${code(`${name}: true`)} on every node, ${advice}.`,
+      rest.length > 0 && `The same applies to ${pluralize(rest.length, 'more statement')}.`,
     ),
-    see: rest.slice(0, 20).map(({ at }) => ({ at, message: 'needs it, too' })),
-    about: [settingOf(node, feature)],
+    related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'also needs this feature' })),
+    entities: [nodeSettingEntity(node, feature)],
   }
 }

@@ -1,66 +1,71 @@
-/** A table whose memtable is none of the configurations of its nodes. */
-import { linesBetween } from '../../catalog/release.ts'
+/** Reports a table whose `memtable` option names a configuration that no node defines. */
+import { listSeriesBetween } from '../../catalog/cassandra-version.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
-import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'cql/unknown-memtable',
   scope: 'keyspace',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: linesBetween('4.1', '6.0'),
-  title: "table's memtable that no node has configured",
-  why: 'A table names its memtable by a configuration of cassandra.yaml. Without one of that name the statement is refused, and the table is missing. 6.0 takes the statement, and the table gets the default memtable.',
-  remedy: 'Add the configuration to memtable.configurations of every node, or leave the option out.',
+  versions: listSeriesBetween('4.1', '6.0'),
+  title: 'memtable configuration that no node defines',
+  description:
+    'Reports a table whose memtable option names an unknown configuration. No node defines that configuration in ' +
+    'its cassandra.yaml.',
+  rationale: joinSentences(
+    'The memtable option of a table refers to a configuration in cassandra.yaml.',
+    'If no configuration has that name, Cassandra 4.1 and 5.0 reject the statement, and the table is not created.',
+    'Cassandra 6.0 accepts the statement and uses the default memtable.',
+  ),
+  remedy:
+    'Add the configuration to memtable.configurations on every node, or remove the memtable option from the table.',
+  errorMessages: ['Memtable configuration "…" not found.'],
   sources: ['Cassandra: MemtableParams.parseConfiguration (not found.)'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `#- cassandra: 5.0
+  invalid: `
+#- cluster: 1x3
+#- cassandra: 5.0
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
 --                                                             ^^^^^^ error[cql/unknown-memtable]: configurations
 `,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x3',
-      { 'dc1/db1': { memtable: '{configurations: {trie: {class_name: TrieMemtable}}}' } },
-      `#- cassandra: 5.0
+  valid: `
+#- cluster: 1x3
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+memtable: {configurations: {trie: {class_name: TrieMemtable}}}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
 `,
-    ),
   *check({ cluster, tables }) {
     const nodes = cluster?.nodes ?? []
     if (nodes.length === 0) return
     for (const table of tables) {
       const memtable = table.options.get('memtable')
-      if (!memtable || memtable.value === 'default' || holdsPlaceholder(memtable.value)) continue
-      if (nodes.some(node => mayHave(node, memtable.value))) continue
+      if (!memtable || memtable.value === 'default' || containsPlaceholder(memtable.value)) continue
+      if (nodes.some(node => mayDefineMemtable(node, memtable.value))) continue
       yield {
-        at: memtable.span,
-        message: sentences(
-          `Cassandra refuses this statement: no node has a memtable named ${memtable.value}.`,
-          'Add it to memtable.configurations of every node, or leave the option out.',
+        span: memtable.span,
+        message: joinSentences(
+          'Cassandra 4.1 and 5.0 will reject this statement because no node has a memtable configuration',
+          `named ${code(memtable.value)}.`,
+          'Add it to memtable.configurations on every node, or remove the memtable option.',
         ),
       }
     }
   },
 })
 
-/** Whether a node has such a configuration, or nobody can tell. */
-function mayHave({ yaml }: Node, name: string): boolean {
+/** Returns true if the node defines the memtable configuration, or if its configurations are unknown. */
+function mayDefineMemtable({ yaml }: Node, name: string): boolean {
   if (yaml?.root?.kind !== 'mapping') return true
-  const memtable = entryOf(yaml.root, 'memtable')?.value
+  const memtable = findYamlEntry(yaml.root, 'memtable')?.value
   if (!memtable) return false
-  const configurations = memtable.kind === 'mapping' ? entryOf(memtable, 'configurations')?.value : memtable
-  return configurations?.kind !== 'mapping' || entryOf(configurations, name) !== undefined
+  const configurations = memtable.kind === 'mapping' ? findYamlEntry(memtable, 'configurations')?.value : memtable
+  return configurations?.kind !== 'mapping' || findYamlEntry(configurations, name) !== undefined
 }

@@ -1,26 +1,30 @@
-/** A command that goes past the image's entry point, so that no variable has an effect. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports a container command that bypasses the image's entrypoint, so that no environment variable has an effect. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/entry-point-bypassed',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'command that goes past the entry point',
-  why: sentences(
-    'Only the entry point of the image writes CASSANDRA_* variables into the files.',
-    'A command that starts Cassandra by itself leaves the shipped files: localhost, Test Cluster.',
-    'Images of 4.0 and later have the script on the PATH, not at the root.',
+  versions: 'all',
+  title: 'container command that bypasses the entrypoint',
+  description: joinSentences(
+    'Reports a container command that starts Cassandra without the entrypoint script of the image.',
+    'Also reports a command that calls the script at a path that does not exist.',
   ),
-  remedy: 'Let the command end in `docker-entrypoint.sh cassandra -f`.',
+  rationale: joinSentences(
+    'Only the entrypoint script writes the CASSANDRA_* variables into the configuration files.',
+    'A command that starts Cassandra directly keeps the defaults, such as localhost and "Test Cluster".',
+    'In images for 4.0 and later, the script is on the PATH and not in the root directory.',
+  ),
+  remedy: 'End the command with `docker-entrypoint.sh cassandra -f`.',
   sources: [
-    "Measured: the official image with `bash -c 'cassandra -f'` keeps the shipped cassandra.yaml whatever the variables",
+    "Measured: with `bash -c 'cassandra -f'`, the official image writes no variables to cassandra.yaml",
     'docker-library/cassandra: Dockerfile.template (backwards compat link for 3.x only)',
   ],
-  bad: () => `
+  invalid: `
 #- compose.yaml
 services:
   db1:
@@ -30,7 +34,7 @@ services:
     environment:
       CASSANDRA_CLUSTER_NAME: shop
 `,
-  good: () => `
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -40,20 +44,20 @@ services:
       CASSANDRA_CLUSTER_NAME: shop
 `,
   *check(node) {
-    for (const { at, missing, variables } of faultsOf(node, 'entry-point-bypassed'))
-      yield missing === undefined
+    for (const { span, missingPath, variables } of listDeploymentFaults(node, 'entry-point-bypassed'))
+      yield missingPath === undefined
         ? {
-            at,
-            message: sentences(
-              say`The command goes past the image's entry point: ${variables} [has|have] no effect.`,
-              'Let it end in `docker-entrypoint.sh cassandra -f`.',
+            span,
+            message: joinSentences(
+              msg`This command bypasses the entrypoint of the image, so ${variables} will have no effect.`,
+              'End the command with `docker-entrypoint.sh cassandra -f`.',
             ),
           }
         : {
-            at,
-            message: sentences(
-              say`This image has no ${missing}: the container of ${node} ends at once.`,
-              'Write docker-entrypoint.sh without a path.',
+            span,
+            message: joinSentences(
+              msg`The container of node ${node} will exit immediately because this image has no ${missingPath}.`,
+              'Use `docker-entrypoint.sh` without a path.',
             ),
           }
   },

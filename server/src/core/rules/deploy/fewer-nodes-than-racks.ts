@@ -1,22 +1,24 @@
-/** An operator's datacenter that is smaller than its racks. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports an operator resource with a datacenter that has fewer nodes than racks. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/fewer-nodes-than-racks',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'datacenter with more racks than nodes',
-  why: 'The operator puts a node into every rack, and refuses a datacenter that has too few nodes for that.',
+  description: 'Reports a datacenter with fewer nodes (`size`) than racks in a Kubernetes operator resource.',
+  rationale:
+    'The Kubernetes operator places at least one node in every rack, and rejects a datacenter that has too few nodes for that.',
   remedy: 'Raise size to the number of racks, or list fewer racks.',
   sources: [
-    'Measured: cass-operator, SplitRacks, answers a size below the number of racks with an error',
+    'Measured: SplitRacks in cass-operator returns an error for a size below the number of racks',
     'k8ssandra/cass-operator: CassandraDatacenter',
   ],
-  bad: () => `
+  invalid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -29,7 +31,7 @@ spec:
 #       ^ error[deploy/fewer-nodes-than-racks]: 3 racks
   racks: [{ name: r1 }, { name: r2 }, { name: r3 }]
 `,
-  good: () => `
+  valid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -42,12 +44,12 @@ spec:
   racks: [{ name: r1 }, { name: r2 }, { name: r3 }]
 `,
   *check(node) {
-    for (const { at, nodes, racks } of faultsOf(node, 'fewer-nodes-than-racks'))
+    for (const { span, nodes, racks } of listDeploymentFaults(node, 'fewer-nodes-than-racks'))
       yield {
-        at,
-        message: sentences(
-          say`The operator refuses ${nodes} nodes for ${racks} racks: each rack gets one.`,
-          say`Write ${racks}, or list fewer racks.`,
+        span,
+        message: joinSentences(
+          msg`The Kubernetes operator will reject this datacenter because it has ${racks} racks but only ${nodes} [node|nodes].`,
+          msg`Each rack needs a node. Set size to ${racks}, or list fewer racks.`,
         ),
       }
   },

@@ -1,22 +1,27 @@
-/** A name that an operator cannot make objects of Kubernetes from. */
-import { say } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports a name that an operator rejects because it cannot derive Kubernetes object names from it. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/name-refused',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'name that the operator refuses',
-  why: 'Operators make names of Kubernetes objects from those of datacenters and racks, and refuse what gives none.',
-  remedy: 'Take lower-case letters and digits; casskop allows no hyphen.',
+  versions: 'all',
+  title: 'name that the Kubernetes operator rejects',
+  description:
+    'Reports a name that the Kubernetes operator rejects because it cannot build valid object names from it.',
+  rationale: joinSentences(
+    'Operators derive the names of Kubernetes objects from datacenter and rack names.',
+    'They reject a name that does not produce a valid object name.',
+  ),
+  remedy: 'Use lowercase letters and digits. CassKop does not allow hyphens.',
   sources: [
-    'Measured: casskop refuses a datacenter or rack whose name holds a hyphen',
+    'Measured: CassKop rejects a datacenter or rack name that contains a hyphen',
     'Orange-OpenSource/casskop: CassandraCluster',
   ],
-  bad: () => `
+  invalid: `
 #- cluster.yaml
 apiVersion: db.orange.com/v2
 kind: CassandraCluster
@@ -30,7 +35,7 @@ spec:
 #             ^^^^ error[deploy/name-refused]: hyphen
         rack: [{ name: r1 }]
 `,
-  good: () => `
+  valid: `
 #- cluster.yaml
 apiVersion: db.orange.com/v2
 kind: CassandraCluster
@@ -44,13 +49,13 @@ spec:
         rack: [{ name: r1 }]
 `,
   *check(node) {
-    for (const { at, name, allowed } of faultsOf(node, 'name-refused'))
+    for (const { span, name, allowed } of listDeploymentFaults(node, 'name-refused'))
       yield {
-        at,
+        span,
         message:
           allowed === 'label'
-            ? say`The operator refuses the name ${name}: take lower-case letters, digits and hyphens.`
-            : say`The operator refuses the name ${name}: take one without a hyphen.`,
+            ? msg`The Kubernetes operator will reject the name "${name}". Use only lowercase letters, digits and hyphens.`
+            : msg`The Kubernetes operator will reject the name "${name}". Use a name without a hyphen.`,
       }
   },
 })

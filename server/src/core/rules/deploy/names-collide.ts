@@ -1,26 +1,30 @@
-/** Two clusters whose names come to one name of Kubernetes objects. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports two clusters whose names map to the same Kubernetes object name. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/names-collide',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'two clusters that share a seed service',
-  why: sentences(
-    'The operator names the service of the seeds after the cluster, in lower case and without what Kubernetes refuses.',
-    'Two clusters of one namespace with the same result have one such service, which names the seeds of either.',
-    'A node ignores those of a cluster with another name, and does not start without seeds of its own.',
-  ),
-  remedy: 'Give the clusters names that differ in letters or digits at their beginning, or namespaces of their own.',
+  description:
+    'Reports two clusters in one Kubernetes namespace that get the same object name. The Kubernetes operator ' +
+    'derives that name from the cluster name.',
+  rationale:
+    'The Kubernetes operator names the seed service after the cluster. It converts the name to lowercase and removes the ' +
+    'parts that Kubernetes does not allow. Two clusters in one namespace can therefore get the same service, ' +
+    'which lists the seeds of both. A node ignores the seeds of the other cluster. If it finds no seed of its own ' +
+    'cluster, it will not start.',
+  remedy: 'Give the clusters names that differ in their first letters or digits, or put them in separate namespaces.',
+  errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
-    'Measured: cass-operator makes `ring` of both `Ring 8` and `Ring 9`',
+    'Measured: cass-operator converts both `Ring 8` and `Ring 9` to `ring`',
     'k8ssandra/cass-operator: CleanupForKubernetes, newSeedServiceForCassandraDatacenter',
   ],
-  bad: () => `
+  invalid: `
 #- a.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -33,7 +37,7 @@ metadata: { name: b }
 spec: { clusterName: Ring 9, serverType: cassandra, serverVersion: 4.1.8, size: 1 }
 #                    ^^^^^^ error[deploy/names-collide]: ring
 `,
-  good: () => `
+  valid: `
 #- a.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -46,15 +50,15 @@ metadata: { name: b }
 spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 }
 `,
   *check(node) {
-    for (const { at, other, both } of faultsOf(node, 'names-collide'))
+    for (const { span, otherName, sharedName } of listDeploymentFaults(node, 'names-collide'))
       yield {
-        at,
-        message: sentences(
-          say`The operator makes ${both} of this name and of ${other.value}:`,
-          'the two clusters share a seed service, and nodes of one that find only seeds of the other do not start.',
-          'Choose another name, or another namespace.',
+        span,
+        message: joinSentences(
+          msg`The Kubernetes operator converts both this cluster name and "${otherName.value}" to "${sharedName}",`,
+          'so the two clusters will share a seed service.',
+          'A node that finds only seeds of the other cluster will not start. Use another name or another namespace.',
         ),
-        see: [{ at: other.span, message: 'the other name' }],
+        related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }
   },
 })

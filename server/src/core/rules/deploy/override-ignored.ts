@@ -1,25 +1,29 @@
-/** A value for one datacenter that k8ssandra-operator takes for nothing said. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports a datacenter's override that k8ssandra-operator treats as unset. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/override-ignored',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'value of a datacenter that the operator ignores',
-  why: sentences(
-    'k8ssandra-operator merges the settings of the cluster and of each datacenter.',
-    'It takes false, 0 and an empty text of a datacenter for nothing said, and keeps the value of the cluster.',
+  versions: 'all',
+  title: 'datacenter override that the Kubernetes operator ignores',
+  description: joinSentences(
+    'Reports a datacenter in a K8ssandraCluster that overrides a cluster-level setting with false,',
+    '0 or an empty string.',
   ),
-  remedy: 'Delete the setting for the whole cluster, and set it in each datacenter.',
+  rationale: joinSentences(
+    'k8ssandra-operator merges the cluster-level settings with those of each datacenter.',
+    'It treats false, 0 and an empty string in a datacenter as not set, and keeps the cluster-level value.',
+  ),
+  remedy: 'Remove the setting at the cluster level, and set it in each datacenter.',
   sources: [
-    'Measured: k8ssandra-operator keeps `true` of the cluster where a datacenter says `false`',
+    'Measured: k8ssandra-operator keeps the cluster-level `true` when a datacenter sets `false`',
     'k8ssandra/k8ssandra-operator: pkg/cassandra/datacenter.go, Coalesce',
   ],
-  bad: () => `
+  invalid: `
 #- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
@@ -36,9 +40,9 @@ spec:
         config:
           cassandraYaml:
             hinted_handoff_enabled: false
-#                                   ^^^^^ error[deploy/override-ignored]: stays true
+#                                   ^^^^^ error[deploy/override-ignored]: will keep the cluster-level value true
 `,
-  good: () => `
+  valid: `
 #- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
@@ -54,15 +58,15 @@ spec:
             hinted_handoff_enabled: false
 `,
   *check(node) {
-    for (const { at, setting, stays } of faultsOf(node, 'override-ignored'))
+    for (const { span, setting, clusterValue } of listDeploymentFaults(node, 'override-ignored'))
       yield {
-        at,
-        message: sentences(
-          say`${setting} stays ${stays.value}, as for the whole cluster:`,
-          'the operator takes this value for nothing said.',
-          'Delete the setting there, and set it in each datacenter.',
+        span,
+        message: joinSentences(
+          'The Kubernetes operator ignores false, 0 and empty strings in the settings of a datacenter,',
+          msg`so ${setting} will keep the cluster-level value ${clusterValue.value}.`,
+          'Remove the setting at the cluster level, and set it in each datacenter.',
         ),
-        see: [{ at: stays.span, message: 'for the whole cluster' }],
+        related: [{ span: clusterValue.span, message: 'cluster-level value' }],
         cause: setting,
       }
   },

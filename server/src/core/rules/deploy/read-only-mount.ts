@@ -1,11 +1,42 @@
-/** A file that the image's entry point writes into, mounted so that it cannot. */
+/** Reports a read-only mount of a file that the image's entrypoint must write to. */
 
-import { say, sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { baseName } from '../../source/source-file.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-const yaml = `cluster_name: shop
+export default defineRule({
+  id: 'deploy/read-only-mount',
+  scope: 'node',
+  effects: ['never-works'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'read-only mount of a file that the entrypoint must write',
+  description:
+    'Reports a configuration file that is mounted read-only, although the entrypoint of the image writes to it.',
+  rationale: joinSentences(
+    'At every start, the entrypoint of the official image writes seeds and addresses into cassandra.yaml.',
+    'It also writes CASSANDRA_DC and CASSANDRA_RACK into cassandra-rackdc.properties.',
+    'If it cannot write, the container exits.',
+  ),
+  remedy: joinSentences(
+    'Mount the file as writable, or copy it into your own image.',
+    'A ConfigMap is always read-only, so use an init container to copy it to a volume.',
+  ),
+  sources: [
+    'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml exits with status 1',
+    'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
+  ],
+  invalid: `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+    volumes:
+      - ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro
+      # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[deploy/read-only-mount]: will exit
+#- cassandra.yaml
+cluster_name: shop
 num_tokens: 16
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
@@ -15,36 +46,8 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: db1
-`
-
-export default rule({
-  id: 'deploy/read-only-mount',
-  scope: 'node',
-  effects: ['never-works'],
-  certainty: 'proven',
-  releases: 'all',
-  title: 'configuration mounted read-only under an image that writes into it',
-  why: sentences(
-    "At every start the official image's entry point writes seeds and addresses into cassandra.yaml,",
-    'and CASSANDRA_DC and CASSANDRA_RACK into cassandra-rackdc.properties. Where it cannot, the container stops.',
-  ),
-  remedy:
-    'Mount the file so that it can be written, or copy it into an image of your own. A ConfigMap cannot be written: let an init container copy it to a volume.',
-  sources: [
-    'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml ends with status 1',
-    'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
-  ],
-  bad: () => `
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:4.1
-    volumes:
-      - ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro
-      # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[deploy/read-only-mount]: stops
-#- cassandra.yaml
-${yaml}`,
-  good: () => `
+`,
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -52,17 +55,27 @@ services:
     volumes:
       - ./cassandra.yaml:/etc/cassandra/cassandra.yaml
 #- cassandra.yaml
-${yaml}`,
+cluster_name: shop
+num_tokens: 16
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+endpoint_snitch: SimpleSnitch
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: db1
+`,
   *check(node) {
-    for (const { at, target, isAlways } of faultsOf(node, 'read-only-mount'))
+    for (const { span, target, isAlwaysReadOnly } of listDeploymentFaults(node, 'read-only-mount'))
       yield {
-        at,
-        message: sentences(
-          say`The container of ${node} stops at its start:`,
-          say`the entry point has to write into ${baseName(target)}, which is mounted read-only.`,
-          isAlways
-            ? 'What comes from a ConfigMap or config always is: copy it to a volume before the start.'
-            : 'Mount it so that it can be written.',
+        span,
+        message: joinSentences(
+          msg`The container of node ${node} will exit at startup.`,
+          msg`The entrypoint script must write to ${baseName(target)}, which is mounted read-only.`,
+          isAlwaysReadOnly
+            ? 'A file from a ConfigMap or Compose config is always read-only, so copy it to a volume before startup.'
+            : 'Mount the file as writable.',
         ),
       }
   },

@@ -1,25 +1,28 @@
-/** A section of an operator's resource that is for other releases, or for another server. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports a section of an operator resource that is meant for other Cassandra versions or for another server type. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/section-refused',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'section that the operator refuses for this release',
-  why: sentences(
-    'Options of Java stand in jvm-options up to 3.11, and in jvm-server-options from 4.0 on.',
-    "The operator's webhook refuses a resource that has the other one.",
+  versions: 'all',
+  title: 'config section that the Kubernetes operator rejects for this version',
+  description:
+    'Reports a `config` section that does not match the Cassandra version or `serverType`. Checks Kubernetes operator ' +
+    'resources.',
+  rationale: joinSentences(
+    'JVM options belong in jvm-options up to Cassandra 3.11, and in jvm-server-options from 4.0 on.',
+    'The webhook of the Kubernetes operator rejects a resource that uses the wrong section.',
   ),
-  remedy: 'Move the options to the section that this release has.',
+  remedy: 'Move the options to the section for this Cassandra version.',
   sources: [
-    'Measured: the webhook of cass-operator, ValidateSingleDatacenter, refuses jvm-options with serverVersion 4.0.0',
+    'Measured: the cass-operator webhook (ValidateSingleDatacenter) rejects jvm-options with serverVersion 4.0.0',
     'k8ssandra/cass-operator: CassandraDatacenter',
   ],
-  bad: () => `
+  invalid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -34,7 +37,7 @@ spec:
 #   ^^^^^^^^^^^ error[deploy/section-refused]: jvm-server-options
       max_heap_size: 8G
 `,
-  good: () => `
+  valid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -49,14 +52,14 @@ spec:
       max_heap_size: 8G
 `,
   *check(node) {
-    for (const { at, section, release, instead } of faultsOf(node, 'section-refused'))
+    for (const { span, section, version, alternative } of listDeploymentFaults(node, 'section-refused'))
       yield {
-        at,
-        message: sentences(
-          say`The operator refuses ${section} for Cassandra ${release.value}.`,
-          instead === undefined ? 'Delete it.' : say`Write ${instead}.`,
+        span,
+        message: joinSentences(
+          msg`The Kubernetes operator will reject the section ${section} for Cassandra ${version.value}.`,
+          alternative === undefined ? 'Remove the section.' : msg`Use ${alternative} instead.`,
         ),
-        see: [{ at: release.span, message: 'the release' }],
+        related: [{ span: version.span, message: 'Cassandra version' }],
       }
   },
 })

@@ -1,22 +1,28 @@
-/** A setting that the operator sets by itself, whatever is written for it. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports a setting that the operator overwrites, whatever the resource specifies. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/setting-overwritten',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'setting that the operator sets by itself',
-  why: 'Addresses, seeds, the snitch and the name of the cluster come from the operator, whatever the resource says.',
-  remedy: 'Delete the setting; where the resource has a field for it, use that.',
+  versions: 'all',
+  title: 'setting that the Kubernetes operator overwrites',
+  description:
+    'Reports a cassandra.yaml setting that has no effect in a Kubernetes operator resource. The operator replaces ' +
+    'the value with its own.',
+  rationale: joinSentences(
+    'The Kubernetes operator sets the addresses, the seeds, the snitch and the cluster name itself.',
+    'Values for these settings in the resource have no effect.',
+  ),
+  remedy: 'Remove the setting. If the resource has a dedicated field for it, use that field.',
   sources: [
     'Measured: the configuration builder of k8ssandra-client writes listen_address, seed_provider and endpoint_snitch',
     'k8ssandra/k8ssandra-client: pkg/config/builder.go',
   ],
-  bad: () => `
+  invalid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -31,7 +37,7 @@ spec:
       listen_address: 10.0.0.1
 #     ^^^^^^^^^^^^^^ error[deploy/setting-overwritten]: listen_address
 `,
-  good: () => `
+  valid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -46,13 +52,10 @@ spec:
       num_tokens: 16
 `,
   *check(node) {
-    for (const { at, setting } of faultsOf(node, 'setting-overwritten'))
+    for (const { span, setting } of listDeploymentFaults(node, 'setting-overwritten'))
       yield {
-        at,
-        message: sentences(
-          say`The operator sets ${setting} by itself: what is written here has no effect.`,
-          'Delete it.',
-        ),
+        span,
+        message: msg`The Kubernetes operator overwrites ${setting}, so this value will have no effect. Remove the setting.`,
         cause: setting,
       }
   },

@@ -1,25 +1,34 @@
-/** A value that an image's entry point breaks when it writes it into a file. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports an environment variable whose value the image's entrypoint corrupts when it writes the value into a file. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/value-mangled',
   scope: 'node',
   effects: ['never-works', 'refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'variable whose value does not arrive in the file',
-  why: sentences(
-    'The entry point of the official image writes the values of its variables with sed, without quotes.',
-    'What YAML or sed reads as a sign of its own (` #`, `: `, `&`, `/`) ends up as another value, or stops the container.',
+  versions: 'all',
+  title: 'environment variable that the entrypoint corrupts',
+  description: joinSentences(
+    'Reports an environment variable that the entrypoint script of the image cannot copy correctly into a',
+    'configuration file.',
+    'Either the value changes, or the file becomes invalid.',
   ),
-  remedy: 'Choose a value of letters, digits, blanks, dots, hyphens and underscores, or put quotes inside the value.',
+  rationale:
+    'The entrypoint script copies the values of its variables into configuration files with sed, and does not ' +
+    'escape them. In sed, `&` and `\\` are special, and so is `/` in the official image. In YAML, ` #`, `: ` and ' +
+    'quotes can be special. Such characters change the value or make the container exit.',
+  remedy:
+    'Remove the special characters. In a name, use only letters, digits, spaces, dots, hyphens and underscores. ' +
+    'With the official image, you can keep ` #` or `: ` in the cluster name if you add single quotes inside the ' +
+    'value. For example, write `"\'Shop #2\'"` in a Compose file. Inner quotes do not protect `&`, `/` or `\\`. Do ' +
+    'not add them to CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK, where they become part of the value.',
   sources: [
-    "Measured: docker-entrypoint.sh with CASSANDRA_CLUSTER_NAME='Prod #1' writes `cluster_name: Prod #1`, which is Prod",
+    "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
-  bad: () => `
+  invalid: `
 #- compose.yaml
 services:
   db1:
@@ -28,7 +37,7 @@ services:
       CASSANDRA_CLUSTER_NAME: "Prod #1"
       #                        ^^^^^^^ error[deploy/value-mangled]: Prod
 `,
-  alsoBad: () => [
+  moreInvalid: [
     `
 #- compose.yaml
 services:
@@ -36,10 +45,10 @@ services:
     image: cassandra:4.1
     environment:
       CASSANDRA_CLUSTER_NAME: "Prod: East"
-      #                        ^^^^^^^^^^ error[deploy/value-mangled]: cannot be read
+      #                        ^^^^^^^^^^ error[deploy/value-mangled]: will not start
 `,
   ],
-  good: () => `
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -48,24 +57,38 @@ services:
       CASSANDRA_CLUSTER_NAME: Prod East
 `,
   *check(node) {
-    for (const { at, variable, arrives } of faultsOf(node, 'value-mangled'))
-      yield arrives === undefined
+    for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled')) {
+      const cause = msg`The entrypoint script copies ${variable} into a configuration file without escaping it`
+      yield actualValue === undefined
         ? {
-            at,
+            span,
             effect: 'refuses',
-            message: sentences(
-              say`The entry point writes ${variable} without quotes, and the file cannot be read after that.`,
-              say`${node} does not start.`,
-              'Leave out `#`, `: `, `&` and `/`.',
+            message: joinSentences(
+              msg`Node ${node} will not start.`,
+              `${cause}, so the script will fail or the file will be invalid.`,
+              describeFix(variable),
             ),
           }
         : {
-            at,
+            span,
             effect: 'never-works',
-            message: sentences(
-              say`The entry point writes ${variable} without quotes: Cassandra reads ${arrives}.`,
-              'Put quotes inside the value, or leave out what YAML reads as a sign of its own.',
+            message: joinSentences(
+              msg`${cause}, so Cassandra will read it as "${actualValue}".`,
+              describeFix(variable),
             ),
           }
+    }
   },
 })
+
+/**
+ * Inner quotes protect a value only from YAML, not from sed, and only if the script adds no quotes itself. In a
+ * properties file, they become part of the value.
+ */
+function describeFix(variable: string): string {
+  return joinSentences(
+    'Remove special characters such as `#`, `: `, `&`, `/`, `\\` and apostrophes from the value.',
+    variable === 'CASSANDRA_CLUSTER_NAME' &&
+      'With the official image, you can keep `#` and `: ` if you add inner quotes, for example `"\'Shop #2\'"`.',
+  )
+}

@@ -1,26 +1,28 @@
-/** A variable of another image, which this one does not read. */
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+/** Reports an environment variable that belongs to another image and that this image does not read. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/variable-without-effect',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'variable that the image does not read',
-  why: sentences(
-    "The official image and Bitnami's call the same things by different names:",
-    'CASSANDRA_DC and CASSANDRA_DATACENTER, for one. A name that the image does not know changes nothing.',
+  versions: 'all',
+  title: 'environment variable that the image does not read',
+  description: 'Reports an environment variable that belongs to another Cassandra image and has no effect in this one.',
+  rationale: joinSentences(
+    'The official image and the Bitnami image use different variable names,',
+    'such as CASSANDRA_DC and CASSANDRA_DATACENTER.',
+    'An image ignores variables that it does not know.',
   ),
-  remedy: 'Write the name that this image reads, or take the image that the names are for.',
+  remedy: 'Use the variable name that this image reads, or switch to the image that the variables are meant for.',
   sources: [
     'Measured: docker-entrypoint.sh with CASSANDRA_DATACENTER=ams leaves dc=dc1',
     'docker-library/cassandra: docker-entrypoint.sh',
     'bitnami/containers: bitnami/cassandra, libcassandra.sh',
   ],
-  bad: () => `
+  invalid: `
 #- compose.yaml
 services:
   db1:
@@ -30,7 +32,7 @@ services:
 #     ^^^^^^^^^^^^^^^^^^^^ error[deploy/variable-without-effect]: CASSANDRA_DC
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
-  good: () => `
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -40,12 +42,12 @@ services:
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
   *check(node) {
-    for (const { at, variable, instead } of faultsOf(node, 'variable-without-effect'))
+    for (const { span, variable, alternative } of listDeploymentFaults(node, 'variable-without-effect'))
       yield {
-        at,
-        message: sentences(
-          say`This image does not read ${variable}, so it changes nothing.`,
-          instead === undefined ? 'Delete it.' : say`Write ${instead}.`,
+        span,
+        message: joinSentences(
+          msg`This image does not read ${variable}, so the variable has no effect.`,
+          alternative === undefined ? 'Remove it.' : msg`Use ${alternative} instead.`,
         ),
         cause: variable,
       }

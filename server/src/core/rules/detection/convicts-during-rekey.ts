@@ -1,83 +1,97 @@
-/** A tunnel that was restarted is silent for up to sixteen seconds. */
+/**
+ * Reports a `phi_convict_threshold` so low that nodes are marked down while a restarted tunnel recovers. Without
+ * keepalive, the tunnel stalls for up to about 16 seconds.
+ */
 
-import { placeOf } from '../../model/node/agreement.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
-/** Longest stall of a restarted tunnel without keepalive, in seconds; measured. */
-const longestStall = 16.1
+/** The longest measured stall of a restarted tunnel without keepalive. */
+const maxStallSeconds = 16.1
 
-const end = (address: string, peer: string, key: string, keepalive: string) =>
-  `[Interface]
-Address = ${address}/24
-ListenPort = 51820
-PostUp = wg set %i private-key /etc/wireguard/key
-
-[Peer]
-PublicKey = ${key}
-Endpoint = 192.0.2.${peer}:51820
-AllowedIPs = 10.20.${peer}.11/32
-${keepalive}`
-
-export default rule({
+export default defineRule({
   id: 'detection/convicts-during-rekey',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'failure detector that is faster than a tunnel recovers',
-  why: 'When one end of a tunnel restarts, the other notices it only when its next packet has no answer. Without keepalive traffic stands still for up to 16.1 seconds, and a phi below 7 marks the node down in that time.',
-  remedy: 'Set PersistentKeepalive = 25 on the peers, or phi_convict_threshold to 10 or more.',
+  versions: 'all',
+  title: 'failure detection faster than tunnel recovery',
+  description: 'Reports a phi_convict_threshold below 7 when nodes have WireGuard peers without PersistentKeepalive.',
+  rationale: joinSentences(
+    'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
+    'Without keepalive, traffic stalls for up to 16.1 seconds.',
+    'A node with a phi_convict_threshold below 7 does not wait that long.',
+    'It marks a running node as down.',
+  ),
+  remedy: 'Set `PersistentKeepalive = 25` on the peers, or set phi_convict_threshold to 10 or more.',
+  errorMessages: ['InetAddress … is now DOWN'],
   sources: ['Cassandra: FailureDetector', 'WireGuard protocol: REKEY_TIMEOUT and keepalive (measured)'],
-  yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {
-        'dc1/db1': {
-          phi_convict_threshold: '6\n#                      ^ warning[detection/convicts-during-rekey]: 13.8 s',
-        },
-        'dc2/db2': { phi_convict_threshold: '6' },
-      },
-      `#- dc1/db1/wg0.conf\n${end('10.20.1.11', '2', 'Yf3bMxSDTTcqEUaMSPZHUUVkTnMGOOqzI0HQhtNCRG8=', '')}` +
-        `#- dc2/db2/wg0.conf\n${end('10.20.2.11', '1', 'hTUMUAP8OgJTkTcsTDoQ8Ce1xu3pVbLBTAlxRe3PTlQ=', '')}`,
-    ),
-  good: () => '#- cluster: 2x1',
+  supersededBy: [supersededByOutOfRange],
+  invalid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 6
+#                      ^ warning[detection/convicts-during-rekey]: 13.8 s
+#- dc1/db1/wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+PostUp = wg set %i private-key /etc/wireguard/key
+
+[Peer]
+PublicKey = Yf3bMxSDTTcqEUaMSPZHUUVkTnMGOOqzI0HQhtNCRG8=
+Endpoint = 192.0.2.2:51820
+AllowedIPs = 10.20.2.11/32
+#- dc2/db2/wg0.conf
+[Interface]
+Address = 10.20.2.11/24
+ListenPort = 51820
+PostUp = wg set %i private-key /etc/wireguard/key
+
+[Peer]
+PublicKey = hTUMUAP8OgJTkTcsTDoQ8Ce1xu3pVbLBTAlxRe3PTlQ=
+Endpoint = 192.0.2.1:51820
+AllowedIPs = 10.20.1.11/32
+`,
+  valid: '#- cluster: 2x1',
   *check(cluster) {
-    const hasty = cluster.nodes.filter(isHasty)
-    const first = hasty[0]
+    const lowPhiNodes = cluster.nodes.filter(hasLowPhi)
+    const first = lowPhiNodes[0]
     if (!first || !cluster.mesh) return
-    const silent = cluster.mesh.ends.flatMap(one =>
-      one.node && cluster.nodes.includes(one.node)
-        ? one.peers.filter(peer => peer.peer.keepalive.kind === 'absent' || knownValue(peer.peer.keepalive) === 0)
+    const peersWithoutKeepalive = cluster.mesh.interfaces.flatMap(iface =>
+      iface.node && cluster.nodes.includes(iface.node)
+        ? iface.peers.filter(
+            peer => peer.section.keepalive.kind === 'absent' || knownValue(peer.section.keepalive) === 0,
+          )
         : [],
     )
-    const peer = silent[0]
+    const peer = peersWithoutKeepalive[0]
     if (!peer) return
-    const phi = numberSetting(first, 'phi_convict_threshold')
+    const phi = getNumberSetting(first, 'phi_convict_threshold')
     const value = knownValue(phi)!
     yield {
-      at: placeOf(phi) ?? first.span,
-      message: sentences(
-        `Without keepalive a restarted tunnel stands still for up to ${longestStall} s.`,
-        say`${hasty} [marks|mark] nodes down after ${trimNumber(value * Math.LN10)} s already`,
-        `(phi ${trimNumber(value)}).`,
-        'Set PersistentKeepalive = 25, or a phi of 10.',
+      span: findFactSpan(phi) ?? first.span,
+      message: joinSentences(
+        msg`[Node|Nodes] ${lowPhiNodes} will mark other nodes down after only ${formatDecimal(value * Math.LN10)} s`,
+        `(phi_convict_threshold is ${formatDecimal(value)}).`,
+        `A restarted WireGuard tunnel without keepalive can stall for longer, up to ${maxStallSeconds} s.`,
+        'Running nodes can then be marked down.',
+        'Set `PersistentKeepalive = 25` on the WireGuard peers, or raise phi_convict_threshold to 10.',
       ),
-      see: [{ at: peer.peer.header, message: `no keepalive on ${peer.end.host.name}` }],
-      about: [cluster],
-      concerns: hasty.slice(0, 100),
+      related: [{ span: peer.section.header, message: `no keepalive on host ${peer.iface.host.name}` }],
+      entities: [cluster],
+      relatedEntities: lowPhiNodes.slice(0, 100),
     }
   },
 })
 
-const isHasty: (node: Node) => boolean = factOfNode(
-  node => (knownValue(numberSetting(node, 'phi_convict_threshold')) ?? 8) < 7,
+const hasLowPhi: (node: Node) => boolean = memoize(
+  node => (knownValue(getNumberSetting(node, 'phi_convict_threshold')) ?? 8) < 7,
 )

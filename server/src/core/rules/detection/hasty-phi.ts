@@ -1,90 +1,110 @@
-/** Over a WAN, silence of some seconds is ordinary. */
+/**
+ * Reports a `phi_convict_threshold` that is too low for a multi-datacenter cluster. Pauses of several seconds are
+ * normal on a WAN.
+ */
 
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { areOnOneMachine } from '../../model/node/exposure.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { type Fact, knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessMisspelt, unlessOutOfRange } from '../yields.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { type Fact, knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByMisspelledKey, supersededByOutOfRange } from '../shared-supersessions.ts'
 
-/** A node is convicted after phi × ln 10 × the mean interval of its heartbeats, which is one second at rest. */
+/** A node is marked down after phi × ln 10 × its mean heartbeat interval, which is one second in a healthy cluster. */
 const secondsPerPhi = Math.LN10
 
-export default rule({
+export default defineRule({
   id: 'detection/hasty-phi',
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'failure detector tuned for a local network',
-  why: 'phi_convict_threshold says how long a node may be silent before others mark it down: 8 means about 18 seconds. Between datacenters such silences happen without a fault. Nodes then go down and up again, hints pile up and requests fail.',
-  remedy: 'Set phi_convict_threshold to 10 or 12 on all nodes of a cluster over several datacenters.',
+  versions: 'all',
+  title: 'phi_convict_threshold too low for multiple datacenters',
+  description: joinSentences(
+    'Reports a phi_convict_threshold below 10 in a cluster with several datacenters.',
+    'The finding is a warning if the value is below 8. Otherwise, it is informational.',
+  ),
+  rationale: joinSentences(
+    'phi_convict_threshold determines how long a node can be silent before other nodes mark it down.',
+    'The default of 8 means about 18 seconds.',
+    'Between datacenters, such pauses can occur although no node has failed.',
+    'Nodes then flap between down and up, hints accumulate, and requests fail.',
+  ),
+  remedy: 'In a cluster with several datacenters, set phi_convict_threshold to 10 or 12 on all nodes.',
+  errorMessages: ['InetAddress … is now DOWN'],
   sources: [
     'Cassandra: FailureDetector',
     'cassandra.yaml: phi_convict_threshold',
     'DataStax documentation: phi_convict_threshold (12 in unreliable networks)',
   ],
-  yieldsTo: [unlessOutOfRange, unlessMisspelt, { rule: 'detection/convicts-during-rekey', sharing: 'cluster' }],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { phi_convict_threshold: '6\n#                      ^ 💡 warning[detection/hasty-phi]: 13.8 s' },
-      'dc2/db2': { phi_convict_threshold: '6' },
-    }),
-  alsoBad: () => [
-    exampleCluster('2x1', {
-      'dc1/db1': { phi_convict_threshold: '8\n#                      ^ 💡 info[detection/hasty-phi]: 18.4 s' },
-      'dc2/db2': { phi_convict_threshold: '8' },
-    }),
+  supersededBy: [
+    supersededByOutOfRange,
+    supersededByMisspelledKey,
+    { rule: 'detection/convicts-during-rekey', sharing: 'cluster' },
   ],
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { phi_convict_threshold: '12' },
-      'dc2/db2': { phi_convict_threshold: '12' },
-    }),
+  invalid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 6
+#                      ^ 💡 warning[detection/hasty-phi]: 13.8 s
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 8
+#                      ^ 💡 info[detection/hasty-phi]: 18.4 s
+`,
+  ],
+  valid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 12
+`,
   *check(cluster) {
     if (cluster.datacenters.length < 2 || areOnOneMachine(cluster.nodes)) return
-    const below = (from: number, to: number) =>
+    const listNodesWithPhi = (min: number, max: number) =>
       cluster.nodes.filter(node => {
-        const phi = knownValue(phiOf(node))
-        return phi !== undefined && phi >= from && phi < to
+        const phi = knownValue(getPhi(node))
+        return phi !== undefined && phi >= min && phi < max
       })
     for (const [nodes, effect] of [
-      [below(1, 8), 'breaks-later'],
-      [below(8, 10), 'informs'],
+      [listNodesWithPhi(1, 8), 'breaks-later'],
+      [listNodesWithPhi(8, 10), 'informs'],
     ] as const) {
-      const places = placesOf(nodes, node => placeOf(phiOf(node)))
-      const [first, ...rest] = places
+      const sharedSpans = listSpansByFile(nodes, node => findFactSpan(getPhi(node)))
+      const [first, ...rest] = sharedSpans
       if (!first) continue
-      const phi = knownValue(phiOf(first.nodes[0]!))!
+      const phi = knownValue(getPhi(first.nodes[0]!))!
       yield {
-        at: first.at,
+        span: first.span,
         effect,
-        message: sentences(
-          say`${nodes.length === cluster.nodes.length ? 'All nodes' : nodes} [marks|mark] another one down`,
-          say`after ${trimNumber(phi * secondsPerPhi)} s of silence (phi ${trimNumber(phi)}).`,
-          'Between datacenters that happens without a fault:',
-          `set phi_convict_threshold to 12 (${trimNumber(12 * secondsPerPhi)} s).`,
+        message: joinSentences(
+          nodes.length === cluster.nodes.length ? 'All nodes' : msg`[Node|Nodes] ${nodes}`,
+          `will mark another node down after ${formatDecimal(phi * secondsPerPhi)} s without a heartbeat`,
+          `(phi_convict_threshold is ${formatDecimal(phi)}).`,
+          'Between datacenters, such a pause can occur although no node has failed.',
+          `Set phi_convict_threshold to 12 (${formatDecimal(12 * secondsPerPhi)} s).`,
         ),
-        see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-        about: [cluster],
-        concerns: nodes.flatMap(node => [node, settingOf(node, 'phi_convict_threshold')]),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
+        entities: [cluster],
+        relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'phi_convict_threshold')]),
         fixes: () => [
           {
             title: 'Set phi_convict_threshold to 12',
             safe: false,
-            edits: places.map(place => {
-              const written = placeOf(phiOf(place.nodes[0]!))
-              if (written) return { at: written, newText: '12' }
-              const { file } = place.at
+            edits: sharedSpans.map(shared => {
+              const valueSpan = findFactSpan(getPhi(shared.nodes[0]!))
+              if (valueSpan) return { span: valueSpan, newText: '12' }
+              const { file } = shared.span
               const end = file.text.length
               return {
-                at: { file, start: end, end },
+                span: { file, start: end, end },
                 newText: `${end === 0 || file.text.endsWith('\n') ? '' : '\n'}phi_convict_threshold: 12\n`,
               }
             }),
@@ -95,4 +115,4 @@ export default rule({
   },
 })
 
-const phiOf: (node: Node) => Fact<number> = factOfNode(node => numberSetting(node, 'phi_convict_threshold'))
+const getPhi: (node: Node) => Fact<number> = memoize(node => getNumberSetting(node, 'phi_convict_threshold'))

@@ -1,37 +1,57 @@
-/** DROP and TRUNCATE without a way back. */
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+/** Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible. */
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'disk/auto-snapshot-off',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'dropped and truncated tables without a snapshot',
-  why: 'Before a table is dropped or truncated Cassandra keeps a snapshot of it. With auto_snapshot: false the data is gone with the statement, on every node at once.',
-  remedy: 'Take the line out, and remove old snapshots with nodetool clearsnapshot.',
+  title: 'no snapshot before DROP or TRUNCATE',
+  description: 'Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible.',
+  rationale: joinSentences(
+    'By default, Cassandra takes a snapshot before it drops or truncates a table.',
+    'With `auto_snapshot: false`, the statement deletes the data immediately on every node.',
+  ),
+  remedy: joinSentences(
+    'Set auto_snapshot to true, or remove the line.',
+    'To free disk space, list the snapshots with `nodetool listsnapshots` and remove the ones that you no longer',
+    'need with `nodetool clearsnapshot -t NAME`.',
+    'Always give a name.',
+    'Without one, Cassandra 3.11 deletes all snapshots, including backups, and later versions reject the command.',
+  ),
   sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: ColumnFamilyStore.truncateBlocking'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': { auto_snapshot: 'false\n#              ^^^^^ 💡 warning[disk/auto-snapshot-off]: TRUNCATE' },
-    }),
-  good: () => exampleCluster('1x1', { 'dc1/db1': { auto_snapshot: 'true' } }),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+auto_snapshot: false
+#              ^^^^^ 💡 warning[disk/auto-snapshot-off]: TRUNCATE
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+auto_snapshot: true
+`,
   *check(node) {
-    const setting = booleanSetting(node, 'auto_snapshot')
+    const setting = getBooleanSetting(node, 'auto_snapshot')
     if (setting.kind !== 'known' || knownValue(setting) !== false || !setting.span) return
-    const at = setting.span
+    const span = setting.span
     yield {
-      at,
-      message: `After a mistaken DROP or TRUNCATE ${sayNode(node)} has nothing to restore the table from. Write true.`,
-      about: [settingOf(node, 'auto_snapshot')],
-      concerns: [node],
-      fixes: () => [{ title: 'Write true', safe: false, edits: [{ at, newText: 'true' }] }],
+      span,
+      message: joinSentences(
+        `After an accidental DROP or TRUNCATE, ${describeNode(node)} will have no snapshot to restore the table from.`,
+        'Set auto_snapshot to true.',
+      ),
+      entities: [nodeSettingEntity(node, 'auto_snapshot')],
+      relatedEntities: [node],
+      fixes: () => [{ title: 'Set auto_snapshot to true', safe: false, edits: [{ span, newText: 'true' }] }],
     }
   },
 })

@@ -1,81 +1,89 @@
-/** The commit log writes in sequence; data files do not. */
+/**
+ * Reports a commit log on the same volume as a data directory. Commit log writes are sequential, but access to data
+ * files is not.
+ */
 
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { writtenSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { withoutEnding } from '../../text/text-ends.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+import { getRawNodeSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { trimEndChars } from '../../strings/trim.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'disk/commitlog-shares-volume',
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'commit log and data on one volume',
-  why: 'A write waits when the last sync of the commit log is late. On a volume that also compacts and reads data files that happens more often, and both fill up together.',
-  remedy: 'Put commitlog_directory on a volume of its own; on a fast SSD this matters less.',
+  title: 'commit log and data on the same volume',
+  description:
+    'Reports a commitlog_directory on the same volume as a data directory. Uses the `volumes` of each node from ' +
+    'foretell.yaml.',
+  rationale: joinSentences(
+    'Writes have to wait when a commit log sync is late.',
+    'This happens more often on a volume that also serves compactions and reads.',
+    'The commit log and the data also run out of space together.',
+  ),
+  remedy: 'Move commitlog_directory to a separate volume. This matters less on a fast SSD.',
   sources: [
     'cassandra.yaml: commitlog_directory (when running on magnetic HDD, this should be a separate spindle)',
     'Apache Cassandra documentation: Hardware choices',
   ],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {
-        'dc1/db1': {
-          data_file_directories: '[/data/cassandra]',
-          commitlog_directory:
-            '/data/commitlog\n#                    ^^^^^^^^^^^^^^^ info[disk/commitlog-shares-volume]: sdb',
-        },
-      },
-      '#- foretell.yaml\nnodes:\n  db1: { volumes: { /data: sdb } }\n',
-    ),
-  good: () => '#- cluster: 1x1',
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+data_file_directories: [/data/cassandra]
+commitlog_directory: /data/commitlog
+#                    ^^^^^^^^^^^^^^^ info[disk/commitlog-shares-volume]: sdb
+#- foretell.yaml
+nodes:
+  db1: { volumes: { /data: sdb } }
+`,
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const { volumes } = node.declared
-    const log = writtenSetting(node, 'commitlog_directory')
-    if (!volumes || log.kind !== 'known') return
-    const volume = volumeOf(log.value, volumes)
+    const { volumes } = node.config
+    const commitLog = getRawNodeSetting(node, 'commitlog_directory')
+    if (!volumes || commitLog.kind !== 'known') return
+    const volume = findVolume(commitLog.value, volumes)
     if (volume === undefined) return
-    const shared = dataDirectories(node).find(directory => volumeOf(directory, volumes) === volume)
-    if (shared === undefined) return
+    const dataDirectory = listDataDirectories(node).find(directory => findVolume(directory, volumes) === volume)
+    if (dataDirectory === undefined) return
     yield {
-      at: log.span ?? node.span,
-      message: sentences(
-        `Commit log and data (${shared}) of ${sayNode(node)} share ${volume}:`,
-        'while compactions keep it busy, the log is synced late and writes wait. Give the log a volume of its own.',
+      span: commitLog.span ?? node.span,
+      message: joinSentences(
+        `On ${describeNode(node)}, the commit log and the data directory ${dataDirectory} share volume ${volume}.`,
+        'While compactions keep the volume busy, commit log syncs will be late and writes will wait.',
+        'Move the commit log to a separate volume.',
       ),
-      about: [settingOf(node, 'commitlog_directory')],
-      concerns: [node],
+      entities: [nodeSettingEntity(node, 'commitlog_directory')],
+      relatedEntities: [node],
     }
   },
 })
 
-/** The volume of the longest declared folder above a path. */
-function volumeOf(path: string, volumes: Readonly<Record<string, string>>): string | undefined {
-  let best: string | undefined
+/** Finds the volume of a path, from the longest configured folder that contains it. */
+function findVolume(path: string, volumes: Readonly<Record<string, string>>): string | undefined {
+  let longestMatch: string | undefined
   for (const folder of Object.keys(volumes)) {
-    const base = withoutEnding(folder, '/')
+    const base = trimEndChars(folder, '/')
     if (
       (path === folder || path === base || path.startsWith(`${base}/`)) &&
-      (best === undefined || folder.length > best.length)
+      (longestMatch === undefined || folder.length > longestMatch.length)
     )
-      best = folder
+      longestMatch = folder
   }
-  return best === undefined ? undefined : volumes[best]
+  return longestMatch === undefined ? undefined : volumes[longestMatch]
 }
 
-function dataDirectories(node: Node): readonly string[] {
-  const value = entryOf(node.yaml?.root, 'data_file_directories')?.value
+function listDataDirectories(node: Node): readonly string[] {
+  const value = findYamlEntry(node.yaml?.root, 'data_file_directories')?.value
   if (value?.kind === 'sequence')
     return value.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))
-  const single = knownValue(writtenSetting(node, 'data_file_directories'))
+  const single = knownValue(getRawNodeSetting(node, 'data_file_directories'))
   return single === undefined ? [] : [single]
 }

@@ -1,65 +1,85 @@
-/** What a node does when its disk fails. */
-import { textSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { appendLines } from '../line-edits.ts'
-import { linesOfNeighbours } from '../neighbour-values.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { unlessMisspelt } from '../yields.ts'
+/** Reports a `disk_failure_policy` of `ignore`, which keeps a node with a failed disk in the cluster. */
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import { appendLines } from '../line-edits.ts'
+import { findMostCommonSettingLines } from '../neighbor-values.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
+
+export default defineRule({
   id: 'disk/failures-ignored',
   scope: 'node',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'node that goes on with a failing disk',
-  why: 'With disk_failure_policy ignore a node stays in the cluster although it cannot read or write its disk: requests to it fail, and the others still think it healthy. ignore also counts when the line is missing.',
-  remedy: 'Write stop, as the shipped file does: the node leaves the cluster and stays for inspection.',
+  title: 'node that ignores disk failures',
+  description: 'Reports `disk_failure_policy: ignore`, and a missing disk_failure_policy, which has the same effect.',
+  rationale: joinSentences(
+    'With the policy `ignore`, a node stays in service although it cannot read or write its disk.',
+    'Requests to it fail, but the other nodes still consider it healthy.',
+  ),
+  remedy: joinSentences(
+    'Set `disk_failure_policy: stop`, as in the cassandra.yaml that comes with Cassandra.',
+    'After a disk failure, the node then stops gossip and client connections,',
+    'but keeps running so that you can inspect it.',
+  ),
   sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy'],
-  yieldsTo: [unlessMisspelt],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': { disk_failure_policy: 'ignore\n#                    ^^^^^^ 💡 warning[disk/failures-ignored]: stop' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x1', {
-      'dc1/db1': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ 💡 info[disk/failures-ignored]: not set' },
-    }),
+  supersededBy: [supersededByMisspelledKey],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+disk_failure_policy: ignore
+#                    ^^^^^^ 💡 warning[disk/failures-ignored]: stop
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ 💡 info[disk/failures-ignored]: not set
+`,
   ],
-  good: () => exampleCluster('1x1', { 'dc1/db1': { disk_failure_policy: 'stop' } }),
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+disk_failure_policy: stop
+`,
   *check(node) {
-    const policy = textSetting(node, 'disk_failure_policy')
+    const policy = getStringSetting(node, 'disk_failure_policy')
     if (policy.kind === 'known' && policy.value.toLowerCase() === 'ignore' && policy.span) {
       const { span } = policy
       yield {
-        at: span,
-        message: sentences(
-          `When a disk of ${sayNode(node)} fails, requests to it fail,`,
-          'and the other nodes still think it healthy. Write stop.',
+        span,
+        message: joinSentences(
+          `If a disk fails on ${describeNode(node)}, requests to that node will fail,`,
+          'but the other nodes will still consider it healthy. Set disk_failure_policy to `stop`.',
         ),
-        about: [settingOf(node, 'disk_failure_policy')],
-        concerns: [node],
-        fixes: () => [{ title: 'Write stop', safe: false, edits: [{ at: span, newText: 'stop' }] }],
+        entities: [nodeSettingEntity(node, 'disk_failure_policy')],
+        relatedEntities: [node],
+        fixes: () => [{ title: 'Set disk_failure_policy to stop', safe: false, edits: [{ span, newText: 'stop' }] }],
       }
     }
     if (policy.kind === 'known' && policy.value === 'ignore' && !policy.span && node.yaml?.root)
       yield {
-        at: node.span,
+        span: node.span,
         effect: 'informs',
-        message: sentences(
-          `disk_failure_policy is not set on ${sayNode(node)}: Cassandra then ignores a failing disk.`,
-          'Write stop, as the shipped file does.',
+        message: joinSentences(
+          `disk_failure_policy is not set on ${describeNode(node)}, so Cassandra will ignore disk failures.`,
+          'Add `disk_failure_policy: stop`, as in the cassandra.yaml that comes with Cassandra.',
         ),
-        about: [settingOf(node, 'disk_failure_policy')],
-        concerns: [node],
-        fixes: ({ nodesAround }) => {
-          const theirs = linesOfNeighbours(nodesAround(node), 'disk_failure_policy')
-          const line = theirs && !theirs.toLowerCase().includes('ignore') ? theirs : 'disk_failure_policy: stop'
-          return [{ title: `Insert ${line}`, safe: false, edits: [appendLines(node.yaml!.root!.span, line)] }]
+        entities: [nodeSettingEntity(node, 'disk_failure_policy')],
+        relatedEntities: [node],
+        fixes: ({ getClusterNodes }) => {
+          const neighborLines = findMostCommonSettingLines(getClusterNodes(node), 'disk_failure_policy')
+          const line =
+            neighborLines && !neighborLines.toLowerCase().includes('ignore')
+              ? neighborLines
+              : 'disk_failure_policy: stop'
+          return [{ title: `Add ${line}`, safe: false, edits: [appendLines(node.yaml!.root!.span, line)] }]
         },
       }
   },

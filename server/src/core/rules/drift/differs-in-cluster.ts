@@ -1,16 +1,20 @@
-/** Settings that decide for the whole cluster, set differently on some nodes. */
+/** Reports a cluster-wide setting or a cassandra-topology.properties file that differs between nodes. */
 
-import type { ValueGroup } from '../../model/node/agreement.ts'
-import { comparedSettings, disagreements, majorityEdit, sayValue } from '../../model/node/compare-settings.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
+import {
+  createMajorityEdit,
+  defineComparedSettings,
+  findSettingMismatches,
+  formatNodeSettingValue,
+} from '../../model/node/compare-settings.ts'
 import type { Node } from '../../model/node/node.ts'
-import { topologyGroups } from '../../model/node/topology-agreement.ts'
-import { fileThing, settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessWrongThere } from '../yields.ts'
+import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
+import type { NodeValueGroup } from '../../model/node/value-groups.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByDriftRootCause } from '../shared-supersessions.ts'
 
-const shared = new Set([
+const clusterWideSettings = new Set([
   'authenticator',
   'authorizer',
   'role_manager',
@@ -25,78 +29,94 @@ const shared = new Set([
   'cdc_enabled',
 ])
 
-const compared = comparedSettings(
-  name => shared.has(name) || name.endsWith('_disallowed') || name.endsWith('_fail_threshold'),
+const settingsToCompare = defineComparedSettings(
+  name => clusterWideSettings.has(name) || name.endsWith('_disallowed') || name.endsWith('_fail_threshold'),
   ['client_encryption_options.enabled'],
 )
 
-export default rule({
+export default defineRule({
   id: 'drift/differs-in-cluster',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'cluster-wide setting that differs between nodes',
-  why: 'Logins, guardrails, Paxos and schema features are decided by the node that a client talks to. Where nodes differ, one request works on one node and is refused by the next. A change log (cdc_enabled) that one node does not keep has gaps.',
-  remedy: 'Give all nodes the same value; roll a change out to every node.',
+  description: joinSentences(
+    'Reports a cluster-wide setting that differs between nodes, such as the authenticator or a guardrail.',
+    'Also reports cassandra-topology.properties files that differ.',
+  ),
+  rationale: joinSentences(
+    'The node that a client connects to decides on authentication, guardrails, Paxos and schema features.',
+    'If nodes differ, the same request succeeds on one node and is rejected by another.',
+    'If only some nodes have cdc_enabled, the change data capture log has gaps.',
+  ),
+  remedy: 'Use the same value on all nodes, and roll out every change to the whole cluster.',
   sources: [
     'Cassandra: DatabaseDescriptor, Guardrails, AuthConfig',
     'Montecristo (Apache Cassandra health checks): configuration drift',
   ],
-  yieldsTo: unlessWrongThere,
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { authenticator: 'PasswordAuthenticator' },
-      'dc1/db2': { authenticator: 'PasswordAuthenticator' },
-      'dc1/db3': {
-        authenticator:
-          'AllowAllAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { authenticator: 'PasswordAuthenticator' },
-      'dc1/db2': { authenticator: 'org.apache.cassandra.auth.PasswordAuthenticator' },
-      'dc1/db3': { authenticator: 'PasswordAuthenticator' },
-    }),
+  supersededBy: supersededByDriftRootCause,
+  invalid: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- dc1/db2/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: AllowAllAuthenticator
+#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2
+`,
+  valid: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- dc1/db2/cassandra.yaml (patch)
+authenticator: org.apache.cassandra.auth.PasswordAuthenticator
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+`,
   *check(cluster) {
-    for (const { name, groups } of disagreements(cluster.nodes, compared)) {
-      const [most, ...others] = groups
-      const usual = most!.nodes.find(({ span }) => span) ?? most!.nodes[0]!
-      for (const other of others) {
-        const odd = other.nodes.find(({ span }) => span) ?? other.nodes[0]!
+    for (const { name, groups } of findSettingMismatches(cluster.nodes, settingsToCompare)) {
+      const [majority, ...minorities] = groups
+      const example = majority!.nodes.find(({ span }) => span) ?? majority!.nodes[0]!
+      for (const minority of minorities) {
+        const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!
         yield {
-          at: odd.span ?? odd.node.span,
-          message: sentences(
-            say`${name} is ${sayValue(odd, name)} on ${nodesOf(other)},`,
-            say`but ${sayValue(usual, name)} on ${nodesOf(most!)}.`,
-            'What a client may do depends on the node it talks to. Use one value.',
+          span: outlier.span ?? outlier.node.span,
+          message: joinSentences(
+            msg`${name} is ${formatNodeSettingValue(outlier, name)} on [node|nodes] ${listNodes(minority)},`,
+            msg`but ${formatNodeSettingValue(example, name)} on [node|nodes] ${listNodes(majority!)}.`,
+            'Requests will behave differently depending on the node that handles them.',
+            'Use the same value on all nodes.',
           ),
-          see: usual.span ? [{ at: usual.span, message: `${name} on ${usual.node.name}` }] : [],
-          about: [settingOf(odd.node, name)],
-          concerns: other.nodes.slice(0, 20).flatMap(({ node }) => [node, settingOf(node, name)]),
+          related: example.span ? [{ span: example.span, message: `${name} on node ${example.node.name}` }] : [],
+          entities: [nodeSettingEntity(outlier.node, name)],
+          relatedEntities: minority.nodes.slice(0, 20).flatMap(({ node }) => [node, nodeSettingEntity(node, name)]),
           fixes: () => {
-            const edits = other.nodes.flatMap(one => majorityEdit(one, most!) ?? [])
-            return edits.length === 0 ? [] : [{ title: `Use the value of ${usual.node.name}`, safe: false, edits }]
+            const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
+            return edits.length === 0
+              ? []
+              : [{ title: `Use the value of node ${example.node.name}`, safe: false, edits }]
           },
         }
       }
     }
-    const [most, ...others] = topologyGroups(cluster.nodes)
-    for (const other of others) {
-      const [odd] = other.nodes
-      const file = odd!.node.topology!
+    const [majority, ...minorities] = groupByTopologyFile(cluster.nodes)
+    for (const minority of minorities) {
+      const [outlier] = minority.nodes
+      const file = outlier!.node.topology!
       yield {
-        at: file.entries[0]?.span ?? odd!.node.span,
-        message: sentences(
-          say`${nodesOf(other)} [has|have] another cassandra-topology.properties than ${nodesOf(most!)}:`,
-          'they look for replicas on different nodes. Use the same file on every node.',
+        span: file.entries[0]?.span ?? outlier!.node.span,
+        message: joinSentences(
+          msg`cassandra-topology.properties on [node|nodes] ${listNodes(minority)}`,
+          msg`differs from the file on [node|nodes] ${listNodes(majority!)}.`,
+          'These nodes will disagree about where the replicas are. Use the same file on every node.',
         ),
-        about: [fileThing(file.file)],
-        concerns: other.nodes.slice(0, 20).map(({ node }) => node),
+        entities: [fileEntity(file.file)],
+        relatedEntities: minority.nodes.slice(0, 20).map(({ node }) => node),
       }
     }
   },
 })
 
-const nodesOf = ({ nodes }: ValueGroup<string>): readonly Node[] => nodes.map(({ node }) => node)
+const listNodes = ({ nodes }: NodeValueGroup<string>): readonly Node[] => nodes.map(({ node }) => node)

@@ -1,77 +1,79 @@
-/** A file that every other node has. */
+/** Reports a node that lacks a rackdc or WireGuard file that every other node has. */
 
+import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessWrongThere } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByDriftRootCause } from '../shared-supersessions.ts'
 
-const kinds: readonly {
+const fileKinds: readonly {
   readonly name: string
-  readonly has: (node: Node) => boolean
-  readonly needed: (node: Node) => boolean
+  readonly isPresent: (node: Node) => boolean
+  readonly isNeeded: (node: Node) => boolean
+  /** The facts that foretell.yaml can declare instead of the file. */
+  readonly alternative: string
 }[] = [
   {
     name: 'cassandra-rackdc.properties',
-    has: ({ rackdc }) => rackdc !== undefined,
-    needed: ({ declared }) => declared.datacenter === undefined && declared.rack === undefined,
+    isPresent: ({ rackdc }) => rackdc !== undefined,
+    isNeeded: ({ config }) => config.datacenter === undefined && config.rack === undefined,
+    alternative: 'datacenter and rack',
   },
   {
     name: 'WireGuard file',
-    has: ({ wireguard }) => wireguard.length > 0,
-    needed: ({ declared }) => declared.address === undefined,
+    isPresent: ({ wireguard }) => wireguard.length > 0,
+    isNeeded: ({ config }) => config.address === undefined,
+    alternative: 'address',
   },
 ]
 
-const yaml = (number: number, mark = '') => `#- db${number}/cassandra.yaml
-cluster_name: prod${mark}
-num_tokens: 16
-listen_address: 10.20.1.1${number}
-endpoint_snitch: GossipingPropertyFileSnitch
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period: 10s
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-`
-const rackdc = (number: number) => `#- db${number}/cassandra-rackdc.properties
-dc=dc1
-rack=r${number}
-`
-
-export default rule({
+export default defineRule({
   id: 'drift/file-missing',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'file that every other node has',
-  why: 'A node whose rackdc or WireGuard file is not in the repository is configured by hand, or not at all: nothing here can tell where it stands or how it is reached, and rebuilding it from the repository fails.',
-  remedy: 'Add the file, or say in foretell.yaml where the node stands.',
+  versions: 'all',
+  title: 'node without a file that all other nodes have',
+  description:
+    'Reports a node without cassandra-rackdc.properties or without a WireGuard file, when all other nodes of the ' +
+    'cluster have that file.',
+  rationale: joinSentences(
+    'If a file of a node is not in the repository, the node is configured manually or not at all.',
+    'Without cassandra-rackdc.properties, Foretell cannot tell which datacenter and rack the node is in.',
+    'Without the WireGuard file, Foretell cannot tell how the node is reached.',
+    'The node also cannot be recreated from the repository.',
+  ),
+  remedy: joinSentences(
+    'Add the missing file.',
+    'Instead of cassandra-rackdc.properties, you can declare the datacenter and rack of the node in foretell.yaml.',
+    'Instead of the WireGuard file, you can declare the address of the node there.',
+  ),
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',
     'Cassandra: GossipingPropertyFileSnitch',
   ],
-  yieldsTo: unlessWrongThere,
-  bad: () =>
-    yaml(1) + rackdc(1) + yaml(2) + rackdc(2) + yaml(3, '\n#^^^^^^^^^^^^^^^^^ warning[drift/file-missing]: db3'),
-  good: () => exampleCluster('1x3', {}),
+  supersededBy: supersededByDriftRootCause,
+  invalid: `
+#- cluster: 1x3
+#- removed: dc1/db3/cassandra-rackdc.properties
+#- dc1/db3/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ warning[drift/file-missing]: db3
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
     const { nodes } = cluster
     if (nodes.length < 3 || cluster.templates.length > 0) return
-    for (const { name, has, needed } of kinds) {
-      const without = nodes.filter(node => !has(node))
-      const [odd] = without
-      if (!odd || without.length > 1 || !needed(odd)) continue
+    for (const { name, isPresent, isNeeded, alternative } of fileKinds) {
+      const nodesWithoutFile = nodes.filter(node => !isPresent(node))
+      const [outlier] = nodesWithoutFile
+      if (!outlier || nodesWithoutFile.length > 1 || !isNeeded(outlier)) continue
       yield {
-        at: odd.span,
-        message: sentences(
-          `${odd.name} has no ${name} here, and the ${nodes.length - 1} other nodes have one.`,
-          'Add the file of that host, or say in foretell.yaml where it stands.',
+        span: outlier.span,
+        message: joinSentences(
+          `Node ${outlier.name} has no ${name}, but the other ${nodes.length - 1} nodes have one.`,
+          `Add the file, or declare the ${alternative} of the node in foretell.yaml.`,
         ),
-        about: [odd],
+        entities: [outlier],
       }
     }
   },

@@ -1,47 +1,65 @@
-/** All copies of some data in one rack, though there are others. */
+/** Reports a keyspace that keeps all replicas of some data in one rack, although the cluster has other racks. */
 
-import { allCopiesInOneRack } from '../../analysis/failure/copies-in-units.ts'
-import { totalFactor } from '../../analysis/ring/cluster-shape.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
-import { sayShare } from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
+import { findRacksWithAllReplicas } from '../../analysis/failure/replica-concentration.ts'
+import { getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
+import { defineRule, type FindingEffect, type Violation } from '../rule.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
+import { formatShare } from '../workload-messages.ts'
 
-const tokens = (from: number) => `${from}, ${from + 1}`
+const strategyAdvice = joinSentences(
+  'Use NetworkTopologyStrategy, which spreads replicas across racks.',
+  'After the change, reads can miss existing data until a full repair has finished.',
+)
 
-export default rule({
+export default defineRule({
   id: 'failure/data-in-one-rack',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'data whose copies are all in one rack',
-  why: 'Copies help only when not all of them are lost at once. SimpleStrategy puts copies on the next nodes of the ring, whichever racks they are in; and a keyspace that is kept in one datacenter of a single rack has nowhere else to be.',
-  remedy:
-    'Use NetworkTopologyStrategy over racks: it spreads the copies of each range over as many racks as there are; or keep copies in a second datacenter.',
+  title: 'all replicas of some data in one rack',
+  description: joinSentences(
+    'Reports a keyspace that stores, or may store, all replicas of some data in one rack,',
+    'although the cluster has other racks.',
+  ),
+  rationale: joinSentences(
+    'Replicas protect data only if they do not all fail together.',
+    'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks.',
+    'A keyspace that is replicated only to a datacenter with a single rack has the same problem.',
+  ),
+  remedy: joinSentences(
+    'Use NetworkTopologyStrategy, which spreads the replicas of each token range across racks,',
+    'or add replicas in a second datacenter.',
+    'Reads can miss data until the new replicas have been repaired or rebuilt.',
+  ),
   sources: ['Cassandra: SimpleStrategy', 'Cassandra: NetworkTopologyStrategy'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'replication/single-copy', sharing: 'keyspace' },
-    unlessPromised,
+    supersededByFailedAssertion,
   ],
-  bad: () =>
-    exampleCluster(
-      '1x4',
-      {
-        'dc1/db1': { num_tokens: '2', initial_token: tokens(0) },
-        'dc1/db2': { num_tokens: '2', initial_token: tokens(100) },
-        'dc1/db3': { num_tokens: '2', initial_token: tokens(200) },
-        'dc1/db4': { num_tokens: '2', initial_token: tokens(300) },
-      },
-      `#- dc1/db1/cassandra-rackdc.properties
+  invalid: `
+#- cluster: 1x4
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 0, 1
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 100, 101
+#- dc1/db3/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 200, 201
+#- dc1/db4/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 300, 301
+#- dc1/db1/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc1/db2/cassandra-rackdc.properties
@@ -54,12 +72,13 @@ rack=r2
 dc=dc1
 rack=r2
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};
---                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: r1
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'SimpleStrategy', 'replication_factor': 2};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: r1
 `,
-    ),
-  alsoBad: () => [
-    `#- cluster: 1x3
+  moreInvalid: [
+    `
+#- cluster: 1x3
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc1
 rack=r1
@@ -69,66 +88,94 @@ CREATE KEYSPACE shop WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[failure/data-in-one-rack]: may be in one rack
 `,
   ],
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
-    if (!cluster || !replication || keyspace.isSystem || !isComplete(cluster) || totalFactor(replication) < 2) return
+    const replication = getRingReplication(keyspace)
+    if (!cluster || !replication || keyspace.isSystem || !isClusterComplete(cluster) || getTotalRf(replication) < 2)
+      return
     if (cluster.datacenters.some(({ racksUnknown }) => racksUnknown)) return
-    const racks = cluster.datacenters.flatMap(({ racks, name }) =>
-      racks.map(rack => ({ rack, datacenter: name as string })),
-    )
-    if (racks.length < 2) return
-    const report = (message: string, effect: Report['effect'], datacenters: readonly string[]): Report => ({
-      at: keyspace.replication.span,
-      effect: effect!,
-      message,
-      about: [keyspace],
-      concerns: datacenters.map(name => datacenterNamed(cluster, name)),
-    })
+    if (listRacks(cluster).length < 2) return
     if (replication.kind === 'networkTopology') {
-      const holders = cluster.datacenters.filter(({ name }) => (replication.factors.get(name)?.all ?? 0) > 0)
-      const [only] = holders
-      if (!only || holders.length > 1 || only.racks.length !== 1 || only.nodes.length < 2) return
-      yield report(
-        sentences(
-          say`All copies of ${keyspace.name} are in rack ${only.racks[0]!.name} of ${only.name}, the only rack there.`,
-          'If the rack is lost, the data is lost. Keep copies in another datacenter, too.',
+      const replicaDatacenters = cluster.datacenters.filter(
+        ({ name }) => (replication.rfByDatacenter.get(name)?.total ?? 0) > 0,
+      )
+      const [datacenter] = replicaDatacenters
+      if (!datacenter || replicaDatacenters.length > 1 || datacenter.racks.length !== 1 || datacenter.nodes.length < 2)
+        return
+      yield createViolation(
+        keyspace,
+        joinSentences(
+          msg`All replicas of keyspace ${code(keyspace)} are in rack ${datacenter.racks[0]!.name},`,
+          msg`the only rack in datacenter ${datacenter}.`,
+          'If that rack is destroyed, the data will be lost. Add replicas in another datacenter.',
         ),
         'breaks-later',
-        [only.name],
+        datacenter.name,
       )
       return
     }
-    const { ring, shape } = projectCluster(cluster).view
-    if (ring) {
-      const found = allCopiesInOneRack(ring, replication)
-      const [first] = found.racks
-      if (first === undefined) return
-      const rack = shape.racks[first]!
-      const part = found.share === undefined ? 'Part' : sayShare(found.share)
-      const where = say`rack ${rack.name} of ${shape.datacenters[rack.datacenter]}`
-      yield report(
-        sentences(
-          say`${part} of ${keyspace.name} has all its copies in one rack, such as ${where}.`,
-          'If the rack is lost, that data is lost. NetworkTopologyStrategy spreads copies over racks.',
-        ),
-        'breaks-later',
-        [shape.datacenters[rack.datacenter]!],
-      )
-      return
-    }
-    const copies = Math.min(replication.factor.all, cluster.nodes.length)
-    const large = racks.find(({ rack }) => rack.nodes.length >= copies)
-    if (!large || copies < 2) return
-    yield report(
-      sentences(
-        say`SimpleStrategy does not look at racks: all ${copies} copies of some data of ${keyspace.name}`,
-        say`may be in one rack, such as ${large.rack.name} of ${large.datacenter}. NetworkTopologyStrategy spreads them.`,
-      ),
-      'informs',
-      [large.datacenter],
-    )
+    yield* checkSimpleStrategy(keyspace, cluster, replication)
   },
 })
+
+function* checkSimpleStrategy(
+  keyspace: Keyspace,
+  cluster: Cluster,
+  replication: Extract<RingReplication, { kind: 'simple' }>,
+): Generator<Violation> {
+  const { ring, topology } = getClusterAnalysisInput(cluster).simulated
+  if (ring) {
+    const colocated = findRacksWithAllReplicas(ring, replication)
+    const [rackIndex] = colocated.racks
+    if (rackIndex === undefined) return
+    const rack = topology.racks[rackIndex]!
+    const portion = colocated.share === undefined ? 'part' : formatShare(colocated.share)
+    const rackLabel = msg`rack ${rack.name} in datacenter ${topology.datacenters[rack.datacenter]}`
+    yield createViolation(
+      keyspace,
+      joinSentences(
+        msg`For ${portion} of the data in keyspace ${code(keyspace)}, all replicas are in one rack,`,
+        msg`such as ${rackLabel}. If that rack is destroyed, its data will be lost.`,
+        strategyAdvice,
+      ),
+      'breaks-later',
+      topology.datacenters[rack.datacenter]!,
+    )
+    return
+  }
+  const replicas = Math.min(replication.rf.total, cluster.nodes.length)
+  const largeRack = listRacks(cluster).find(({ rack }) => rack.nodes.length >= replicas)
+  if (!largeRack || replicas < 2) return
+  yield createViolation(
+    keyspace,
+    joinSentences(
+      msg`For part of the data in keyspace ${code(keyspace)},`,
+      `${replicas === 2 ? 'both' : `all ${replicas}`} replicas may be in one rack,`,
+      msg`such as rack ${largeRack.rack.name} in datacenter ${largeRack.datacenter}.`,
+      'SimpleStrategy ignores racks.',
+      strategyAdvice,
+    ),
+    'informs',
+    largeRack.datacenter,
+  )
+}
+
+function listRacks({ datacenters }: Cluster) {
+  return datacenters.flatMap(({ racks, name }) => racks.map(rack => ({ rack, datacenter: name as string })))
+}
+
+function createViolation(keyspace: Keyspace, message: string, effect: FindingEffect, datacenter: string): Violation {
+  return {
+    span: keyspace.replication.span,
+    effect,
+    message,
+    entities: [keyspace],
+    relatedEntities: [datacenterEntity(keyspace.cluster!, datacenter)],
+  }
+}

@@ -1,84 +1,115 @@
-/** A level that needs another datacenter. */
+/** Reports a workload whose consistency level depends on another datacenter being available. */
 
-import { shortageText } from '../../survival/shortage-words.ts'
-import type { UseFromDatacenter } from '../../survival/workload-losses.ts'
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
+import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
+import type { WorkloadUseTolerance } from '../../simulation/workload-tolerance.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  aboutLosses,
-  assumedNote,
-  bySmallest,
-  capital,
-  levelFix,
-  localLevel,
-  placeOfUse,
-  sayUse,
-} from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
+  assumedLevelNote,
+  createLevelFixes,
+  describeWorkloadUse,
+  getFailureEntities,
+  groupBySmallestFailure,
+  locateWorkloadUse,
+  toLocalLevel,
+} from '../workload-messages.ts'
 
-const schema =
-  "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n#- foretell.yaml\nworkloads:\n"
-
-export default rule({
+export default defineRule({
   id: 'failure/lost-with-one-datacenter',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'workload that stops with another datacenter',
-  why: 'QUORUM counts the copies of all datacenters: of two equal ones neither has a majority alone. EACH_QUORUM and ALL need every datacenter. When the other one is lost or cut off, requests fail here although all local copies are up.',
-  remedy: 'Use LOCAL_QUORUM; or, where a majority over datacenters is wanted, three datacenters with copies.',
+  versions: 'all',
+  title: 'requests that fail with one datacenter down',
+  description: joinSentences(
+    'Reports client requests that fail while another datacenter is down or unreachable.',
+    'Also reports requests that still fail after the clients have failed over.',
+    'Uses the consistency levels under `workloads` in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'QUORUM counts the replicas in all datacenters.',
+    'With two equal datacenters, neither has a majority on its own.',
+    'EACH_QUORUM and ALL need every datacenter.',
+    'While the other datacenter is down or unreachable, requests fail although all local replicas are up.',
+  ),
+  remedy: 'Use LOCAL_QUORUM. If you need a majority across datacenters, place replicas in three datacenters.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor'],
-  yieldsTo: [...untilNamesAreRight, { rule: 'replication/unknown-datacenter', sharing: 'datacenter' }, unlessPromised],
-  bad: () => `#- cluster: 2x3
-${schema}  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
+  supersededBy: [
+    ...supersededByLocationName,
+    { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
+    supersededByFailedAssertion,
+  ],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ 💡 warning[failure/lost-with-one-datacenter]: dc2
 `,
-  alsoBad: () => [
-    `#- cluster: 2x3
-${schema}  - { keyspace: shop, clients: [dc1], failover: [dc2] }
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], failover: [dc2] }
 #               ^^^^ info[failure/lost-with-one-datacenter]: LOCAL_QUORUM is assumed
 datacenters: { dc2: { state: joining } }
 `,
   ],
-  good: () => `#- cluster: 2x3
-${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(keyspace) {
-    for (const uses of bySmallest(usesOf(keyspace), 'datacenter')) {
+    for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'datacenter')) {
       const first = uses[0]!
       const { workload, use } = first
-      const losses = uses.flatMap(each => each.losses[0]!.fatal)
-      const { short } = losses[0]!
+      const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
+      const { short } = failures[0]!
       yield {
-        ...placeOfUse(first),
+        ...locateWorkloadUse(first),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
-        message: sentences(
-          say`${capital(sayUse(keyspace, use))} fail ${uses.map(sayCase).join('; ')}: ${shortageText(short)}.`,
-          workload.levelsAssumed ? assumedNote : advice(use.level),
+        message: joinSentences(
+          msg`${capitalize(describeWorkloadUse(keyspace, use))} will fail ${uses.map(describeFailureCase).join(', and ')}:`,
+          `${describeReplicaShortage(short)}.`,
+          workload.levelsAssumed ? assumedLevelNote : suggestLocalQuorum(use.level),
         ),
-        // Clients elsewhere are not what fails.
-        ...aboutLosses(keyspace, [], losses),
-        fixes: () => levelFix(first, localLevel(use.level)),
+        // The clients' datacenters are left out of the related entities because they are not the ones that fail.
+        ...getFailureEntities(keyspace, [], failures),
+        // A local level would give up the strong consistency that the workload requires.
+        fixes: () => (workload.config?.strong ? [] : createLevelFixes(first, toLocalLevel(use.level))),
       }
     }
   },
 })
 
-function sayCase({ client, losses }: UseFromDatacenter): string {
-  const lost = losses[0]!.fatal.map(({ datacenter }) => datacenter)
-  if (client === undefined) return `when ${anyOf(lost)} is lost or cut off`
-  const others = lost.filter(name => name !== client)
-  if (others.length === 0) return `when ${client} is lost, also after failover`
-  return `from ${client} when ${anyOf(others)} is lost or cut off`
+function describeFailureCase({ client, failures }: WorkloadUseTolerance): string {
+  const failedNames = failures[0]!.critical.map(({ datacenter }) => datacenter)
+  if (client === undefined) return `while ${formatAnyOf(failedNames)} is down or unreachable`
+  const remoteNames = failedNames.filter(name => name !== client)
+  if (remoteNames.length === 0) return `while datacenter ${client} is down, even after a failover`
+  return `for clients in ${client} while ${formatAnyOf(remoteNames)} is down or unreachable`
 }
 
-function anyOf(names: readonly string[]): string {
-  return names.length === 1 ? names[0]! : `any of ${list(names, 4)}`
+function formatAnyOf(names: readonly string[]): string {
+  return names.length === 1 ? `datacenter ${names[0]}` : `any of the datacenters ${formatList(names, 4)}`
 }
 
-function advice(level: string): string | false {
-  return ['QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) && 'LOCAL_QUORUM needs only the local copies.'
+function suggestLocalQuorum(level: string): string | false {
+  return (
+    ['QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) &&
+    'If you do not need consistency across datacenters, use LOCAL_QUORUM, which needs only local replicas.'
+  )
 }

@@ -1,81 +1,175 @@
-/** A host that carries others' traffic and cannot be spared. */
+/** Reports a workload that fails while a single gateway is down. */
 
-import { usedWays } from '../../analysis/network/routes.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { exampleEnd, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
-import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
-import { sayCutOff } from './loss-words.ts'
+import { filterUsedGroupRoutes } from '../../analysis/network/route-table.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
+import {
+  assumedLevelNote,
+  describeWorkloadUse,
+  formatClientClause,
+  getFailureEntities,
+  groupBySmallestFailure,
+  locateWorkloadUse,
+} from '../workload-messages.ts'
+import { describeUnreachableReplicas } from './failure-messages.ts'
 
-const schema = `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-`
-const spoke = (n: number) =>
-  `#- dc1/db${n}/wg0.conf\n${exampleInterface(n)}${examplePeer(4, { AllowedIPs: '10.20.1.0/24' })}`
-const hub = `#- hub/wg0.conf\n${exampleEnd(4, 4, { peers: { 1: {}, 2: {}, 3: {} } })}`
+/** Fixture files for three nodes that reach each other only through `hub`. */
+const hubAndSpokes = `
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
 
-export default rule({
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.13/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- hub/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb4///////////////////A=
+Address = 10.20.1.14/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25`
+
+export default defineRule({
   id: 'failure/lost-with-one-gateway',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'workload that stops with one gateway',
-  why: 'WireGuard picks the peer for an address from AllowedIPs and never looks for another way: when the gateway that carries the traffic is down, its peers stay unreachable, even if a second gateway could reach them.',
-  remedy: 'Give the nodes tunnels to each other, or move the prefixes to a standby gateway when the first one is lost.',
-  sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Measured: a dead peer stays the route'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  versions: 'all',
+  title: 'requests that fail with one gateway down',
+  description:
+    'Reports client requests that fail while a single WireGuard gateway is down. Uses the consistency levels under ' +
+    '`workloads` in foretell.yaml.',
+  rationale: joinSentences(
+    'WireGuard selects the peer for an address from AllowedIPs and never tries another route.',
+    'While a gateway is down, the hosts behind it stay unreachable, even if a second gateway could reach them.',
+  ),
+  remedy:
+    'Add direct tunnels between the nodes, or move the AllowedIPs to a standby gateway when the first gateway fails.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
+  sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Measured: traffic is still routed to a peer that is down'],
+  supersededBy: [
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
     { rule: 'failure/lost-with-one-tunnel', sharing: 'use' },
-    unlessPromised,
+    supersededByFailedAssertion,
   ],
-  bad: () => `#- cluster: 1x3\n${spoke(1)}${spoke(2)}${spoke(3)}${hub}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  invalid: `
+#- cluster: 1x3
+${hubAndSpokes}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^^^^^^^^^^ warning[failure/lost-with-one-gateway]: hub
 `,
-  alsoBad: () => [
-    `#- cluster: 1x3\n${spoke(1)}${spoke(2)}${spoke(3)}${hub}${schema}  - { keyspace: shop, clients: [dc1] }
+  moreInvalid: [
+    `
+#- cluster: 1x3
+${hubAndSpokes}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1] }
 #               ^^^^ info[failure/lost-with-one-gateway]: LOCAL_QUORUM is assumed
 `,
   ],
-  good: () => `#- cluster: 1x3\n${[1, 2, 3].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 3)}`).join('')}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  valid: `
+#- cluster: 1x3
+#- mesh: 3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
-    for (const uses of bySmallest(usesOf(keyspace), 'gateway')) {
+    for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'gateway')) {
       const { workload, use } = uses[0]!
-      const losses = uses.flatMap(each => each.losses[0]!.fatal)
-      const gateways = [...new Set(losses.flatMap(({ units }) => units))]
-      const carried = carriedBy(keyspace.cluster, gateways[0]!)
+      const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
+      const gateways = [...new Set(failures.flatMap(({ units }) => units))]
+      const routedNodes = listNodesRoutedThrough(keyspace.cluster, gateways[0]!)
       yield {
-        ...placeOfUse(uses[0]!),
+        ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
-        message: sentences(
-          say`${gateways[0]} carries the traffic of ${list(carried, 4)}.`,
-          say`While it is down, ${sayUse(keyspace, use)}${sayFrom(uses)} ${sayCutOff(losses[0]!)}`,
-          gateways.length > 1 && say`The same holds for ${gateways.slice(1)}.`,
-          workload.levelsAssumed ? assumedNote : 'WireGuard does not look for another way.',
+        message: joinSentences(
+          msg`While gateway ${gateways[0]} is down, ${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
+          describeUnreachableReplicas(failures[0]!),
+          `This gateway carries the traffic of ${formatList(routedNodes, 4)}.`,
+          gateways.length > 1 && msg`The same applies to [gateway|gateways] ${gateways.slice(1)}.`,
+          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
         ),
-        ...aboutLosses(keyspace, uses, losses),
+        ...getFailureEntities(keyspace, uses, failures),
       }
     }
   },
 })
 
-/** Nodes that send or receive over a host. */
-function carriedBy(cluster: Parameters<typeof projectCluster>[0], gateway: string): readonly string[] {
-  const { shape, network } = projectCluster(cluster)
-  const host = network?.hosts.indexOf(gateway) ?? -1
-  if (!network || host < 0) return []
-  const through = network.chains.map(({ via }) => via.includes(host))
+/** Lists the names of the nodes that send or receive traffic through a gateway. */
+function listNodesRoutedThrough(
+  cluster: Parameters<typeof getClusterAnalysisInput>[0],
+  gateway: string,
+): readonly string[] {
+  const { topology, network } = getClusterAnalysisInput(cluster)
+  const gatewayIndex = network?.hosts.indexOf(gateway) ?? -1
+  if (!network || gatewayIndex < 0) return []
+  const usesGateway = network.chains.map(({ via }) => via.includes(gatewayIndex))
   const nodes = new Set<number>()
-  for (const { to } of usedWays(network.routes, way => through[way] === true)) for (const node of to) nodes.add(node)
-  return [...nodes].sort((a, b) => a - b).map(node => shape.nodes[node]!.name)
+  for (const { to } of filterUsedGroupRoutes(network.routes, route => usesGateway[route] === true))
+    for (const node of to) nodes.add(node)
+  return [...nodes].sort((a, b) => a - b).map(node => topology.nodes[node]!.name)
 }

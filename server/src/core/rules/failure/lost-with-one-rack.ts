@@ -1,73 +1,85 @@
-/** A rack that holds too many copies of some data. */
+/** Reports a workload that fails while a single rack is down, because the rack holds too many replicas of some data. */
 
-import type { SingleLoss } from '../../analysis/failure/single-loss.ts'
-import { shortageText } from '../../survival/shortage-words.ts'
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
+import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  aboutLosses,
-  assumedNote,
-  bySmallest,
-  capital,
-  placeOfUse,
-  sayFrom,
-  sayShare,
-  sayUse,
-} from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
+  assumedLevelNote,
+  describeWorkloadUse,
+  formatClientClause,
+  formatShare,
+  getFailureEntities,
+  groupBySmallestFailure,
+  locateWorkloadUse,
+} from '../workload-messages.ts'
 
-const twoRacks =
-  "#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
-
-export default rule({
+export default defineRule({
   id: 'failure/lost-with-one-rack',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'workload that stops with one rack',
-  why: 'Racks fail as a whole: a switch, a power feed, a maintenance window. Where one rack holds so many copies of some data that too few are left for the consistency level, requests for that data fail until the rack is back.',
-  remedy: 'Use as many racks as copies, each with the same number of nodes, or a level that needs fewer copies.',
+  title: 'requests that fail with one rack down',
+  description:
+    'Reports client requests that fail, or may fail, for part of the data while a single rack is down. Uses the ' +
+    'consistency levels under `workloads` in foretell.yaml.',
+  rationale: joinSentences(
+    'A switch, a power feed or maintenance can take down a whole rack.',
+    'If that rack holds too many replicas of some data, the remaining replicas cannot meet the consistency level.',
+    'Requests for that data fail until the rack is back.',
+  ),
+  remedy: joinSentences(
+    'Use as many racks as the replication factor, each with the same number of nodes,',
+    'or use a consistency level that needs fewer replicas.',
+  ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: ConsistencyLevel.blockFor'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
-    { rule: 'topology/racks-fewer-than-factor', sharing: ['keyspace', 'datacenter'], upTo: 'info' },
-    unlessPromised,
+    { rule: 'topology/racks-fewer-than-factor', sharing: ['keyspace', 'datacenter'], maxOwnSeverity: 'info' },
+    supersededByFailedAssertion,
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `${twoRacks}#- foretell.yaml
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-rack]: 2 of 3 copies
+#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-rack]: 2 of 3 replicas
 `,
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': { num_tokens: '1', initial_token: '0' },
-        'dc1/db2': { num_tokens: '1', initial_token: '100' },
-        'dc1/db3': { num_tokens: '1', initial_token: '200' },
-      },
-      `#- dc1/db3/cassandra-rackdc.properties
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 100
+#- dc1/db3/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 200
+#- dc1/db3/cassandra-rackdc.properties
 dc=dc1
 rack=r2
 #- schema.cql
 CREATE KEYSPACE shop
---^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-rack]: It holds 2 of 3 copies
+--^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-rack]: holds 2 of 3 replicas
 WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
 `,
-    ),
   ],
-  good: () => `#- cluster: 1x3
+  valid: `
+#- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 #- foretell.yaml
@@ -75,39 +87,49 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(keyspace) {
-    for (const uses of bySmallest(usesOf(keyspace), 'rack')) {
+    for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'rack')) {
       const { workload, use } = uses[0]!
       const { levelsAssumed } = workload
-      // Assumed levels add nothing to the racks that are too few for the factor: topology/racks-fewer-than-factor says
-      // it.
-      if (!workload.declared && keyspace.replication.kind === 'network-topology') continue
-      const losses = distinct(uses.flatMap(each => each.losses[0]!.fatal))
-      const worst = losses.find(loss => loss.certainty !== 'possible') ?? losses[0]!
+      // With assumed consistency levels, this would only repeat what topology/racks-fewer-than-factor reports: there
+      // are fewer racks than the replication factor.
+      if (!workload.config && keyspace.replication.kind === 'network-topology') continue
+      const failures = keepFirstPerDatacenter(uses.flatMap(tolerance => tolerance.failures[0]!.critical))
+      const worst = failures.find(failure => failure.certainty !== 'possible') ?? failures[0]!
       yield {
-        ...placeOfUse(uses[0]!),
+        ...locateWorkloadUse(uses[0]!),
         effect: worst.certainty === 'possible' || levelsAssumed ? 'informs' : 'breaks-later',
-        message: sentences(
-          say`${capital(sayUse(keyspace, use))}${sayFrom(uses)} ${worst.certainty === 'possible' ? 'may fail' : 'fail'}`,
-          say`for part of the data while ${losses.map(sayRack).join('; or ')}.`,
-          levelsAssumed ? assumedNote : 'Use as many racks as copies.',
+        message: joinSentences(
+          msg`While ${failures.map(describeRacks).join(' or ')} is down,`,
+          msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
+          `${worst.certainty === 'possible' ? 'may fail' : 'will fail'} for part of the data.`,
+          ...failures.map(describeReplicasInRack),
+          levelsAssumed ? assumedLevelNote : 'Use as many racks as the replication factor.',
         ),
-        ...aboutLosses(keyspace, uses, losses),
+        ...getFailureEntities(keyspace, uses, failures),
       }
     }
   },
 })
 
-function sayRack({ datacenter, units, certainty, lost, placed, short, share }: SingleLoss): string {
-  const left = shortageText(short)
-  const part = share !== undefined && share < 0.9995 && ` of ${sayShare(share)} of the data`
-  if (certainty === 'exact')
-    return say`rack ${units[0]} of ${datacenter} is down. It holds ${lost} of ${placed} copies${part}: ${left}`
-  const which = units.length === 1 ? `rack ${units[0]}` : `one of the racks ${list(units, 4)}`
-  return certainty === 'certain'
-    ? say`${which} of ${datacenter} is down. At least ${lost} of ${placed} copies are in one rack: ${left}`
-    : say`${which} of ${datacenter} is down. It may hold ${lost} of ${placed} copies, the tokens decide: ${left}`
+function describeRacks({ datacenter, units, certainty }: SinglePointOfFailure): string {
+  const racks =
+    certainty === 'exact' || units.length === 1 ? `rack ${units[0]}` : `one of the racks ${formatList(units, 4)}`
+  return `${racks} in datacenter ${datacenter}`
 }
 
-function distinct(losses: readonly SingleLoss[]): readonly SingleLoss[] {
-  return losses.filter((loss, i) => losses.findIndex(other => other.datacenter === loss.datacenter) === i)
+function describeReplicasInRack(failure: SinglePointOfFailure): string {
+  const { datacenter, units, certainty, failedReplicas, placed, short, share } = failure
+  const replicas = `${failedReplicas} of ${placed} replicas`
+  const shortage = describeReplicaShortage(short)
+  const portion = share !== undefined && share < 0.9995 && ` for ${formatShare(share)} of the data`
+  if (certainty === 'exact')
+    return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion}. That is too many: ${shortage}.`
+  const rack = `${units.length === 1 ? `rack ${units[0]}` : 'one rack'} in ${datacenter}`
+  return certainty === 'certain'
+    ? `${capitalize(rack)} holds at least ${replicas}. That is too many: ${shortage}.`
+    : `Depending on the tokens, ${rack} may hold ${replicas}. That would be too many: ${shortage}.`
+}
+
+function keepFirstPerDatacenter(failures: readonly SinglePointOfFailure[]): readonly SinglePointOfFailure[] {
+  return failures.filter((failure, i) => failures.findIndex(other => other.datacenter === failure.datacenter) === i)
 }

@@ -1,47 +1,92 @@
-/** A tunnel between gateways that cannot be spared. */
+/** Reports a workload that fails while a single tunnel between gateways is down. */
 
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleInterface, examplePeer } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
-import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
-import { sayCutOff } from './loss-words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
+import {
+  assumedLevelNote,
+  describeWorkloadUse,
+  formatClientClause,
+  getFailureEntities,
+  groupBySmallestFailure,
+  locateWorkloadUse,
+} from '../workload-messages.ts'
+import { describeUnreachableReplicas } from './failure-messages.ts'
 
-const files = (workload: string) => `#- cluster: 2x3
+/** Fixture files for one tunnel that carries all traffic between dc1 and dc2. */
+const twoGateways = `
 #- gw1/wg0.conf
-${exampleInterface(1, { Address: '10.99.0.1/24' })}${examplePeer(2, { AllowedIPs: '10.99.0.2/32, 10.20.2.0/24' })}#- gw2/wg0.conf
-${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs: '10.99.0.1/32, 10.20.1.0/24' })}#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-${workload}`
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
 
-export default rule({
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25`
+
+export default defineRule({
   id: 'failure/lost-with-one-tunnel',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'workload that stops with one tunnel',
-  why: 'Between two gateways there is one tunnel, and WireGuard knows no other way: while it is down the datacenters do not reach each other, and levels that need copies on the other side fail although every node is up.',
-  remedy: 'Use a level that stays in the datacenter, or give the nodes tunnels of their own (any to any).',
+  versions: 'all',
+  title: 'requests that fail with one tunnel down',
+  description:
+    'Reports client requests that fail while a single WireGuard tunnel between gateways is down. Uses the ' +
+    'consistency levels under `workloads` in foretell.yaml.',
+  rationale: joinSentences(
+    'Two gateways are connected by one tunnel, and WireGuard never tries another route.',
+    'While that tunnel is down, the datacenters cannot reach each other.',
+    'Consistency levels that need replicas on the other side fail although every node is up.',
+  ),
+  remedy: 'Use a local consistency level, or connect every node directly to every other node (a full mesh).',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Cassandra: ConsistencyLevel.blockFor'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
-    unlessPromised,
+    supersededByFailedAssertion,
   ],
-  bad: () =>
-    files(`  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
+  invalid: `
+#- cluster: 2x3
+${twoGateways}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: gw1/gw2
-`),
-  alsoBad: () => [
-    // One datacenter on both sides of the tunnel.
-    `${files(`  - { keyspace: shop, clients: [dc1] }
+`,
+  moreInvalid: [
+    // A single datacenter has nodes on both sides of the tunnel.
+    `
+#- cluster: 2x3
+${twoGateways}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 6};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1] }
 #               ^^^^ info[failure/lost-with-one-tunnel]: LOCAL_QUORUM is assumed
-`).replace("'dc1': 3, 'dc2': 3", "'dc1': 6")}#- dc2/db4/cassandra-rackdc.properties
+#- dc2/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc2/db5/cassandra-rackdc.properties
@@ -52,27 +97,38 @@ dc=dc1
 rack=r3
 `,
   ],
-  good: () => files('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+  valid: `
+#- cluster: 2x3
+${twoGateways}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+`,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
-    for (const uses of bySmallest(usesOf(keyspace), 'tunnel')) {
-      const { workload, use, losses: all } = uses[0]!
-      const losses = uses.flatMap(each => each.losses[0]!.fatal)
-      const tunnels = [...new Set(losses.flatMap(({ units }) => units))]
+    for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'tunnel')) {
+      const { workload, use, failures: failuresByKind } = uses[0]!
+      const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
+      const tunnels = [...new Set(failures.flatMap(({ units }) => units))]
       const gateways = [
         ...new Set(
-          all.filter(({ kind }) => kind === 'gateway').flatMap(({ fatal }) => fatal.flatMap(({ units }) => units)),
+          failuresByKind
+            .filter(({ kind }) => kind === 'gateway')
+            .flatMap(({ critical }) => critical.flatMap(({ units }) => units)),
         ),
       ]
       yield {
-        ...placeOfUse(uses[0]!),
+        ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
-        message: sentences(
-          say`While the tunnel ${tunnels} is down, ${sayUse(keyspace, use)}${sayFrom(uses)} ${sayCutOff(losses[0]!)}`,
-          gateways.length > 0 && say`The same happens while ${gateways} [is|are] down.`,
-          workload.levelsAssumed ? assumedNote : 'WireGuard does not look for another way.',
+        message: joinSentences(
+          msg`While [WireGuard tunnel|any one of the WireGuard tunnels] ${tunnels} is down,`,
+          msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
+          gateways.length > 0 && msg`The same will happen while [gateway|any one of the gateways] ${gateways} is down.`,
+          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
         ),
-        ...aboutLosses(keyspace, uses, losses),
+        ...getFailureEntities(keyspace, uses, failures),
       }
     }
   },

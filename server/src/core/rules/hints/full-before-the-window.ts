@@ -1,71 +1,88 @@
-/** A cap on hints that is reached long before they are too old. */
-import { linesSince } from '../../catalog/release.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { lostDatacenters } from '../../survival/time/hint-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/** Reports a `max_hints_size_per_host` limit that an outage reaches before `max_hint_window` ends. */
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
+import { defineRule } from '../rule.ts'
 
-const files = `#- schema.cql
+export default defineRule({
+  id: 'hints/full-before-the-window',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: listSeriesSince('4.1'),
+  appliesTo: 'multi-node',
+  title: 'hint size limit reached before the hint window ends',
+  description: joinSentences(
+    'Reports hints that will reach max_hints_size_per_host before max_hint_window ends, if a datacenter goes down.',
+    'Uses the write load from `workloads` in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'max_hints_size_per_host limits the hints that a coordinator stores for each node that is down.',
+    'Further hints are dropped silently.',
+    'Clients see successful writes, but the node misses them until it is repaired.',
+  ),
+  remedy: joinSentences(
+    'Raise max_hints_size_per_host to the amount of data that is written during max_hint_window.',
+    'Alternatively, run a repair even after an outage that is shorter than max_hint_window.',
+  ),
+  sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
+  invalid: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+max_hints_size_per_host: 512MiB
+#                        ^^^^^^ warning[hints/full-before-the-window]: about 63 min
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
 cassandra: "5.0"
 workloads:
   - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
-`
-
-export default rule({
-  id: 'hints/full-before-the-window',
-  scope: 'cluster',
-  effects: ['breaks-later'],
-  certainty: 'proven',
-  releases: linesSince('4.1'),
-  appliesTo: 'multi-node',
-  title: 'room for hints that is used up before max_hint_window',
-  why: 'max_hints_size_per_host caps the hints that a coordinator keeps for each lost node. What comes later is dropped without a word: clients are told that the write went well, and the node lacks it until a repair.',
-  remedy:
-    'Raise max_hints_size_per_host to what is written in max_hint_window, or repair after shorter outages already.',
-  sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {
-        'dc1/db1': {
-          max_hints_size_per_host:
-            '512MiB\n#                        ^^^^^^ warning[hints/full-before-the-window]: about 63 min',
-        },
-      },
-      files,
-    ),
-  good: () => exampleCluster('2x3', { 'dc1/db1': { max_hints_size_per_host: '8GiB' } }, files),
+`,
+  valid: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+max_hints_size_per_host: 8GiB
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
+`,
   *check(cluster) {
     const windows = cluster.nodes.flatMap(node => {
-      const value = numberSetting(node, 'max_hint_window')
-      return value.kind === 'known' ? [value.value] : []
+      const setting = getNumberSetting(node, 'max_hint_window')
+      return setting.kind === 'known' ? [setting.value] : []
     })
     if (windows.length === 0) return
     const window = Math.min(...windows)
-    const full = lostDatacenters(cluster, window / 1000).find(({ backlog }) => backlog.capReachedSeconds !== undefined)
-    if (!full) return
-    const capped = cluster.nodes
+    const forecast = forecastDatacenterOutages(cluster, window / 1000).find(
+      ({ backlog }) => backlog.capReachedSeconds !== undefined,
+    )
+    if (!forecast) return
+    const lowestCap = cluster.nodes
       .flatMap(node => {
-        const cap = numberSetting(node, 'max_hints_size_per_host')
+        const cap = getNumberSetting(node, 'max_hints_size_per_host')
         return cap.kind === 'known' && cap.value > 0 && cap.span ? [{ node, cap: cap.value, span: cap.span }] : []
       })
       .sort((a, b) => a.cap - b.cap)[0]
-    if (!capped) return
-    const after = sayTold({ value: full.backlog.capReachedSeconds!, unit: 's', relation: 'about' })
+    if (!lowestCap) return
+    const timeToCap = formatEstimate({ value: forecast.backlog.capReachedSeconds!, unit: 's', relation: 'about' })
     yield {
-      at: capped.span,
-      message: sentences(
-        `Without ${full.lost} this is reached after ${after}, and hints are kept for ${sayMillis(window)} otherwise.`,
-        'What is written later is lost to the node until a repair: raise it, or repair earlier.',
+      span: lowestCap.span,
+      message: joinSentences(
+        `If datacenter ${forecast.failedDatacenter} goes down, hints will reach max_hints_size_per_host`,
+        `after ${timeToCap}. That is before the hint window of ${formatDuration(window)} ends.`,
+        'Further hints will be dropped.',
+        'The nodes in that datacenter will miss those writes until they are repaired.',
+        `Raise max_hints_size_per_host, or run a repair after any outage that is longer than ${timeToCap}.`,
       ),
-      about: [settingOf(capped.node, 'max_hints_size_per_host')],
-      concerns: [capped.node],
+      entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],
+      relatedEntities: [lowestCap.node],
     }
   },
 })

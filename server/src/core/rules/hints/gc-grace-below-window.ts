@@ -1,68 +1,88 @@
 /**
- * Hints live no longer than gc_grace_seconds of their table: a shorter one drops them while the window is still open.
+ * Reports a table whose `gc_grace_seconds` is shorter than the hint window.
+ *
+ * A hint lives no longer than the `gc_grace_seconds` of its table, so hints expire before the window ends.
  */
 
+import { memoize } from '../../cache/memoize.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
+import { tableEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
-import { tableOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
-import { sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
-import { rule } from '../rule.ts'
+import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'hints/gc-grace-below-window',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
   title: 'gc_grace_seconds shorter than the hint window',
-  why: 'A hint is stored with the smallest gc_grace_seconds of its table as its time to live. Below max_hint_window, hints for a node that was down expire before the window ends; at 0 none is ever replayed. Only repair brings those writes back.',
-  remedy:
-    'Set gc_grace_seconds to at least max_hint_window, better to more than the interval of repairs; or repair after every outage.',
+  description: 'Reports a table whose gc_grace_seconds is 0 or shorter than max_hint_window.',
+  rationale: joinSentences(
+    'A hint expires after the smallest gc_grace_seconds of the tables that it writes to.',
+    'If that is shorter than max_hint_window, hints expire before the window ends.',
+    'If gc_grace_seconds is 0, no hint is ever replayed.',
+    'Only a repair restores the missed writes.',
+  ),
+  remedy: joinSentences(
+    'Set gc_grace_seconds to at least max_hint_window, and preferably to more than the repair interval.',
+    'Otherwise, run a repair after every outage.',
+  ),
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],
-  yieldsTo: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
-  bad: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;\n--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h\n",
-  good: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;\n",
+  supersededBy: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;
+--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
+`,
   *check(keyspace) {
     const { cluster, tables, name } = keyspace
-    const window = cluster ? longestWindow(cluster).millis : undefined
+    const window = cluster ? getLongestHintWindow(cluster).millis : undefined
     if (window === 0) return
     for (const table of tables) {
       const { gcGraceSeconds } = table
       if (gcGraceSeconds.kind !== 'known' || !gcGraceSeconds.span) continue
       const seconds = gcGraceSeconds.value
       if (seconds !== 0 && (window === undefined || seconds * 1000 >= window)) continue
-      const at = gcGraceSeconds.span
-      const full = `${name}.${table.name.value}`
+      const span = gcGraceSeconds.span
+      const tableName = code(`${name}.${table.name.value}`)
       yield {
-        at,
+        span,
         message:
           seconds === 0
-            ? sentences(
-                `Hints of ${full} are never replayed, since gc_grace_seconds is 0:`,
-                'writes that a node misses come back only by repair.',
+            ? joinSentences(
+                `Hints for table ${tableName} will never be replayed because gc_grace_seconds is 0.`,
+                'Only a repair will restore the writes that a node misses while it is down.',
               )
-            : sentences(
-                `Hints of ${full} are kept for ${sayMillis(seconds * 1000)} only, not for the ${sayMillis(window!)}`,
-                'of max_hint_window: what a node misses in between comes back only by repair.',
+            : joinSentences(
+                `Hints for table ${tableName} will expire after ${formatDuration(seconds * 1000)} (gc_grace_seconds),`,
+                `although max_hint_window is ${formatDuration(window!)}.`,
+                'If a node is down for longer than gc_grace_seconds,',
+                'only a repair will restore the writes that it missed.',
               ),
-        about: [tableOf(keyspace, table)],
-        concerns: [keyspace],
+        entities: [tableEntity(keyspace, table)],
+        relatedEntities: [keyspace],
         fixes: () =>
           window === undefined || window <= 0
             ? []
             : [
                 {
-                  title: `Write ${Math.ceil(window / 1000)}`,
+                  title: `Set gc_grace_seconds to ${Math.ceil(window / 1000)}`,
                   safe: false,
-                  edits: [{ at, newText: String(Math.ceil(window / 1000)) }],
+                  edits: [{ span, newText: String(Math.ceil(window / 1000)) }],
                 },
               ],
       }
@@ -70,23 +90,26 @@ export default rule({
   },
 })
 
-/** Milliseconds; undefined when some node's is unknown. 0: hints are off everywhere. Every keyspace asks. */
-const longestWindow = memo((cluster: Cluster): { readonly millis: number | undefined } => ({
-  millis: readLongestWindow(cluster),
+/**
+ * Returns the longest hint window of a cluster in milliseconds: undefined if the window of any node is unknown, and 0
+ * if hints are disabled on all nodes. Memoized because the check of every keyspace needs it.
+ */
+const getLongestHintWindow = memoize((cluster: Cluster): { readonly millis: number | undefined } => ({
+  millis: computeLongestHintWindow(cluster),
 }))
 
-function readLongestWindow(cluster: Cluster): number | undefined {
+function computeLongestHintWindow(cluster: Cluster): number | undefined {
   let longest = 0
   for (const node of cluster.nodes) {
-    const window = windowOf(node)
+    const window = getHintWindow(node)
     if (window === undefined) return undefined
     longest = Math.max(longest, window)
   }
   return longest
 }
 
-/** As `longestWindow`, of one node. */
-const windowOf = factOfNode((node: Node): number | undefined => {
-  if (knownValue(booleanSetting(node, 'hinted_handoff_enabled')) === false) return 0
-  return knownValue(numberSetting(node, 'max_hint_window'))
+/** Returns the hint window of a node in milliseconds: undefined if it is unknown, and 0 if hints are disabled. */
+const getHintWindow = memoize((node: Node): number | undefined => {
+  if (knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) === false) return 0
+  return knownValue(getNumberSetting(node, 'max_hint_window'))
 })

@@ -1,51 +1,65 @@
-/** Hints for a datacenter that some coordinators keep and others do not. */
-import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
-import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/** Reports a datacenter for which some coordinators store hints and others do not. */
 
-export default rule({
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'hints/off-on-one-coordinator',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'hints for a datacenter that only some coordinators keep',
-  why: 'The coordinator of a write stores its hints. Where some coordinators leave a datacenter out, the writes that happen to go through them are missing there after an outage, and all others are not: nobody notices, and only a repair mends it.',
-  remedy: 'Name the same datacenters in hinted_handoff_disabled_datacenters on every node.',
+  versions: 'all',
+  title: 'hints for a datacenter disabled on only some nodes',
+  description: joinSentences(
+    'Reports a datacenter for which only some coordinators store hints.',
+    'Some nodes outside that datacenter list it in hinted_handoff_disabled_datacenters, and others do not.',
+  ),
+  rationale: joinSentences(
+    'Hints are stored by the node that coordinates a write.',
+    'If that node stores no hints for a datacenter, the datacenter misses the write during an outage.',
+    'Writes through the other coordinators still arrive.',
+    'This is hard to notice, and only a repair restores the missed writes.',
+  ),
+  remedy: 'List the same datacenters in hinted_handoff_disabled_datacenters on every node.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: hinted_handoff_disabled_datacenters'],
-  bad: () =>
-    exampleCluster('2x3', {
-      'dc1/db1': {
-        hinted_handoff_disabled_datacenters:
-          '[dc2]\n#                                     ^^^ warning[hints/off-on-one-coordinator]: db1',
-      },
-    }),
-  good: () =>
-    exampleCluster(
-      '2x1',
-      Object.fromEntries(['dc1/db1', 'dc2/db2'].map(name => [name, { hinted_handoff_disabled_datacenters: '[dc2]' }])),
-    ),
+  invalid: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters: [dc2]
+#                                     ^^^ warning[hints/off-on-one-coordinator]: db1
+`,
+  valid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters: [dc2]
+`,
   *check(cluster) {
     for (const { name } of cluster.datacenters) {
-      // Nodes of the datacenter itself may well leave it in.
+      // The datacenter's own nodes may legitimately keep hints enabled for it.
       const coordinators = cluster.nodes.filter(
         ({ yaml, location }) => yaml && location.datacenter.kind === 'known' && location.datacenter.value !== name,
       )
-      const off = coordinators.filter(node => disabledHintDatacenters(node).some(({ value }) => value === name))
-      const [first] = off
-      if (!first || off.length === coordinators.length) continue
-      const span = disabledHintDatacenters(first).find(({ value }) => value === name)!.span
+      const disabledOn = coordinators.filter(node =>
+        getHintDisabledDatacenters(node).some(({ value }) => value === name),
+      )
+      const [first] = disabledOn
+      if (!first || disabledOn.length === coordinators.length) continue
+      const span = getHintDisabledDatacenters(first).find(({ value }) => value === name)!.span
       yield {
-        at: span,
-        message: sentences(
-          say`${off} [keeps|keep] no hints for ${name}, and the other coordinators do:`,
-          `after an outage ${name} lacks what went through ${off.length === 1 ? 'it' : 'them'}, until a repair.`,
-          'Write the same list on every node.',
+        span,
+        message: joinSentences(
+          msg`[Node|Nodes] ${disabledOn} [stores|store] no hints for datacenter ${name},`,
+          'but the other coordinators do.',
+          `After an outage, ${name} will need a repair to get the writes that went through`,
+          disabledOn.length === 1 ? 'this node.' : 'these nodes.',
+          'Use the same hinted_handoff_disabled_datacenters on every node.',
         ),
-        about: [datacenterNamed(cluster, name)],
-        concerns: off.slice(0, 50).flatMap(node => [node, settingOf(node, 'hinted_handoff_disabled_datacenters')]),
+        entities: [datacenterEntity(cluster, name)],
+        relatedEntities: disabledOn
+          .slice(0, 50)
+          .flatMap(node => [node, nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')]),
       }
     }
   },

@@ -1,69 +1,87 @@
-/** Hints are kept for a while only. */
+/** Reports a `longestOutage` in foretell.yaml that is longer than the hint window of some node. */
 
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting, writtenName } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const usualGrace = 864_000
-
-export default rule({
+export default defineRule({
   id: 'hints/outlived-by-outage',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'outage that is longer than hints are kept',
-  why: 'Once a node is down for longer than max_hint_window, coordinators stop to keep writes for it. When it comes back it answers without them, and beyond gc_grace_seconds even with rows that were deleted.',
-  remedy: 'Repair before the datacenter serves again, or keep hints longer: the window costs disk on the coordinators.',
+  title: 'outage longer than the hint window',
+  description: joinSentences(
+    'Reports that an outage may last longer than max_hint_window on at least one node.',
+    'Uses `longestOutage` in foretell.yaml, the longest outage that you expect.',
+  ),
+  rationale: joinSentences(
+    'When a node has been down for longer than max_hint_window, coordinators stop storing hints for it.',
+    'When the node comes back, it serves reads without the writes that it missed.',
+    'If the outage was longer than gc_grace_seconds, it can also return deleted rows.',
+  ),
+  remedy: joinSentences(
+    'Run a repair before the datacenter serves clients again, or raise max_hint_window.',
+    'A longer window needs more disk space on the coordinators.',
+  ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',
     'Apache Cassandra documentation: Hints',
     'cassandra.yaml: max_hint_window',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      '#- foretell.yaml\nlongestOutage: 6h\n#              ^^ warning[hints/outlived-by-outage]: 3 h\n',
-    ),
-  good: () => exampleCluster('2x3', {}, '#- foretell.yaml\nlongestOutage: 2h\n'),
+  invalid: `
+#- cluster: 2x3
+#- foretell.yaml
+longestOutage: 6h
+#              ^^ warning[hints/outlived-by-outage]: 3 h
+`,
+  valid: `
+#- cluster: 2x3
+#- foretell.yaml
+longestOutage: 2h
+`,
   *check(cluster) {
-    const outage = cluster.declared.longestOutageMillis
+    const outage = cluster.config.longestOutageMillis
     if (!outage) return
-    const shorter: Node[] = []
-    let window: number | undefined
-    let shortest: Node | undefined
+    const affectedNodes: Node[] = []
+    let minWindow: number | undefined
+    let minWindowNode: Node | undefined
     for (const node of cluster.nodes) {
-      const own = knownValue(numberSetting(node, 'max_hint_window'))
-      if (own === undefined || own >= outage.value) continue
-      shorter.push(node)
-      if (window === undefined || own < window) [window, shortest] = [own, node]
+      const nodeWindow = knownValue(getNumberSetting(node, 'max_hint_window'))
+      if (nodeWindow === undefined || nodeWindow >= outage.value) continue
+      affectedNodes.push(node)
+      if (minWindow === undefined || nodeWindow < minWindow) [minWindow, minWindowNode] = [nodeWindow, node]
     }
-    if (window === undefined || !shortest) return
+    if (minWindow === undefined || !minWindowNode) return
     const tables = cluster.keyspaces.filter(keyspace => !keyspace.isSystem).flatMap(keyspace => keyspace.tables)
-    const outlived = tables.filter(table => (knownValue(table.gcGraceSeconds) ?? usualGrace) * 1000 < outage.value)
-    const setting = numberSetting(shortest, 'max_hint_window')
+    const tablesAtRisk = tables.filter(
+      table => (knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds) * 1000 < outage.value,
+    )
+    const setting = getNumberSetting(minWindowNode, 'max_hint_window')
     yield {
-      at: outage.span,
-      message: sentences(
-        `An outage may last ${sayMillis(outage.value)}, but hints are kept for ${sayMillis(window)} only`,
-        say`on ${shorter.length === cluster.nodes.length ? 'all nodes' : shorter}.`,
-        'Repair the nodes that were down before they serve again,',
-        `or raise ${writtenName(shortest, 'max_hint_window')}.`,
-        outlived.length > 0 && say`Deleted rows of ${outlived.map(({ name }) => name.value)} may return.`,
+      span: outage.span,
+      message: joinSentences(
+        `An outage may last ${formatDuration(outage.value)} (longestOutage in foretell.yaml),`,
+        `but hints are stored for only ${formatDuration(minWindow)}`,
+        affectedNodes.length === cluster.nodes.length ? 'on all nodes.' : msg`on [node|nodes] ${affectedNodes}.`,
+        'Nodes that are down for longer will miss writes.',
+        tablesAtRisk.length > 0 &&
+          msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))}.`,
+        'After such an outage, repair those nodes before they serve clients,',
+        `or raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}.`,
       ),
-      see:
+      related:
         setting.kind === 'known' && setting.span
-          ? [{ at: setting.span, message: `hints are kept for ${sayMillis(window)}` }]
+          ? [{ span: setting.span, message: `hints are stored for ${formatDuration(minWindow)}` }]
           : [],
-      about: [cluster],
-      concerns: shorter.slice(0, 50).flatMap(node => [node, settingOf(node, 'max_hint_window')]),
+      entities: [cluster],
+      relatedEntities: affectedNodes.slice(0, 50).flatMap(node => [node, nodeSettingEntity(node, 'max_hint_window')]),
     }
   },
 })

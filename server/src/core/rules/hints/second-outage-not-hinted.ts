@@ -1,61 +1,86 @@
-/** From 4.1 on old hints that wait keep new ones from being stored. */
-import { linesSince } from '../../catalog/release.ts'
-import { lastingRefusal, lostDatacenters } from '../../survival/time/hint-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports a hint backlog that would leave a second outage without hints.
+ *
+ * Since Cassandra 4.1, a coordinator stores no new hints for a node while hints older than the hint window await
+ * delivery.
+ */
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { findSignificantHintGap, forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
+import { defineRule } from '../rule.ts'
 
-const files = (writes: number) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-cassandra: "5.0"
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: ${writes}, meanWriteSize: 400B }
-`
-
-export default rule({
+export default defineRule({
   id: 'hints/second-outage-not-hinted',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: linesSince('4.1'),
+  versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
-  title: 'second outage that is not hinted while hints of the first one wait',
-  why: 'With hint_window_persistent_enabled a coordinator stores no hint for a node while a file of older hints than max_hint_window waits for it. A node that is lost again before its hints are delivered misses every write of that time, and nothing says so.',
-  remedy: 'Deliver hints faster (hinted_handoff_throttle), and repair after a second outage.',
+  title: 'no hints for a second outage',
+  description: joinSentences(
+    'Reports a cluster that may need a repair after a second outage, because no hints would be stored for it.',
+    'Undelivered hints from the first outage block new hints once they are older than max_hint_window.',
+    'Uses `longestOutage` and the write load from foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'With hint_window_persistent_enabled, a coordinator checks the age of its oldest hint for a node.',
+    'While that hint is older than max_hint_window, the coordinator stores no new hints for the node.',
+    'If the node goes down again before its hints are delivered, it silently misses all writes during the second',
+    'outage.',
+  ),
+  remedy: 'Raise hinted_handoff_throttle to deliver hints faster, and run a repair after a second outage.',
   sources: [
     'Cassandra: StorageProxy.shouldHint',
     'Cassandra: HintsStore.findOldestHintTimestamp',
     'cassandra.yaml: hint_window_persistent_enabled, max_hint_window',
   ],
-  yieldsTo: [{ rule: 'hints/slower-than-the-outage', sharing: 'cluster' }],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `${files(400)}longestOutage: 150m\n#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h\n`,
-    ),
-  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  supersededBy: [{ rule: 'hints/slower-than-the-outage', sharing: 'cluster' }],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 400, meanWriteSize: 400B }
+longestOutage: 150m
+#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
+longestOutage: 2h
+`,
   *check(cluster) {
-    const outage = cluster.declared.longestOutageMillis
+    const outage = cluster.config.longestOutageMillis
     if (!outage) return
-    const [refused] = lostDatacenters(cluster, outage.value / 1000).flatMap(({ lost, backlog }) => {
-      const refusal = lastingRefusal(backlog)
-      return refusal ? [{ lost, ...refusal }] : []
-    })
-    if (!refused) return
-    const { from, until } = refused
+    const [firstGap] = forecastDatacenterOutages(cluster, outage.value / 1000).flatMap(
+      ({ failedDatacenter, backlog }) => {
+        const gap = findSignificantHintGap(backlog)
+        return gap ? [{ failedDatacenter, ...gap }] : []
+      },
+    )
+    if (!firstGap) return
+    const { from, until } = firstGap
     yield {
-      at: outage.span,
-      message: sentences(
-        `Hints of ${sayMillis(outage.value)} without ${refused.lost} wait for longer than max_hint_window.`,
-        `From ${sayTold({ value: from, unit: 's', relation: 'about' })}`,
-        `to ${sayTold({ value: until, unit: 's', relation: 'atLeast' })} after the loss a second one is not hinted:`,
-        'repair after it.',
+      span: outage.span,
+      message: joinSentences(
+        `A second outage of datacenter ${firstGap.failedDatacenter} may need a repair, because`,
+        'old hints block new ones.',
+        'Cassandra stores no new hints for a node while an undelivered hint for it is older than max_hint_window.',
+        `A first outage of ${formatDuration(outage.value)} will leave such old hints.`,
+        `They will block new hints from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
+        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the first outage began.`,
+        'If the datacenter goes down again during that time, run a repair afterward.',
       ),
-      about: [cluster],
+      entities: [cluster],
     }
   },
 })

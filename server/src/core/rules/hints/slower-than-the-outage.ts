@@ -1,64 +1,82 @@
-/** Hints that take longer to deliver than they took to gather. */
+/** Reports hints that take longer to deliver than the outage lasted. */
 
-import { numberSetting, writtenName } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { lostDatacenters } from '../../survival/time/hint-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
+import { forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
+import { defineRule } from '../rule.ts'
 
-const files = (writes: number) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: ${writes}, meanWriteSize: 400B }
-`
-
-export default rule({
+export default defineRule({
   id: 'hints/slower-than-the-outage',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'hints that take longer to deliver than the outage lasted',
-  why: 'Each coordinator sends hints to a returned node with hinted_handoff_throttle divided by the number of all other nodes, and serves only max_hints_delivery_threads nodes at a time. Until that is over the returned nodes lack writes, and reads that they answer alone are old.',
-  remedy:
-    'Raise hinted_handoff_throttle, at the latest with nodetool sethintedhandoffthrottlekb before the nodes are back, and keep clients away until hints are delivered.',
+  title: 'hint delivery that takes longer than the outage',
+  description: joinSentences(
+    'Reports a cluster where delivering hints after an outage takes longer than the outage itself.',
+    'Uses `longestOutage` and the write load from foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'A coordinator sends hints at a limited rate, which is hinted_handoff_throttle divided by the number of other',
+    'nodes in the cluster.',
+    'It sends to at most max_hints_delivery_threads nodes at a time.',
+    'Until delivery ends, the recovered nodes are missing writes.',
+    'A read can return stale data if only those nodes answer it.',
+  ),
+  remedy: joinSentences(
+    'Raise hinted_handoff_throttle.',
+    'During an outage, you can still do this with `nodetool sethintedhandoffthrottlekb` before the nodes come back.',
+    'Keep clients away from these nodes until the hints have been delivered.',
+  ),
   sources: [
     'Cassandra: HintsDispatchExecutor.DispatchHintsTask',
     'cassandra.yaml: hinted_handoff_throttle, max_hints_delivery_threads',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `${files(5000)}longestOutage: 2h\n#              ^^ warning[hints/slower-than-the-outage]: at least 13 h\n`,
-    ),
-  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 5000, meanWriteSize: 400B }
+longestOutage: 2h
+#              ^^ warning[hints/slower-than-the-outage]: at least 13 h
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
+longestOutage: 2h
+`,
   *check(cluster) {
-    const outage = cluster.declared.longestOutageMillis
+    const outage = cluster.config.longestOutageMillis
     if (!outage) return
-    const [worst] = lostDatacenters(cluster, outage.value / 1000)
+    const [worst] = forecastDatacenterOutages(cluster, outage.value / 1000)
     if (!worst || worst.backlog.deliverySeconds * 1000 <= outage.value) return
     const node = cluster.nodes.find(({ name }) => name === worst.coordinator)!
-    const throttle = numberSetting(node, 'hinted_handoff_throttle')
+    const throttle = getNumberSetting(node, 'hinted_handoff_throttle')
     yield {
-      at: outage.span,
-      message: sentences(
-        `After ${sayMillis(outage.value)} without ${worst.lost} its hints take`,
-        `${sayTold({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver,`,
-        `for ${writtenName(node, 'hinted_handoff_throttle')} is divided by all other nodes.`,
-        `Until then ${worst.lost} lacks writes: raise it before the nodes are back.`,
+      span: outage.span,
+      message: joinSentences(
+        `After datacenter ${worst.failedDatacenter} has been down for ${formatDuration(outage.value)},`,
+        'its hints will take',
+        `${formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver.`,
+        'The datacenter will be missing writes until then.',
+        `The delivery rate is limited to ${getNodeSettingName(node, 'hinted_handoff_throttle')}`,
+        'divided by the number of other nodes.',
+        'Raise that throttle before the datacenter comes back.',
       ),
-      see:
-        throttle.kind === 'known' && throttle.span
-          ? [{ at: throttle.span, message: 'what is divided by the other nodes' }]
-          : [],
-      about: [cluster],
-      concerns: [settingOf(node, 'hinted_handoff_throttle')],
+      related:
+        throttle.kind === 'known' && throttle.span ? [{ span: throttle.span, message: 'hint delivery throttle' }] : [],
+      entities: [cluster],
+      relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_throttle')],
     }
   },
 })

@@ -1,76 +1,101 @@
-/** Without hints a short outage leaves gaps until the next repair. */
+/**
+ * Reports hinted handoff that is disabled, entirely or for a datacenter.
+ *
+ * Without hints, even a short outage leaves replicas with missing writes until the next repair.
+ */
 
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
-import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'hints/switched-off',
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'hints switched off',
-  why: 'A coordinator keeps writes for a replica that is down and replays them when it is back. Without hints every restart leaves the node without the writes of that time, until a repair.',
-  remedy: 'Leave hinted_handoff_enabled at true; where hints are off on purpose, repair after every outage.',
+  title: 'hinted handoff disabled',
+  description: joinSentences(
+    'Reports nodes with `hinted_handoff_enabled: false`,',
+    'and datacenters that are listed in hinted_handoff_disabled_datacenters.',
+  ),
+  rationale: joinSentences(
+    'A coordinator stores writes for a replica that is down and replays them when the replica is back.',
+    'Without hints, a node misses writes every time it restarts. Only a repair restores them.',
+  ),
+  remedy: 'Set hinted_handoff_enabled to true. If hints are disabled on purpose, run a repair after every outage.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
-  yieldsTo: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { hinted_handoff_enabled: 'false\n#                       ^^^^^ 💡 warning[hints/switched-off]: db1' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        hinted_handoff_disabled_datacenters:
-          '[dc1]\n#                                     ^^^ info[hints/switched-off]: nodes of dc1',
-      },
-    }),
+  supersededBy: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_enabled: false
+#                       ^^^^^ 💡 warning[hints/switched-off]: db1
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters: [dc1]
+#                                     ^^^ info[hints/switched-off]: datacenter dc1
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const off = cluster.nodes.filter(keepsNoHints)
-    const places = placesOf(off, node => placeOf(booleanSetting(node, 'hinted_handoff_enabled')))
-    const [first, ...rest] = places
+    const disabledOn = cluster.nodes.filter(hasHintsDisabled)
+    const sharedSpans = listSpansByFile(disabledOn, node =>
+      findFactSpan(getBooleanSetting(node, 'hinted_handoff_enabled')),
+    )
+    const [first, ...rest] = sharedSpans
     if (first)
       yield {
-        at: first.at,
-        message: sentences(
-          say`${off} [keeps|keep] no hints: writes that a node misses while it is down come back only by repair.`,
-          'Write true.',
+        span: first.span,
+        message: joinSentences(
+          msg`[Node|Nodes] ${disabledOn} [stores|store] no hints.`,
+          'Only a repair will restore the writes that another node misses while it is down.',
+          'Set hinted_handoff_enabled to true.',
         ),
-        see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-        about: [cluster],
-        concerns: off.slice(0, 100).flatMap(node => [node, settingOf(node, 'hinted_handoff_enabled')]),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
+        entities: [cluster],
+        relatedEntities: disabledOn
+          .slice(0, 100)
+          .flatMap(node => [node, nodeSettingEntity(node, 'hinted_handoff_enabled')]),
         fixes: () => [
-          { title: 'Write true', safe: false, edits: places.map(place => ({ at: place.at, newText: 'true' })) },
+          {
+            title: 'Set hinted_handoff_enabled to true',
+            safe: false,
+            edits: sharedSpans.map(shared => ({ span: shared.span, newText: 'true' })),
+          },
         ],
       }
-    const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
-    const seen = new Set<string>()
+    const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
+    const reported = new Set<string>()
     for (const node of cluster.nodes)
-      for (const { value, span } of disabledHintDatacenters(node)) {
-        if (!names.has(value) || seen.has(value)) continue
-        seen.add(value)
+      for (const { value, span } of getHintDisabledDatacenters(node)) {
+        if (!datacenterNames.has(value) || reported.has(value)) continue
+        reported.add(value)
         yield {
-          at: span,
+          span,
           effect: 'informs',
-          message: `No hints are kept for nodes of ${value}: writes that they miss come back only by repair.`,
-          about: [datacenterNamed(cluster, value)],
-          concerns: [settingOf(node, 'hinted_handoff_disabled_datacenters')],
+          message: joinSentences(
+            `No hints are stored for the nodes in datacenter ${value},`,
+            'because it is listed in hinted_handoff_disabled_datacenters.',
+            'Only a repair will restore the writes that these nodes miss while they are down.',
+          ),
+          entities: [datacenterEntity(cluster, value)],
+          relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],
         }
       }
   },
 })
 
-const keepsNoHints: (node: Node) => boolean = factOfNode(
-  node => knownValue(booleanSetting(node, 'hinted_handoff_enabled')) === false,
+const hasHintsDisabled: (node: Node) => boolean = memoize(
+  node => knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) === false,
 )

@@ -1,55 +1,58 @@
-/** A datacenter that does not exist disables nothing. */
+/** Reports a name in `hinted_handoff_disabled_datacenters` that matches no datacenter and therefore has no effect. */
 
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
-import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'hints/unknown-datacenter',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'hints disabled for a datacenter that does not exist',
-  why: 'Cassandra does not check the names in hinted_handoff_disabled_datacenters. A misspelt one disables nothing.',
-  remedy: 'Write the name as the nodes have it, letter by letter.',
+  versions: 'all',
+  title: 'hints disabled for an unknown datacenter',
+  description: 'Reports a name in hinted_handoff_disabled_datacenters that matches no datacenter of the cluster.',
+  rationale:
+    'Cassandra does not validate the names in hinted_handoff_disabled_datacenters. A misspelled name has no effect.',
+  remedy: 'Use the datacenter name exactly as the nodes have it. Names are case-sensitive.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Cassandra: DatabaseDescriptor.hintedHandoffDisabledDCs'],
-  yieldsTo: untilNamesAreRight,
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        hinted_handoff_disabled_datacenters: '\n  - DC2\n#   ^^^ 💡 warning[hints/unknown-datacenter]: dc2',
-      },
-    }),
-  good: () => '#- cluster: 2x2',
+  supersededBy: supersededByLocationName,
+  invalid: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters:
+  - DC2
+#   ^^^ 💡 warning[hints/unknown-datacenter]: dc2
+`,
+  valid: '#- cluster: 2x2',
   *check(cluster) {
-    if (!isComplete(cluster)) return
-    const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
-    const seen = new Set<unknown>()
+    if (!isClusterComplete(cluster)) return
+    const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
+    const checkedFiles = new Set<unknown>()
     for (const node of cluster.nodes) {
-      if (seen.has(node.yaml)) continue
-      seen.add(node.yaml)
-      for (const { value, span } of disabledHintDatacenters(node)) {
-        if (names.has(value)) continue
-        const nearest = nearestName(value, names)
+      if (checkedFiles.has(node.yaml)) continue
+      checkedFiles.add(node.yaml)
+      for (const { value, span } of getHintDisabledDatacenters(node)) {
+        if (datacenterNames.has(value)) continue
+        const suggestion = findClosestName(value, datacenterNames)
         yield {
-          at: span,
-          message: sentences(
-            `There is no datacenter "${value}", only ${list([...names], 5)}.`,
-            'Cassandra does not check the name, and the line has no effect.',
+          span,
+          message: joinSentences(
+            `There is no datacenter "${value}" (known datacenters: ${formatList([...datacenterNames], 5)}).`,
+            'This entry in hinted_handoff_disabled_datacenters disables no hints.',
+            'Cassandra does not validate the name.',
           ),
-          about: [datacenterNamed(cluster, value)],
-          concerns: [settingOf(node, 'hinted_handoff_disabled_datacenters')],
+          entities: [datacenterEntity(cluster, value)],
+          relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],
           fixes: () =>
-            nearest === undefined
+            suggestion === undefined
               ? []
-              : [{ title: `Write ${nearest}`, safe: false, edits: [{ at: span, newText: nearest }] }],
+              : [{ title: `Replace with ${suggestion}`, safe: false, edits: [{ span, newText: suggestion }] }],
         }
       }
     }

@@ -1,61 +1,69 @@
-/** Nodes that are to gossip must carry one cluster name. */
+/** Reports a node whose `cluster_name` differs from that of the other nodes, which prevents gossip between them. */
 
-import { groupByValue } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/cluster-name-differs',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'nodes of one cluster with different cluster names',
-  why: sentences(
-    'A gossip message that names another cluster is dropped unread,',
-    'so a node with a different cluster_name never sees the others. Names are compared letter by letter.',
+  versions: 'all',
+  title: 'different cluster names in one cluster',
+  description: 'Reports a node whose cluster_name differs from that of most other nodes in its cluster.',
+  rationale: joinSentences(
+    'Cassandra drops gossip messages that carry another cluster name,',
+    'so a node with a different cluster_name never sees the other nodes.',
+    'Names must match exactly, including case.',
   ),
-  remedy: sentences(
-    'Give a new node the name of the others. A node that already holds data refuses to start under another name:',
-    'find out first which cluster it belongs to.',
+  remedy: joinSentences(
+    'Give a new node the same cluster_name as the other nodes.',
+    'A node that already has data will not start under another name, so first find out which cluster it belongs to.',
   ),
+  errorMessages: [
+    'ClusterName mismatch from …',
+    'Unable to gossip with any peers',
+    'Saved cluster name … != configured name …',
+  ],
   sources: [
     'Cassandra: GossipDigestSynVerbHandler (ClusterName mismatch)',
     'Cassandra: SystemKeyspace (Saved cluster name)',
   ],
-  yieldsTo: [{ rule: 'deploy/names-collide', sharing: 'node' }, unlessEntryPointBypassed],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { cluster_name: 'Prod\n#             ^^^^ error[identity/cluster-name-differs]: prod' },
-    }),
-  good: () => '#- cluster: 1x3',
+  supersededBy: [{ rule: 'deploy/names-collide', sharing: 'node' }, supersededByEntrypointBypassed],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+cluster_name: Prod
+#             ^^^^ error[identity/cluster-name-differs]: prod
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [most, ...others] = groupByValue(cluster.nodes, node => node.clusterName)
-    if (!most) return
-    const pattern = most.nodes[0]!
-    for (const other of others)
-      for (const { node, span } of other.nodes) {
-        const at = span ?? node.span
+    const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => node.clusterName)
+    if (!majority) return
+    const reference = majority.nodes[0]!
+    for (const group of otherGroups)
+      for (const { node, span } of group.nodes) {
+        const reportSpan = span ?? node.span
         yield {
-          at,
-          message: sentences(
-            say`${node} calls its cluster "${other.value}", the other nodes "${most.value}".`,
-            say`They ignore its gossip: ${node} never joins. Write the same name on all nodes.`,
+          span: reportSpan,
+          message: joinSentences(
+            msg`Node ${node} has cluster_name "${group.value}", but the other nodes have "${majority.value}".`,
+            msg`They will ignore its gossip, so ${node} will never join the cluster. Use the same name on all nodes.`,
           ),
-          see: pattern.span ? [{ at: pattern.span, message: `"${most.value}" here` }] : [],
-          about: [settingOf(node, 'cluster_name')],
-          concerns: [node],
+          related: reference.span ? [{ span: reference.span, message: `cluster_name "${majority.value}"` }] : [],
+          entities: [nodeSettingEntity(node, 'cluster_name')],
+          relatedEntities: [node],
           fixes: () =>
-            span && pattern.span
+            span && reference.span
               ? [
                   {
-                    title: `Write ${textAt(pattern.span)} (only if ${node.name} is new)`,
+                    title: `Set cluster_name to ${getSpanText(reference.span)} (only if ${node.name} is new)`,
                     safe: false,
-                    edits: [{ at: span, newText: textAt(pattern.span) }],
+                    edits: [{ span, newText: getSpanText(reference.span) }],
                   },
                 ]
               : [],

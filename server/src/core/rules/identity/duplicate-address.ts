@@ -1,44 +1,50 @@
-/** One address, one node. */
+/** Reports two nodes of a cluster that have the same address. */
 
-import { sharedEndpoints } from '../../model/cluster/shared-endpoints.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { findDuplicateNodeAddresses } from '../../model/cluster/duplicate-endpoints.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/duplicate-address',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'two nodes of a cluster with one address',
-  why: sentences(
-    'A node is known to the others by its broadcast address.',
-    'The second node that comes with the same one is refused because such a node already exists.',
+  versions: 'all',
+  title: 'two nodes with the same address',
+  description: 'Reports two nodes of a cluster that have the same broadcast address.',
+  rationale: joinSentences(
+    'Nodes identify each other by their broadcast addresses.',
+    'A second node with the same address cannot join the cluster.',
   ),
-  remedy: sentences(
-    'Give each node its own listen_address (and broadcast_address, where it is set).',
-    'Usually a file was copied and this line forgotten.',
+  remedy: joinSentences(
+    'Give each node its own listen_address, and its own broadcast_address if that is set.',
+    'The usual cause is a copied file in which the address was not changed.',
   ),
+  errorMessages: ['A node with address … already exists, cancelling join.'],
   sources: ['Cassandra: StorageService.checkForEndpointCollision (A node with address … already exists)'],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { listen_address: '10.20.1.12\n#               ^^^^^^^^^^ error[identity/duplicate-address]: db2' },
-    }),
-  good: () => '#- cluster: 1x3',
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+listen_address: 10.20.1.12
+#               ^^^^^^^^^^ error[identity/duplicate-address]: db2
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    for (const { address, span, node, first } of sharedEndpoints(cluster)) {
-      const there = first.addresses.effectiveBroadcast
+    for (const { address, span, node, first } of findDuplicateNodeAddresses(cluster)) {
+      const firstAddress = first.addresses.effectiveBroadcast
       yield {
-        at: span ?? node.span,
-        message: sentences(
-          say`${node} has the address ${address} of ${first}: whichever of the two starts second is refused.`,
-          say`Give ${node} an address of its own.`,
+        span: span ?? node.span,
+        message: joinSentences(
+          msg`Node ${node} has the same address as node ${first} (${address}).`,
+          msg`Whichever starts second will not be able to join the cluster. Give ${node} its own address.`,
         ),
-        see: there.kind === 'known' && there.span ? [{ at: there.span, message: `${first.name} has it too` }] : [],
-        about: [node, first],
-        concerns: [settingOf(node, 'listen_address')],
+        related:
+          firstAddress.kind === 'known' && firstAddress.span
+            ? [{ span: firstAddress.span, message: `address of node ${first.name}` }]
+            : [],
+        entities: [node, first],
+        relatedEntities: [nodeSettingEntity(node, 'listen_address')],
       }
     }
   },

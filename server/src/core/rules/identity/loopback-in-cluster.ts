@@ -1,114 +1,127 @@
-/** A node that other nodes are to reach must not announce a loopback address. */
+/** Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { wireguardAddresses } from '../../model/mesh/wireguard-addresses.ts'
-import { placeOf, placesOf, type SharedPlace } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { listWireGuardAddresses } from '../../model/mesh/wireguard-addresses.ts'
+import { findFactSpan, listSpansByFile, type SpanSharedByNodes } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/loopback-in-cluster',
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
-  yieldsTo: [unlessEntryPointBypassed],
-  title: 'node of a cluster that announces a loopback address',
-  why: sentences(
-    'Every host has its own 127.0.0.1: a node that announces it is reachable from its own host only.',
-    'With rpc_address it is the clients that must live on the same host.',
+  versions: 'all',
+  supersededBy: [supersededByEntrypointBypassed],
+  title: 'loopback address in a multi-node cluster',
+  description: joinSentences(
+    'Reports a node that announces a loopback address to other nodes or to clients.',
+    'Only multi-node clusters are checked.',
+    'Test clusters that run on one host are not reported.',
   ),
-  remedy: sentences(
-    'Write the address that the other nodes reach: the one in the mesh, or that of the private network.',
-    'For clients set rpc_address, or 0.0.0.0 with broadcast_rpc_address.',
+  rationale: joinSentences(
+    'A loopback address such as 127.0.0.1 is reachable only from the same host.',
+    'Nodes on other hosts cannot reach a node that announces it.',
+    'If rpc_address is a loopback address, only clients on the same host can connect.',
   ),
+  remedy: joinSentences(
+    'Use an address that the other nodes can reach, such as the WireGuard or private network address of the node.',
+    'For clients, set rpc_address to a reachable address, or to 0.0.0.0 together with broadcast_rpc_address.',
+  ),
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: DatabaseDescriptor.applyAddressConfig',
     'Apache Cassandra documentation: cassandra.yaml, listen_address and rpc_address',
   ],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { listen_address: 'localhost\n#               ^^^^^^^^^ warning[identity/loopback-in-cluster]: db3' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        rpc_address: 'localhost\n#            ^^^^^^^^^ info[identity/loopback-in-cluster]: clients on the same host',
-      },
-    }),
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+listen_address: localhost
+#               ^^^^^^^^^ warning[identity/loopback-in-cluster]: db3
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+rpc_address: localhost
+#            ^^^^^^^^^ info[identity/loopback-in-cluster]: clients on the same host
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2 || runsOnOneHost(cluster)) return
     const unreachable = cluster.nodes.filter(node => isLoopback(knownValue(node.addresses.effectiveBroadcast) ?? ''))
-    const announced = placesOf(unreachable, node => placeOf(node.addresses.effectiveBroadcast))
-    if (announced.length === cluster.nodes.length && announced.length > 1) yield aboutAll(cluster, announced)
-    else for (const place of announced) yield aboutOne(cluster, place)
+    const loopbackSpans = listSpansByFile(unreachable, node => findFactSpan(node.addresses.effectiveBroadcast))
+    if (loopbackSpans.length === cluster.nodes.length && loopbackSpans.length > 1)
+      yield reportAllOnLoopback(cluster, loopbackSpans)
+    else for (const shared of loopbackSpans) yield reportLoopbackAddress(cluster, shared)
 
-    const unheard = cluster.nodes.filter(
+    const localRpcNodes = cluster.nodes.filter(
       node =>
         !unreachable.includes(node) &&
         isLoopback(knownValue(node.addresses.rpc) ?? '') &&
         node.addresses.broadcastRpc.kind === 'absent',
     )
-    const [first, ...rest] = placesOf(unheard, node => placeOf(node.addresses.rpc))
+    const [first, ...rest] = listSpansByFile(localRpcNodes, node => findFactSpan(node.addresses.rpc))
     if (first)
       yield {
-        at: first.at,
+        span: first.span,
         effect: 'informs',
-        message: sentences(
-          say`Only clients on the same host can connect to ${[first, ...rest].flatMap(place => place.nodes)}:`,
-          say`rpc_address is ${knownValue(first.nodes[0]!.addresses.rpc)}. Write an address that clients reach.`,
+        message: joinSentences(
+          'Only clients on the same host can connect to',
+          msg`[node|nodes] ${[first, ...rest].flatMap(shared => shared.nodes)},`,
+          msg`because rpc_address is ${knownValue(first.nodes[0]!.addresses.rpc)}.`,
+          'Use an address that the clients can reach.',
         ),
-        see: rest.slice(0, 20).map(place => ({ at: place.at, message: 'likewise here' })),
-        about: [cluster],
-        concerns: first.nodes.flatMap(node => [node, settingOf(node, 'rpc_address')]),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'also a loopback address' })),
+        entities: [cluster],
+        relatedEntities: first.nodes.flatMap(node => [node, nodeSettingEntity(node, 'rpc_address')]),
       }
   },
 })
 
-function aboutOne(cluster: Cluster, { at, nodes }: SharedPlace): Report {
+function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SpanSharedByNodes): Violation {
   const [node] = nodes
-  const announced = node!.addresses.effectiveBroadcast
-  const address = knownValue(announced)
-  const better =
-    node!.declared.address?.value ?? node!.wireguard.flatMap(wireguardAddresses).find(one => !isLoopback(one))
+  const broadcast = node!.addresses.effectiveBroadcast
+  const address = knownValue(broadcast)
+  const suggestion =
+    node!.config.address?.value ??
+    node!.wireguard.flatMap(listWireGuardAddresses).find(candidate => !isLoopback(candidate))
   return {
-    at,
-    message: sentences(
-      say`The other nodes cannot reach ${nodes} at ${address}: on every host that is the host itself.`,
-      'Write the address at which the others reach it.',
+    span,
+    message: joinSentences(
+      msg`The other nodes cannot reach [node|nodes] ${nodes} at the loopback address ${address}.`,
+      'Use an address that is reachable from the other hosts.',
     ),
-    about: [cluster],
-    concerns: nodes.flatMap(node => [node, settingOf(node, 'listen_address')]),
+    entities: [cluster],
+    relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
     fixes: () =>
-      better !== undefined && nodes.length === 1 && placeOf(announced)
-        ? [{ title: `Write ${better}`, safe: false, edits: [{ at, newText: better }] }]
+      suggestion !== undefined && nodes.length === 1 && findFactSpan(broadcast)
+        ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [{ span, newText: suggestion }] }]
         : [],
   }
 }
 
-function aboutAll(cluster: Cluster, places: readonly SharedPlace[]): Report {
-  const [first, ...rest] = places
-  const nodes = places.flatMap(place => place.nodes)
+function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SpanSharedByNodes[]): Violation {
+  const [first, ...rest] = sharedSpans
+  const nodes = sharedSpans.flatMap(shared => shared.nodes)
   return {
-    at: first!.at,
-    message: sentences(
-      say`${nodes} announce a loopback address: no node can reach another.`,
-      'Write addresses that the others reach.',
+    span: first!.span,
+    message: joinSentences(
+      msg`Nodes ${nodes} announce a loopback address, so no node can reach any other.`,
+      'Use addresses that are reachable from the other hosts.',
     ),
-    see: rest.slice(0, 20).map(place => ({ at: place.at, message: 'likewise here' })),
-    about: [cluster],
-    concerns: nodes.flatMap(node => [node, settingOf(node, 'listen_address')]),
+    related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'also a loopback address' })),
+    entities: [cluster],
+    relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
   }
 }
 
-/** A test cluster on one host: every node on a loopback address (or port) of its own. */
+/** Checks for a test cluster on one host, where every node has its own loopback address or port. */
 function runsOnOneHost(cluster: Cluster): boolean {
   const endpoints = cluster.nodes.map(node => {
     const address = knownValue(node.addresses.effectiveBroadcast)

@@ -1,55 +1,60 @@
-/** Nodes that are to gossip must hash keys the same way. */
+/** Reports a node whose partitioner differs from that of the other nodes, which prevents gossip between them. */
 
-import { groupByValue } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/partitioner-differs',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'nodes of one cluster with different partitioners',
-  why: sentences(
-    'The partitioner decides which token a key has. Nodes with another partitioner would look for data elsewhere,',
+  versions: 'all',
+  title: 'different partitioners in one cluster',
+  description: 'Reports a node whose partitioner differs from that of most other nodes in its cluster.',
+  rationale: joinSentences(
+    'The partitioner maps each partition key to a token.',
+    'Nodes with different partitioners would look for data in different places,',
     'so Cassandra drops gossip between them.',
   ),
-  remedy: 'Give a new node the partitioner of the others. On a node with data it cannot be changed.',
+  remedy: joinSentences(
+    'Give a new node the same partitioner as the other nodes.',
+    'The partitioner cannot be changed on a node that has data.',
+  ),
+  errorMessages: ['Partitioner mismatch from …', 'Unable to gossip with any peers'],
   sources: ['Cassandra: GossipDigestSynVerbHandler (Partitioner mismatch)', 'Cassandra: DatabaseDescriptor'],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        partitioner:
-          'RandomPartitioner\n#            ^^^^^^^^^^^^^^^^^ error[identity/partitioner-differs]: Murmur3Partitioner',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+partitioner: RandomPartitioner
+#            ^^^^^^^^^^^^^^^^^ error[identity/partitioner-differs]: Murmur3Partitioner
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [most, ...others] = groupByValue(cluster.nodes, node => node.partitioner)
-    if (!most) return
-    const pattern = most.nodes[0]!
-    for (const other of others)
-      for (const { node, span } of other.nodes)
+    const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => node.partitioner)
+    if (!majority) return
+    const reference = majority.nodes[0]!
+    for (const group of otherGroups)
+      for (const { node, span } of group.nodes)
         yield {
-          at: span ?? node.span,
-          message: sentences(
-            say`${node} uses ${other.value}, the other nodes ${most.value}.`,
-            say`They ignore its gossip: ${node} never joins. Use one partitioner on all nodes.`,
+          span: span ?? node.span,
+          message: joinSentences(
+            msg`Node ${node} uses ${group.value}, but the other nodes use ${majority.value}.`,
+            msg`They will ignore its gossip, so ${node} will never join the cluster.`,
+            'Use the same partitioner on all nodes.',
           ),
-          see: pattern.span ? [{ at: pattern.span, message: `${most.value} here` }] : [],
-          about: [settingOf(node, 'partitioner')],
-          concerns: [node],
+          related: reference.span ? [{ span: reference.span, message: `uses ${majority.value}` }] : [],
+          entities: [nodeSettingEntity(node, 'partitioner')],
+          relatedEntities: [node],
           fixes: () =>
-            span && pattern.span
+            span && reference.span
               ? [
                   {
-                    title: `Write ${most.value} (only if ${node.name} is new)`,
+                    title: `Set partitioner to ${majority.value} (only if ${node.name} is new)`,
                     safe: false,
-                    edits: [{ at: span, newText: textAt(pattern.span) }],
+                    edits: [{ span, newText: getSpanText(reference.span) }],
                   },
                 ]
               : [],

@@ -1,28 +1,29 @@
-/** The name that every fresh installation has is no name for a cluster of several nodes. */
+/** Reports a multi-node cluster that keeps the default name, "Test Cluster". */
 
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/stock-cluster-name',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
-  yieldsTo: [unlessEntryPointBypassed],
-  title: 'several nodes under the stock name "Test Cluster"',
-  why: sentences(
-    'The name is the only thing that keeps two clusters apart when a node of one is given a seed of the other.',
-    'The shipped name protects from nothing, and it cannot be changed once nodes hold data.',
+  versions: 'all',
+  supersededBy: [supersededByEntrypointBypassed],
+  title: 'default cluster name "Test Cluster"',
+  description: 'Reports a cluster in which two or more nodes use the default cluster_name, "Test Cluster".',
+  rationale: joinSentences(
+    'If a node is given a seed of another cluster, only the cluster name keeps the two clusters from merging.',
+    'The default name offers no such protection, and the name cannot be changed once nodes have data.',
   ),
-  remedy: 'Choose a name of your own before the first start. A running cluster keeps its name.',
+  remedy: 'Choose a unique name before the first start. Do not rename a running cluster.',
   sources: [
     'Cassandra: SystemKeyspace (Saved cluster name … != configured name)',
     'Apache Cassandra documentation: cassandra.yaml, cluster_name',
   ],
-  bad: () => `
+  invalid: `
 #- a/cassandra.yaml
 cluster_name: 'Test Cluster'
 #             ^^^^^^^^^^^^^^ info[identity/stock-cluster-name]
@@ -47,22 +48,22 @@ seed_provider:
     parameters:
       - seeds: "10.0.0.1"
 `,
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2) return
-    const stock = cluster.nodes.filter(node => knownValue(node.clusterName) === 'Test Cluster')
-    const first = stock[0]
-    if (!first || stock.length < 2) return
+    const defaultNamed = cluster.nodes.filter(node => knownValue(node.clusterName) === 'Test Cluster')
+    const first = defaultNamed[0]
+    if (!first || defaultNamed.length < 2) return
     const span = first.clusterName.kind === 'known' ? first.clusterName.span : undefined
     yield {
-      at: span ?? first.span,
-      message: sentences(
-        say`${stock.length} nodes call their cluster "Test Cluster", as every fresh installation does.`,
-        'Two such clusters merge when a node of one gets a seed of the other.',
-        'Choose your own name before the first start: it cannot be changed later.',
+      span: span ?? first.span,
+      message: joinSentences(
+        msg`${defaultNamed.length} nodes use the default cluster_name "Test Cluster".`,
+        'If a node is given a seed from another cluster with the same name, the two clusters will merge.',
+        'Choose a unique name before the first start, because it cannot be changed later.',
       ),
-      about: [cluster],
-      concerns: stock,
+      entities: [cluster],
+      relatedEntities: defaultNamed,
     }
   },
 })

@@ -1,53 +1,64 @@
-/** Before 4.0 all nodes must listen on one port. */
+/** Reports nodes with different storage ports before Cassandra 4.0, where all nodes must listen on the same port. */
 
-import { linesBefore } from '../../catalog/release.ts'
-import { groupByValue } from '../../model/node/agreement.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const old = { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' }
-
-export default rule({
+export default defineRule({
   id: 'identity/storage-port-differs',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: linesBefore('4.0'),
-  title: 'nodes of a 3.x cluster with different storage ports',
-  why: sentences(
-    'Before 4.0 a node dials every other on its own storage_port (with TLS on its ssl_storage_port).',
-    'Nodes with another one are never reached.',
+  versions: listSeriesBefore('4.0'),
+  title: 'different storage ports in a 3.x cluster',
+  description: joinSentences(
+    'Reports a node with a different storage_port than most other nodes.',
+    'With internode encryption, ssl_storage_port is compared too.',
+    'Only versions before Cassandra 4.0 are checked.',
   ),
-  remedy: 'Use one port on all nodes. From 4.0 ports may differ.',
+  rationale: joinSentences(
+    'Before 4.0, a node uses its own storage_port as the port of every other node.',
+    'With TLS, it uses its own ssl_storage_port.',
+    'It cannot reach nodes that listen on a different port.',
+  ),
+  remedy: 'Use the same port on all nodes. In Cassandra 4.0 and later, the ports can differ.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: OutboundTcpConnectionPool', 'NEWS 4.0: nodes may use different ports'],
-  yieldsTo: [{ rule: 'seeds/port-mismatch', sharing: 'node' }],
-  bad: () =>
-    `#- cassandra: 3.11\n${exampleCluster('1x3', {
-      'dc1/db1': old,
-      'dc1/db2': old,
-      'dc1/db3': { ...old, storage_port: '7010\n#             ^^^^ error[identity/storage-port-differs]: 7000' },
-    })}`,
-  good: () => '#- cassandra: 3.11\n#- cluster: 1x3',
+  supersededBy: [{ rule: 'seeds/port-mismatch', sharing: 'node' }],
+  invalid: `
+#- cluster: 1x3
+#- cassandra: 3.11
+#- dc1/*/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- dc1/db3/cassandra.yaml (patch)
+storage_port: 7010
+#             ^^^^ error[identity/storage-port-differs]: 7000
+`,
+  valid: `
+#- cluster: 1x3
+#- cassandra: 3.11
+`,
   *check(cluster) {
-    const encrypted = cluster.nodes.some(node => (knownValue(internodeEncryption(node)) ?? 'none') !== 'none')
+    const encrypted = cluster.nodes.some(node => (knownValue(getInternodeEncryption(node)) ?? 'none') !== 'none')
     for (const name of ['storage_port', ...(encrypted ? ['ssl_storage_port'] : [])]) {
-      const [most, ...others] = groupByValue(cluster.nodes, node => numberSetting(node, name))
-      if (!most) continue
-      for (const other of others)
-        for (const { node, span } of other.nodes)
+      const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => getNumberSetting(node, name))
+      if (!majority) continue
+      for (const group of otherGroups)
+        for (const { node, span } of group.nodes)
           yield {
-            at: span ?? node.span,
-            message: sentences(
-              say`${node} has ${name} ${String(other.value)}, the other nodes ${String(most.value)}.`,
-              'In 3.x a node dials the others on its own port, so they never meet. Use one port.',
+            span: span ?? node.span,
+            message: joinSentences(
+              msg`Node ${node} has ${name} ${String(group.value)}, but the other nodes have ${String(majority.value)}.`,
+              'Cassandra 3.x assumes that all nodes use the same port, so nodes with different ports will not connect.',
+              'Use the same port on all nodes.',
             ),
-            about: [settingOf(node, name)],
-            concerns: [node],
+            entities: [nodeSettingEntity(node, name)],
+            relatedEntities: [node],
           }
     }
   },

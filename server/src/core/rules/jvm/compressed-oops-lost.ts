@@ -1,38 +1,59 @@
-/** A heap a little above 32 GiB holds less than one a little below. */
+/**
+ * Reports a heap that is just too large for compressed object pointers.
+ *
+ * A heap slightly above 32 GiB holds fewer objects than one slightly below.
+ */
 
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../text/fact.ts'
-import { textAt } from '../../text/span.ts'
-import { sayBytes } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { firstUncompressed } from './heap-table.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { knownValue } from '../../source/fact.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { minUncompressedHeapBytes } from './heap-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/compressed-oops-lost',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'heap just too large for compressed object pointers',
-  why: 'Up to just under 32 GiB Java stores references in four bytes, above in eight. A heap of 32 GiB holds about what one of 20 does, and collections take longer.',
-  remedy: 'Use at most 31 GiB, or clearly more than 48 GiB with a collector made for it.',
+  description: joinSentences(
+    'Reports a heap between about 32 GiB and 48 GiB,',
+    'which is too large for compressed object pointers (compressed oops).',
+  ),
+  rationale: joinSentences(
+    'Up to a heap size just below 32 GiB, Java compresses each object pointer to 4 bytes.',
+    'With a larger heap, each pointer needs 8 bytes.',
+    'A 32 GiB heap therefore holds about as much data as a 20 GiB heap with compressed pointers.',
+    'Garbage collections also take longer.',
+  ),
+  remedy: 'Use at most 31 GiB, or well over 48 GiB with a garbage collector that is designed for large heaps.',
   sources: [
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
     'Apache Cassandra documentation: Hardware choices, Memory',
   ],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms32G\n-Xmx32G\n#^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB\n-XX:+UseG1GC\n',
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms31G\n-Xmx31G\n-XX:+UseG1GC\n'),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms32G
+-Xmx32G
+#^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB
+-XX:+UseG1GC
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms31G
+-Xmx31G
+-XX:+UseG1GC
+`,
   *check(node) {
-    const { maxHeapBytes, collector, flags } = jvmFacts(node)
+    const { maxHeapBytes, gc, flags } = getJvmFacts(node)
     const heap = knownValue(maxHeapBytes)
-    const by = knownValue(collector)
-    const limit = by && firstUncompressed[by]
+    const gcName = knownValue(gc)
+    const limit = gcName && minUncompressedHeapBytes[gcName]
     if (
       heap === undefined ||
       limit === undefined ||
@@ -41,19 +62,24 @@ export default rule({
       maxHeapBytes.kind !== 'known'
     )
       return
-    const at = maxHeapBytes.span ?? node.span
-    const initial = flags.filter(flag => flag.text.startsWith('-Xms'))
+    const span = maxHeapBytes.span ?? node.span
+    const xmsFlags = flags.filter(flag => flag.text.startsWith('-Xms'))
     yield {
-      at,
-      message: `With a heap of ${sayBytes(heap)} object pointers double in size: 31 GiB holds about as much. Use 31G.`,
-      about: [node],
+      span,
+      message: joinSentences(
+        `A heap of ${formatBytes(heap)} is too large for compressed object pointers, so each pointer doubles in size.`,
+        'A heap of 31 GiB holds about as much data. Set the heap size to `31G`.',
+      ),
+      entities: [node],
       fixes: () => {
-        const written = textAt(at)
-        const title = 'Write 31G'
-        if (/^\d/.test(written)) return [{ title, safe: false, edits: [{ at, newText: '31G' }] }]
-        if (!/^-Xmx/.test(written)) return []
-        const both = initial.filter(flag => !flag.placeholder).map(flag => ({ at: flag.span, newText: '-Xms31G' }))
-        return [{ title, safe: false, edits: [{ at, newText: '-Xmx31G' }, ...both] }]
+        const sourceText = getSpanText(span)
+        const title = 'Set the heap size to 31G'
+        if (/^\d/.test(sourceText)) return [{ title, safe: false, edits: [{ span, newText: '31G' }] }]
+        if (!/^-Xmx/.test(sourceText)) return []
+        const xmsEdits = xmsFlags
+          .filter(flag => !flag.placeholder)
+          .map(flag => ({ span: flag.span, newText: '-Xms31G' }))
+        return [{ title, safe: false, edits: [{ span, newText: '-Xmx31G' }, ...xmsEdits] }]
       },
     }
   },

@@ -1,25 +1,56 @@
-/** System properties that switch off a check of Cassandra, and the values that make them act. */
+/** System properties that disable a safety check of Cassandra, and the values that activate them. */
 
-export interface DangerousProperty {
-  /** Without `cassandra.`. */
+export interface DangerousJvmProperty {
+  /** The property name without the `cassandra.` prefix. */
   readonly name: string
-  readonly acts: RegExp
-  readonly what: string
+  /** Matches the values that disable the check. */
+  readonly unsafeValue: RegExp
+  readonly consequence: string
   /** The node serves no requests, which matters in a development cluster too. */
   readonly keepsNodeOffline?: true
 }
 
-export const dangerousProperties: readonly DangerousProperty[] = [
-  { name: 'ignore_dc', acts: /^true$/i, what: 'the node starts although its datacenter differs from that of its data' },
-  { name: 'ignore_rack', acts: /^true$/i, what: 'the node starts although its rack differs from that of its data' },
-  { name: 'allow_unsafe_replace', acts: /^true$/i, what: 'a node may replace another without streaming its data' },
-  { name: 'allow_unsafe_join', acts: /^true$/i, what: 'a node may join ranges without their data' },
-  { name: 'override_decommission', acts: /^true$/i, what: 'a decommissioned node joins again with its old data' },
-  { name: 'join_ring', acts: /^(?!true$)/i, what: 'the node never takes its tokens', keepsNodeOffline: true },
+export const dangerousJvmProperties: readonly DangerousJvmProperty[] = [
+  {
+    name: 'ignore_dc',
+    unsafeValue: /^true$/i,
+    consequence: 'The node will start even if its datacenter has changed since it stored its data.',
+  },
+  {
+    name: 'ignore_rack',
+    unsafeValue: /^true$/i,
+    consequence: 'The node will start even if its rack has changed since it stored its data.',
+  },
+  {
+    name: 'allow_unsafe_replace',
+    unsafeValue: /^true$/i,
+    consequence: 'The node can replace another node without streaming its data.',
+  },
+  {
+    name: 'allow_unsafe_join',
+    unsafeValue: /^true$/i,
+    consequence: 'The node can take over token ranges without their data.',
+  },
+  {
+    name: 'override_decommission',
+    unsafeValue: /^true$/i,
+    consequence: 'A decommissioned node will rejoin the cluster with its old data.',
+  },
+  {
+    name: 'join_ring',
+    unsafeValue: /^(?!true$)/i,
+    consequence: 'The node will not join the ring.',
+    keepsNodeOffline: true,
+  },
   {
     name: 'consistent.rangemovement',
-    acts: /^(?!true$)/i,
-    what: 'nodes may join at once and stream from replicas that miss writes',
+    unsafeValue: /^(?!true$)/i,
+    consequence: 'Several nodes can bootstrap at once and stream from replicas that are missing writes.',
   },
-  { name: 'start_gossip', acts: /^(?!true$)/i, what: 'the node does not talk to the others', keepsNodeOffline: true },
+  {
+    name: 'start_gossip',
+    unsafeValue: /^(?!true$)/i,
+    consequence: 'The node will not gossip with the other nodes.',
+    keepsNodeOffline: true,
+  },
 ]

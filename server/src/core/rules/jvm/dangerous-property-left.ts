@@ -1,56 +1,64 @@
-/** Options for one emergency start that stay in a file. */
+/** Reports a system property that is meant for a single emergency start but remains in a configuration file. */
 
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { settingIn } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { dangerousProperties } from './dangerous-properties-table.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { defineRule } from '../rule.ts'
+import { dangerousJvmProperties } from './dangerous-properties-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/dangerous-property-left',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'system property that switches off a safety check',
-  why: 'Such a property is meant for one start under supervision. In a file it acts at every start, also at the one where the check would have saved the data.',
-  remedy: 'Remove the line; give the property on the command line of the one start that needs it.',
+  title: 'system property that disables a safety check',
+  description: joinSentences(
+    'Reports a configuration file that sets a system property for emergencies, such as',
+    '`-Dcassandra.ignore_rack=true`.',
+  ),
+  rationale: joinSentences(
+    'A system property for emergencies disables a safety check and is meant for a single supervised start.',
+    'In a configuration file, the property applies to every start.',
+    'The check is then skipped even when it would have prevented data loss.',
+  ),
+  remedy: 'Remove the line. Pass the property on the command line only for the start that needs it.',
   sources: ['Cassandra: StartupChecks', 'Cassandra: StorageService', 'Cassandra: CassandraRelevantProperties'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Dcassandra.ignore_rack=true\n#^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/dangerous-property-left]: rack\n',
-    ),
-  good: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n#-Dcassandra.ignore_rack=true\n-Dcassandra.join_ring=true\n',
-    ),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Dcassandra.ignore_rack=true
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/dangerous-property-left]: rack
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+#-Dcassandra.ignore_rack=true
+-Dcassandra.join_ring=true
+`,
   *check(node) {
-    const { properties } = jvmFacts(node)
-    for (const { name, acts, what, keepsNodeOffline } of dangerousProperties) {
+    const { properties } = getJvmFacts(node)
+    for (const { name, unsafeValue, consequence, keepsNodeOffline } of dangerousJvmProperties) {
       const flag = properties.get(`cassandra.${name}`)
-      if (!flag || flag.placeholder || !acts.test(flag.value)) continue
+      if (!flag || flag.placeholder || !unsafeValue.test(flag.value)) continue
       yield {
-        at: flag.span,
+        span: flag.span,
         ...(keepsNodeOffline ? { appliesTo: 'all' } : {}),
-        message: `\`${flag.text}\` switches off a safety check at every start: ${what}. Remove it.`,
-        about: [settingIn(node, name)],
-        concerns: [node],
+        message: `${code(flag.text)} disables a safety check at every start. ${consequence} Remove this option.`,
+        entities: [settingEntity(node, name)],
+        relatedEntities: [node],
         fixes: () => {
           const { file, start, end } = flag.span
-          const wholeLine =
+          const isWholeLine =
             (start === 0 || file.text[start - 1] === '\n') && (file.text[end] === '\n' || end === file.text.length)
-          return flag.fromScript || !wholeLine
+          return flag.fromScript || !isWholeLine
             ? []
             : [
                 {
-                  title: 'Comment the line out',
+                  title: 'Comment out the line',
                   safe: false,
-                  edits: [{ at: { file, start, end: start }, newText: '#' }],
+                  edits: [{ span: { file, start, end: start }, newText: '#' }],
                 },
               ]
         },

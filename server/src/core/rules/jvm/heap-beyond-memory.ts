@@ -1,49 +1,65 @@
-/** The heap is not all that Cassandra needs. */
+/** Reports a heap that takes more than half of the node's memory. Cassandra also needs memory outside the heap. */
 
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { sayBytes } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/heap-beyond-memory',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'heap above half of the memory',
-  why: 'Beside the heap, Cassandra keeps memtables, bloom filters and buffers off-heap, and reads data through the page cache. Without room for them the node swaps or is killed.',
-  remedy: 'Give the heap at most half of the memory; a quarter is usual.',
+  versions: 'all',
+  title: 'heap larger than half of the memory',
+  description: joinSentences(
+    "Reports a heap that takes more than half of the node's memory.",
+    "Uses the node's `memory` in foretell.yaml.",
+  ),
+  rationale: joinSentences(
+    'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
+    'Without enough of it, the node swaps or is killed by the operating system.',
+  ),
+  remedy: 'Set the heap to at most half of the memory. A quarter is common.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms12G\n-Xmx12G\n#^^^^^^ warning[jvm/heap-beyond-memory]: 16 GiB\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 16GiB }\n',
-    ),
-  good: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 32GiB }\n',
-    ),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms12G
+-Xmx12G
+#^^^^^^ warning[jvm/heap-beyond-memory]: 16 GiB
+-XX:+UseG1GC
+#- foretell.yaml
+nodes:
+  db1: { memory: 16GiB }
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms8G
+-Xmx8G
+-XX:+UseG1GC
+#- foretell.yaml
+nodes:
+  db1: { memory: 32GiB }
+`,
   *check(node) {
-    const { maxHeapBytes } = jvmFacts(node)
+    const { maxHeapBytes } = getJvmFacts(node)
     const heap = knownValue(maxHeapBytes)
-    const memory = node.declared.memoryBytes
+    const memory = node.config.memoryBytes
     if (heap === undefined || memory === undefined || heap * 2 <= memory || maxHeapBytes.kind !== 'known') return
-    const rest = memory - heap
+    const remaining = memory - heap
     yield {
-      at: maxHeapBytes.span ?? node.span,
-      message: sentences(
-        `The heap of ${sayNode(node)} takes ${sayBytes(heap)} of ${sayBytes(memory)}:`,
-        `${rest > 0 ? sayBytes(rest) : 'nothing'} is left for everything else. Use at most ${sayBytes(memory / 2)}.`,
+      span: maxHeapBytes.span ?? node.span,
+      message: joinSentences(
+        `On ${describeNode(node)}, the heap takes ${formatBytes(heap)} of ${formatBytes(memory)} of memory,`,
+        `which leaves ${remaining > 0 ? formatBytes(remaining) : 'nothing'} for off-heap data and the page cache.`,
+        `Set the heap size to at most ${formatBytes(memory / 2)}.`,
       ),
-      see: node.declared.span ? [{ at: node.declared.span, message: 'the memory is declared here' }] : [],
-      about: [node],
+      related: node.config.span ? [{ span: node.config.span, message: 'memory of the node' }] : [],
+      entities: [node],
     }
   },
 })

@@ -1,143 +1,164 @@
-/** Lines of option files that never reach java. */
+/** Reports lines in JVM option files that have no effect. */
 
-import { isCertainlySince } from '../../catalog/release.ts'
-import { isReadByServer, jvmFacts, shownFlag } from '../../model/node/jvm-facts.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
+import { getJvmFacts, isJvmOptionsFileReadByNode, redactJvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { fileThing, settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
-import { optionName } from './flag-words.ts'
+import { baseName } from '../../source/source-file.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { getJavaOptionName } from './option-name-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/ignored-option',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'JVM option that has no effect',
-  why: 'The start script takes only lines that begin with a dash, from the files of its release. Of two values for one flag java uses the last.',
-  remedy: 'Begin the line with the dash, put it into the file that is read, and keep one value per flag.',
+  description: joinSentences(
+    'Reports a JVM option that has no effect.',
+    'Its line does not start with a dash, a later line overrides it, or this Cassandra version does not read its',
+    'file.',
+    'Also reports `-Dcassandra.settings.*` properties when Cassandra is not configured to read them.',
+  ),
+  rationale: joinSentences(
+    'The startup script reads only the option files of its own Cassandra version,',
+    'and only lines that start with a dash.',
+    'If a flag has two values, Java uses the last one.',
+  ),
+  remedy: 'Start the line with a dash, put it in a file that Cassandra reads, and set each flag only once.',
   sources: ['cassandra.in.sh (grep "^-")', 'Cassandra: YamlConfigurationLoader (cassandra.settings.)'],
-  yieldsTo: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\nXss1m\n#^^^^ 💡 warning[jvm/ignored-option]: dash\n'),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xss1m\n'),
+  supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+Xss1m
+#^^^^ 💡 warning[jvm/ignored-option]: dash
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xss1m
+`,
   *check(node) {
     for (const file of node.jvmOptions) {
       if (file.audience === 'clients') continue
-      if (!isReadByServer(file, node)) {
-        yield* unreadFile(node, file)
+      if (!isJvmOptionsFileReadByNode(file, node)) {
+        yield* checkUnreadFile(node, file)
         continue
       }
       for (const line of file.lines) {
-        if (line.taken || line.placeholder || !line.certain) continue
-        const indented = line.text.startsWith('-')
-        if (!indented && !/^(?:X|D|XX:|ea\b|javaagent)/.test(line.text)) {
+        if (line.passedToJvm || line.placeholder || !line.unconditional) continue
+        const isIndented = line.text.startsWith('-')
+        if (!isIndented && !/^(?:X|D|XX:|ea\b|javaagent)/.test(line.text)) {
           yield {
-            at: line.span,
-            message: sentences(
-              `\`${shownFlag(line.text)}\` has no effect:`,
-              'the start script takes only lines that begin with a dash.',
+            span: line.span,
+            message: joinSentences(
+              `\`${redactJvmFlag(line.text)}\` has no effect`,
+              'because the startup script reads only lines that start with a dash.',
             ),
-            about: [settingIn(node, optionName(line.span))],
-            concerns: [node],
+            entities: [settingEntity(node, getJavaOptionName(line.span))],
+            relatedEntities: [node],
           }
           continue
         }
         yield {
-          at: line.span,
-          message: sentences(
-            `\`${shownFlag(line.text)}\` has no effect:`,
-            `the line must begin with the dash${indented ? ', without blanks before it' : ''}.`,
+          span: line.span,
+          message: joinSentences(
+            `\`${redactJvmFlag(line.text)}\` has no effect because the line does not start with a dash.`,
+            isIndented ? 'Remove the indentation.' : 'Add the dash.',
           ),
-          about: [settingIn(node, optionName(line.span))],
-          concerns: [node],
+          entities: [settingEntity(node, getJavaOptionName(line.span))],
+          relatedEntities: [node],
           fixes: () => {
             const { file: source, start } = line.span
             const lineStart = source.text.lastIndexOf('\n', start - 1) + 1
             return [
               {
-                title: indented ? 'Remove the blanks' : 'Add the dash',
+                title: isIndented ? 'Remove the indentation' : 'Add the dash',
                 safe: true,
-                edits: [{ at: { file: source, start: lineStart, end: start }, newText: indented ? '' : '-' }],
+                edits: [{ span: { file: source, start: lineStart, end: start }, newText: isIndented ? '' : '-' }],
               },
             ]
           },
         }
       }
     }
-    yield* repeated(node)
-    yield* settingsWithoutPermission(node)
+    yield* checkOverriddenFlags(node)
+    yield* checkSettingProperties(node)
   },
 })
 
-function* unreadFile(node: Node, file: Node['jvmOptions'][number]): Generator<Report> {
-  const line = file.lines.find(one => one.taken && one.certain)
-  if (!line || node.release.candidates.length === 0) return
-  const old = /^jvm\.options/.test(baseName(file.file.path))
-  if (!old || !isCertainlySince(node.release, '4.0')) return
+function* checkUnreadFile(node: Node, file: Node['jvmOptions'][number]): Generator<Violation> {
+  const line = file.lines.find(candidate => candidate.passedToJvm && candidate.unconditional)
+  if (!line || node.version.candidates.length === 0) return
+  const isLegacyFile = /^jvm\.options/.test(baseName(file.file.path))
+  if (!isLegacyFile || !isVersionCertainlySince(node.version, '4.0')) return
   yield {
-    at: line.span,
-    message: sentences(
-      `Cassandra 4.0 and later do not read ${baseName(file.file.path)}: nothing in it has an effect.`,
-      'Move the lines to jvm-server.options.',
+    span: line.span,
+    message: joinSentences(
+      `Cassandra 4.0 and later do not read ${baseName(file.file.path)}, so its options have no effect.`,
+      'Move them to jvm-server.options.',
     ),
-    about: [fileThing(file.file)],
-    concerns: [node],
+    entities: [fileEntity(file.file)],
+    relatedEntities: [node],
   }
 }
 
-/** Flags whose repeats add up, or whose meaning is a list. */
-const additive =
+/** Matches flags that may be repeated, because their values accumulate or form a list. */
+const repeatableFlagPattern =
   /^-(?:-add-|Xlog|javaagent|agentlib|agentpath|-patch-module|XX:CompileCommand|XX:OnOutOfMemoryError|XX:OnError|XX:Flags|cp$|classpath$|Xloggc)/
 
-/** Java options of one file or of two that one Java reads together: same flag, another value, the last counts. */
-function* repeated(node: Node): Generator<Report> {
-  const seen = new Map<string, ReturnType<typeof jvmFacts>['flags'][number]>()
-  for (const flag of jvmFacts(node).flags) {
-    if (flag.fromScript || flag.placeholder || !flag.certain || additive.test(flag.text)) continue
-    const name = nameOf(flag.text)
+/** Reports a flag that the same file repeats with a different value. The JVM uses the last value. */
+function* checkOverriddenFlags(node: Node): Generator<Violation> {
+  const lastFlags = new Map<string, ReturnType<typeof getJvmFacts>['flags'][number]>()
+  for (const flag of getJvmFacts(node).flags) {
+    if (flag.fromScript || flag.placeholder || !flag.unconditional || repeatableFlagPattern.test(flag.text)) continue
+    const name = parseFlagName(flag.text)
     if (name === undefined) continue
     const key = `${name} ${flag.file.path}`
-    const before = seen.get(key)
-    if (before && before.text !== flag.text)
+    const previous = lastFlags.get(key)
+    if (previous && previous.text !== flag.text)
       yield {
-        at: before.span,
-        message: sentences(
-          `\`${shownFlag(before.text)}\` has no effect:`,
-          `\`${shownFlag(flag.text)}\` follows, and the last one counts.`,
+        span: previous.span,
+        message: joinSentences(
+          `\`${redactJvmFlag(previous.text)}\` has no effect`,
+          `because \`${redactJvmFlag(flag.text)}\` overrides it later in the file.`,
         ),
-        see: [{ at: flag.span, message: 'this one counts' }],
-        about: [settingIn(node, optionName(before.span))],
-        concerns: [node],
+        related: [{ span: flag.span, message: 'overridden here' }],
+        entities: [settingEntity(node, getJavaOptionName(previous.span))],
+        relatedEntities: [node],
       }
-    seen.set(key, flag)
+    lastFlags.set(key, flag)
   }
 }
 
-function nameOf(flag: string): string | undefined {
+function parseFlagName(flag: string): string | undefined {
   return (
     /^-X(?:mx|ms|mn|ss)/.exec(flag)?.[0] ?? /^-XX:[+-]?(\w+)/.exec(flag)?.[1] ?? /^-D[^=]+/.exec(flag)?.[0] ?? undefined
   )
 }
 
-/** From 4.1 on settings by system property need a second property. */
-function* settingsWithoutPermission(node: Node): Generator<Report> {
-  if (!isCertainlySince(node.release, '4.1')) return
-  const { properties, complete } = jvmFacts(node)
-  const permission = properties.get('cassandra.config.allow_system_properties')
-  if (permission ? !/^false$/i.test(permission.value) : !complete) return
+/**
+ * Reports `cassandra.settings.*` properties, which since Cassandra 4.1 take effect only if a second property allows
+ * them.
+ */
+function* checkSettingProperties(node: Node): Generator<Violation> {
+  if (!isVersionCertainlySince(node.version, '4.1')) return
+  const { properties, isComplete } = getJvmFacts(node)
+  const allowFlag = properties.get('cassandra.config.allow_system_properties')
+  if (allowFlag ? !/^false$/i.test(allowFlag.value) : !isComplete) return
   for (const [name, flag] of properties)
     if (name.startsWith('cassandra.settings.'))
       yield {
-        at: flag.span,
-        message: sentences(
-          `\`${shownFlag(flag.text)}\` has no effect:`,
-          'settings on the command line need -Dcassandra.config.allow_system_properties=true.',
+        span: flag.span,
+        message: joinSentences(
+          `\`${redactJvmFlag(flag.text)}\` has no effect.`,
+          'Cassandra reads settings from system properties only with',
+          '`-Dcassandra.config.allow_system_properties=true`.',
         ),
-        about: [settingIn(node, optionName(flag.span))],
-        concerns: [node],
+        entities: [settingEntity(node, getJavaOptionName(flag.span))],
+        relatedEntities: [node],
       }
 }

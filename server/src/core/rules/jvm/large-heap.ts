@@ -1,59 +1,72 @@
-/** Large heaps and collectors that stop the world. */
+/** Reports a heap above 16 GiB with a garbage collector that has stop-the-world pauses. */
 
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { sayBytes } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { largeHeap } from './heap-table.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+import { largeHeapBytes } from './heap-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/large-heap',
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'heap above 16 GiB',
-  why: 'The larger the heap, the longer a full collection stops the node. Other nodes mark it down meanwhile, and its share of requests times out.',
-  remedy:
-    'Start with 8 to 16 GiB and leave the rest of the memory to the page cache; with G1 up to 31 GiB, when measurements ask for it.',
+  versions: 'all',
+  title: 'heap larger than 16 GiB',
+  description: 'Reports a heap that is larger than 16 GiB, unless the garbage collector is ZGC or Shenandoah.',
+  rationale: joinSentences(
+    'The larger the heap, the longer a full GC pauses the node.',
+    'During a long pause, requests to the node time out and other nodes mark it down.',
+  ),
+  remedy: joinSentences(
+    'Start with 8 to 16 GiB and leave the remaining memory to the page cache.',
+    'With G1, use up to 31 GiB if measurements show that you need it.',
+  ),
   sources: [
     'Apache Cassandra documentation: Hardware choices, Memory',
     'cassandra-env.sh: calculate_heap_sizes (at most 8192 MB)',
   ],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'jvm/heap-beyond-memory', sharing: 'node' },
     { rule: 'jvm/compressed-oops-lost', sharing: 'node' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms24G\n-Xmx24G\n#^^^^^^ info[jvm/large-heap]: 24 GiB\n-XX:+UseG1GC\n',
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms16G\n-Xmx16G\n-XX:+UseG1GC\n'),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms24G
+-Xmx24G
+#^^^^^^ info[jvm/large-heap]: 24 GiB
+-XX:+UseG1GC
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms16G
+-Xmx16G
+-XX:+UseG1GC
+`,
   *check(node) {
-    const { maxHeapBytes, collector } = jvmFacts(node)
+    const { maxHeapBytes, gc } = getJvmFacts(node)
     const heap = knownValue(maxHeapBytes)
-    const by = knownValue(collector)
+    const gcName = knownValue(gc)
     if (
       heap === undefined ||
-      heap <= largeHeap ||
-      by === 'ZGC' ||
-      by === 'Shenandoah' ||
-      collector.kind === 'unknown' ||
+      heap <= largeHeapBytes ||
+      gcName === 'ZGC' ||
+      gcName === 'Shenandoah' ||
+      gc.kind === 'unknown' ||
       maxHeapBytes.kind !== 'known'
     )
       return
     yield {
-      at: maxHeapBytes.span ?? node.span,
-      message: sentences(
-        `With a heap of ${sayBytes(heap)} a full collection can stop ${sayNode(node)} for so long`,
-        'that the others mark it down. Use 8 to 16 GiB, unless measurements ask for more.',
+      span: maxHeapBytes.span ?? node.span,
+      message: joinSentences(
+        `With a heap of ${formatBytes(heap)}, a full GC can pause ${describeNode(node)} for so long`,
+        'that other nodes mark it down. Use 8 to 16 GiB, unless measurements show that you need more.',
       ),
-      about: [node],
+      entities: [node],
     }
   },
 })

@@ -1,50 +1,60 @@
-/** replace_address is for one start. */
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { optionName } from './flag-words.ts'
+/** Reports `-Dcassandra.replace_address`, which is valid for one start only and makes the next restart fail. */
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+import { getJavaOptionName } from './option-name-messages.ts'
+
+export default defineRule({
   id: 'jvm/replace-address-left',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'replace_address that stays in the options',
-  why: 'The property replaces a dead node at the first start. When it is still there at the next restart, the node, now bootstrapped, refuses to start.',
-  remedy: 'Use replace_address_first_boot, which later starts ignore, or remove the line once the node has joined.',
+  versions: 'all',
+  title: 'replace_address left in the JVM options',
+  description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',
+  rationale: joinSentences(
+    'At its first start, a node with replace_address takes the place of a dead node.',
+    'If replace_address is still set at the next restart, the node has already bootstrapped and will not start.',
+  ),
+  remedy:
+    'Use replace_address_first_boot, which is ignored at later starts, or remove the line after the node has joined.',
+  errorMessages: ['Cannot replace address with a node that is already bootstrapped'],
   sources: ['Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)'],
-  yieldsTo: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address=10.20.1.19\n#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/replace-address-left]\n',
-    ),
-  good: () =>
-    exampleCluster('1x3', {}, '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address_first_boot=10.20.1.19\n'),
+  supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address=10.20.1.19
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/replace-address-left]
+`,
+  valid: `
+#- cluster: 1x3
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address_first_boot=10.20.1.19
+`,
   *check(node) {
-    const flag = jvmFacts(node).properties.get('cassandra.replace_address')
+    const flag = getJvmFacts(node).properties.get('cassandra.replace_address')
     if (!flag || flag.value === '') return
     yield {
-      at: flag.span,
-      message: sentences(
-        `The next restart of ${sayNode(node)} fails:`,
-        `a node that has joined cannot replace ${flag.placeholder ? 'another' : flag.value}.`,
-        'Use replace_address_first_boot, or remove the line after the first start.',
+      span: flag.span,
+      message: joinSentences(
+        `The next restart of ${describeNode(node)} will fail if replace_address is still set.`,
+        'A node that has already joined cannot replace',
+        flag.placeholder ? 'another node.' : `the node at ${flag.value}.`,
+        'Use replace_address_first_boot instead, or remove replace_address after the first start.',
       ),
-      about: [node],
-      concerns: [settingIn(node, optionName(flag.span))],
+      entities: [node],
+      relatedEntities: [settingEntity(node, getJavaOptionName(flag.span))],
       fixes: () => {
-        // Every line of it: else the one before would count.
+        // Edit every occurrence. Otherwise an earlier one would take effect.
         const name = '-Dcassandra.replace_address'
-        const edits = jvmFacts(node)
-          .flags.filter(({ certain, span }) => certain && span.file.text.startsWith(`${name}=`, span.start))
+        const edits = getJvmFacts(node)
+          .flags.filter(({ unconditional, span }) => unconditional && span.file.text.startsWith(`${name}=`, span.start))
           .map(({ span: { file, start } }) => ({
-            at: { file, start: start + name.length, end: start + name.length },
+            span: { file, start: start + name.length, end: start + name.length },
             newText: '_first_boot',
           }))
         return [{ title: 'Use replace_address_first_boot', safe: true, edits }]

@@ -1,163 +1,211 @@
-/** JVM options with which java, or cassandra-env.sh before it, stops. */
+/** Reports JVM options that the JVM or cassandra-env.sh rejects, so that the node will not start. */
 
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import { settingEntity } from '../../model/entity.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingIn } from '../../model/thing.ts'
-import type { Span } from '../../text/span.ts'
-import type { OptionRefusal } from '../../verdicts/java/java-option.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { insertAbove } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { optionName } from './flag-words.ts'
-import { heapConflicts } from './heap-conflicts-table.ts'
-import { javaOfRelease } from './java-of-release-table.ts'
-import { sayCut, sayGone, sayRefusal, unlockFlag } from './option-refusal-words.ts'
-import { propertyRefusals } from './property-refusals-table.ts'
-import { type RefusedOption, refusedOptionsOf } from './refused-options-table.ts'
+import type { Span } from '../../source/span.ts'
+import type { JavaOptionError } from '../../validation/java/java-option.ts'
+import { insertLineAbove } from '../line-edits.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { findHeapConflicts } from './heap-conflicts-table.ts'
+import { findJavaSupport } from './java-support-table.ts'
+import {
+  describeJavaOptionError,
+  describeRemovedJavaOptions,
+  describeSplitJvmOption,
+  getUnlockFlag,
+} from './option-error-messages.ts'
+import { getJavaOptionName } from './option-name-messages.ts'
+import { findSystemPropertyErrors } from './property-errors-table.ts'
+import { findRejectedJavaOptions, type RejectedJavaOption } from './rejected-options-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/startup-refused',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'JVM options with which Cassandra does not start',
-  why: 'java stops at the first option that it does not know, that is locked, or whose value it cannot read, and cassandra-env.sh wants heap sizes in pairs. The node is down before Cassandra writes a line to its log.',
-  remedy: 'Use the options of the Java that reads the file, one a line, and set -Xms and -Xmx together and equal.',
+  versions: 'all',
+  title: 'JVM options that prevent startup',
+  description: joinSentences(
+    'Reports JVM options, heap settings and system properties that keep a node from starting.',
+    'Java, the startup script or Cassandra itself rejects them.',
+    'Also reports a Java version that this Cassandra version does not support.',
+  ),
+  rationale: joinSentences(
+    'Java exits at the first option that is unknown or has an invalid value.',
+    'It also exits at an experimental or diagnostic option that was not unlocked.',
+    'The script cassandra-env.sh requires heap sizes in pairs, such as -Xms with -Xmx.',
+    'In all these cases, the node stops before Cassandra writes anything to its log.',
+  ),
+  remedy: 'Use only options that your Java version supports, one per line. Set both -Xms and -Xmx, to the same size.',
+  errorMessages: [
+    'Error: Could not create the Java Virtual Machine.',
+    "Unrecognized VM option '…'",
+    'Unrecognized option: …',
+    "Improperly specified VM option '…'",
+    'Invalid maximum heap size: …',
+    "VM option '…' is experimental and must be enabled via -XX:+UnlockExperimentalVMOptions.",
+    'Multiple garbage collectors selected',
+    'Garbage collector not selected (default collector explicitly disabled)',
+    'Initial heap size set to a larger value than the maximum heap size',
+    'Could not find or load main class #',
+    'Please set or unset -Xmx and -Xms flags in pairs',
+    'set or unset MAX_HEAP_SIZE and HEAP_NEWSIZE in pairs',
+    'Replacing a node without bootstrapping risks invalidating consistency',
+  ],
   sources: [
-    'Asked of OpenJDK 11.0.13, 17.0.15 and 21.0.8; for Java 8 the source of jdk8u',
+    'Measured on OpenJDK 11.0.13, 17.0.15 and 21.0.8; Java 8 is based on the source of jdk8u',
     'cassandra-env.sh (Please set or unset MAX_HEAP_SIZE and HEAP_NEWSIZE in pairs)',
     'JEP 363: Remove the Concurrent Mark Sweep Garbage Collector',
     'Cassandra: DatabaseDescriptor.getReplaceAddress, StorageService.prepareForReplacement',
   ],
-  yieldsTo: [{ rule: 'migration/version-contradicted', sharing: 'node' }],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      `#- dc1/db1/jvm11-server.options
+  supersededBy: [{ rule: 'migration/version-contradicted', sharing: 'node' }],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/jvm11-server.options
 -Xms8G
 -Xmx8GB
 #^^^^^^ 💡 error[jvm/startup-refused]: k, m or g
 -XX:+PrintGCDateStamps
-#^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: Java 11 has no PrintGCDateStamps
+#^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: Java 11 no longer supports PrintGCDateStamps
 -XX:MaxGCPauseMillis=300ms
-#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: a whole number
+#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[jvm/startup-refused]: an integer
 -XX:OnOutOfMemoryError=kill -9 %p
 #                           ^^ error[jvm/startup-refused]: ExitOnOutOfMemoryError
 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED
 `,
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n'),
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms8G
+-Xmx8G
+`,
   *check(node) {
-    const { flags } = jvmFacts(node)
-    for (const { at, message, see, fixes } of heapConflicts(node, flags))
-      yield { ...report(node, at, message), ...(see ? { see } : {}), ...(fixes ? { fixes } : {}) }
-    yield* refusedOptions(node, flags)
-    yield* commentsBehindOptions(node)
-    for (const { at, message } of propertyRefusals(node)) yield report(node, at, message)
-    yield* unsupportedJava(node)
+    const { flags } = getJvmFacts(node)
+    for (const { span, message, related, fixes } of findHeapConflicts(node, flags))
+      yield { ...createViolation(node, span, message), ...(related ? { related } : {}), ...(fixes ? { fixes } : {}) }
+    yield* checkRejectedOptions(node, flags)
+    yield* checkTrailingComments(node)
+    for (const { span, message } of findSystemPropertyErrors(node)) yield createViolation(node, span, message)
+    yield* checkJavaVersion(node)
   },
 })
 
-function report(node: Node, at: Span, message: string): Report {
+function createViolation(node: Node, span: Span, message: string): Violation {
   return {
-    at,
-    message: `${sayNode(node)} does not start: ${message}`,
-    about: [settingIn(node, optionName(at))],
-    concerns: [node],
+    span,
+    message: `${capitalize(describeNode(node))} will not start. ${message}`,
+    entities: [settingEntity(node, getJavaOptionName(span))],
+    relatedEntities: [node],
   }
 }
 
-/** Options that are gone from one Java are one finding a file: they came there together. */
-function* refusedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Report> {
-  const gone = new Map<string, RefusedOption[]>()
-  for (const refused of refusedOptionsOf(node, flags)) {
-    const { flag, refusal, java } = refused
-    const cutOff = wordBehind(flag)
-    if (refusal.kind !== 'gone' || cutOff) {
-      const message = cutOff ? sayCut(flag.text, cutOff) : sayRefusal(refusal, java)
-      yield { ...report(node, flag.span, message), fixes: () => (cutOff ? [] : fixesOf(refused)) }
+/**
+ * Reports rejected options. Options that a Java version has removed get one finding per file, because they were added
+ * together.
+ */
+function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Violation> {
+  const removedByFile = new Map<string, RejectedJavaOption[]>()
+  for (const rejected of findRejectedJavaOptions(node, flags)) {
+    const { flag, error, java } = rejected
+    const linePrefix = getLinePrefix(flag)
+    if (error.kind !== 'gone' || linePrefix) {
+      const message = linePrefix ? describeSplitJvmOption(flag.text, linePrefix) : describeJavaOptionError(error, java)
+      yield { ...createViolation(node, flag.span, message), fixes: () => (linePrefix ? [] : createFixes(rejected)) }
       continue
     }
     const key = `${java} ${flag.file.path}`
-    const there = gone.get(key)
-    if (there) there.push(refused)
-    else gone.set(key, [refused])
+    addToGroup(removedByFile, key, rejected)
   }
-  for (const there of gone.values()) {
-    const { flag, java } = there[0]!
-    const names = there.map(({ refusal }) => refusal.name)
+  for (const group of removedByFile.values()) {
+    const { flag, java } = group[0]!
+    const names = group.map(({ error }) => error.name)
     yield {
-      ...report(node, flag.span, sayGone(names, java)),
-      see: there.slice(1, 20).map(one => ({ at: one.flag.span, message: sayGone([one.refusal.name], java) })),
-      fixes: () => [commentedOut(there.map(one => one.flag))].filter(fix => fix.edits.length > 0),
+      ...createViolation(node, flag.span, describeRemovedJavaOptions(names, java)),
+      related: group
+        .slice(1, 20)
+        .map(option => ({ span: option.flag.span, message: describeRemovedJavaOptions([option.error.name], java) })),
+      fixes: () => [createCommentOutFix(group.map(option => option.flag))].filter(fix => fix.edits.length > 0),
     }
   }
 }
 
-const lineStart = ({ span }: JvmFlag): number => span.file.text.lastIndexOf('\n', span.start - 1) + 1
+const getLineStart = ({ span }: JvmFlag): number => span.file.text.lastIndexOf('\n', span.start - 1) + 1
 
-/** Of a word that an option stands before: the line up to it. */
-function wordBehind(flag: JvmFlag): string {
-  return flag.fromScript ? '' : flag.span.file.text.slice(lineStart(flag), flag.span.start).trim()
+/**
+ * Returns the text that precedes a flag on its line. It is empty if the flag starts the line or comes from the script.
+ */
+function getLinePrefix(flag: JvmFlag): string {
+  return flag.fromScript ? '' : flag.span.file.text.slice(getLineStart(flag), flag.span.start).trim()
 }
 
-function fixesOf({ flag, refusal }: RefusedOption): readonly Fix[] {
+function createFixes({ flag, error }: RejectedJavaOption): readonly Fix[] {
   if (flag.fromScript) return []
-  if (refusal.kind === 'locked') {
-    const unlock = unlockFlag(refusal.lock)
-    return [{ title: `Put ${unlock} before it`, safe: false, edits: [insertAbove(flag.span, unlock)] }]
+  if (error.kind === 'locked') {
+    const unlock = getUnlockFlag(error.lock)
+    return [{ title: `Add ${unlock} before this option`, safe: false, edits: [insertLineAbove(flag.span, unlock)] }]
   }
-  const meant = meantOption(flag.text, refusal)
-  return meant === undefined
+  const corrected = suggestOption(flag.text, error)
+  return corrected === undefined
     ? []
-    : [{ title: `Write ${meant}`, safe: false, edits: [{ at: flag.span, newText: meant }] }]
+    : [{ title: `Replace with ${corrected}`, safe: false, edits: [{ span: flag.span, newText: corrected }] }]
 }
 
-/** The option as java takes it, where only its spelling or the unit is wrong. */
-function meantOption(text: string, refusal: OptionRefusal): string | undefined {
-  switch (refusal.kind) {
+/** Returns the corrected option if only its spelling or unit is wrong. */
+function suggestOption(text: string, error: JavaOptionError): string | undefined {
+  switch (error.kind) {
     case 'misspelt':
-      return text.replace(refusal.name, refusal.nearest)
+      return text.replace(error.name, error.nearest)
     case 'sign-and-value':
       return /^-XX:\+\w+=true$/.test(text) ? text.slice(0, -'=true'.length) : undefined
     case 'malformed':
     case 'malformed-size': {
       // `300ms`, `70%`, `16MB`, `8GB`
-      const [, number, unit = ''] = /^(\d+) *(?:ms|%|([kmgt])i?b)$/i.exec(refusal.value) ?? []
-      return number && text.slice(0, text.length - refusal.value.length) + number + unit.toLowerCase()
+      const [, digits, unit = ''] = /^(\d+) *(?:ms|%|([kmgt])i?b)$/i.exec(error.value) ?? []
+      return digits && text.slice(0, text.length - error.value.length) + digits + unit.toLowerCase()
     }
     default:
       return undefined
   }
 }
 
-function commentedOut(flags: readonly JvmFlag[]): Fix {
+function createCommentOutFix(flags: readonly JvmFlag[]): Fix {
   const edits = flags
     .filter(({ fromScript, span }) => !fromScript && (span.start === 0 || span.file.text[span.start - 1] === '\n'))
-    .map(({ span }) => ({ at: { ...span, end: span.start }, newText: '#' }))
-  return { title: flags.length === 1 ? 'Comment it out' : 'Comment them out', safe: false, edits }
+    .map(({ span }) => ({ span: { ...span, end: span.start }, newText: '#' }))
+  return { title: flags.length === 1 ? 'Comment out the option' : 'Comment out the options', safe: false, edits }
 }
 
-/** The start script splits lines at blanks: java takes `#` for the class that it should run. */
-function* commentsBehindOptions(node: Node): Generator<Report> {
+/**
+ * Reports a comment after an option. The startup script splits lines at spaces, so `java` reads `#` as the main class.
+ */
+function* checkTrailingComments(node: Node): Generator<Violation> {
   for (const { audience, lines } of node.jvmOptions) {
     if (audience === 'clients') continue
-    for (const { taken, certain, placeholder, text, span } of lines) {
-      const behind = taken && certain && !placeholder ? text.search(/\s#/) : -1
-      if (behind < 0) continue
-      const start = span.start + behind + 1
-      const at = { file: span.file, start, end: span.start + text.length }
+    for (const { passedToJvm, unconditional, placeholder, text, span } of lines) {
+      const spaceIndex = passedToJvm && unconditional && !placeholder ? text.search(/\s#/) : -1
+      if (spaceIndex < 0) continue
+      const start = span.start + spaceIndex + 1
+      const commentSpan = { file: span.file, start, end: span.start + text.length }
       yield {
-        ...report(node, at, 'a comment behind an option is handed to java, too. Put it on a line of its own.'),
+        ...createViolation(
+          node,
+          commentSpan,
+          'A comment after an option is passed to Java as an argument. Move the comment to its own line.',
+        ),
         fixes: () => [
           {
-            title: 'Put the comment above',
+            title: 'Move the comment to the line above',
             safe: true,
-            edits: [insertAbove(span, text.slice(behind + 1)), { at: { ...at, start: start - 1 }, newText: '' }],
+            edits: [
+              insertLineAbove(span, text.slice(spaceIndex + 1)),
+              { span: { ...commentSpan, start: start - 1 }, newText: '' },
+            ],
           },
         ],
       }
@@ -165,12 +213,13 @@ function* commentsBehindOptions(node: Node): Generator<Report> {
   }
 }
 
-/** The start script's own check of the Java that foretell.yaml declares. */
-function* unsupportedJava(node: Node): Generator<Report> {
-  const { java, span } = node.declared
+/** Reproduces the startup script's version check for the Java version in foretell.yaml. */
+function* checkJavaVersion(node: Node): Generator<Violation> {
+  const { java, span } = node.config
   if (java === undefined) return
-  const wanted = node.release.candidates.map(javaOfRelease)
-  if (wanted.some(one => one === undefined || one.takes(java))) return
-  const message = `Cassandra ${node.release.line} needs ${wanted[0]!.words}, and Java ${java} is declared.`
-  yield report(node, span ?? node.span, message)
+  const supports = node.version.candidates.map(findJavaSupport)
+  if (supports.some(support => support === undefined || support.accepts(java))) return
+  const required = supports[0]!.description
+  const message = `Cassandra ${node.version.series} needs ${required}, but foretell.yaml declares Java ${java}.`
+  yield createViolation(node, span ?? node.span, message)
 }

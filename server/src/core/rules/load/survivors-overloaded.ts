@@ -1,54 +1,74 @@
-/** Nodes that are left and cannot take the reads of those that are lost. */
-import { type LossUnit, lossOf, nothingLost } from '../../analysis/network/reachability.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { readsPerNode } from '../../survival/time/read-growth.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/** Reports a datacenter whose remaining nodes cannot handle the read load after a failure. */
+import { type FailureUnit, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
+import { computeReadsPerNode } from '../../simulation/estimates/read-growth.ts'
+import { defineRule } from '../rule.ts'
 
-const files = (capacity: number, mark = '') => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-datacenters:
-  dc1: { capacity: { readsPerSecond: ${capacity} } }
-${mark}workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
-`
-
-export default rule({
+export default defineRule({
   id: 'load/survivors-overloaded',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'nodes that cannot take the reads of a lost one',
-  why: 'Reads of a lost node are answered by the other replicas of its ranges: of three nodes with three copies each one that is left answers half as many again at LOCAL_QUORUM. Nodes that are at their limit before do not bear that, and the outage spreads.',
-  remedy: 'Add nodes, or read less: a cluster has to serve its load with one rack lost.',
-  sources: ['Cassandra: ReplicaPlans.contactForRead', 'Foretell: a load that is spread evenly over the live replicas'],
-  bad: () => exampleCluster('1x3', {}, files(8000, '# ^^^ warning[load/survivors-overloaded]: about 9000 reads\n')),
-  good: () => exampleCluster('1x3', {}, files(10000)),
+  title: 'nodes overloaded with reads after a failure',
+  description: joinSentences(
+    'Reports a datacenter whose nodes will get more reads than they can serve during an outage.',
+    'Checks the outage of one node, one rack or another datacenter.',
+    'Uses `capacity` and the read load from foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'While a node is down, the other replicas serve its reads.',
+    'With three nodes, RF 3 and LOCAL_QUORUM, each remaining node serves 50 % more reads.',
+    'Nodes that were already near their limit become overloaded, and the outage spreads.',
+  ),
+  remedy: 'Add nodes or reduce the read load. A cluster should be able to serve its load with one rack down.',
+  sources: [
+    'Cassandra: ReplicaPlans.contactForRead',
+    'Foretell: reads are assumed to be spread evenly over the live replicas',
+  ],
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+datacenters:
+  dc1: { capacity: { readsPerSecond: 8000 } }
+# ^^^ warning[load/survivors-overloaded]: about 9000 reads
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+datacenters:
+  dc1: { capacity: { readsPerSecond: 10000 } }
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
+`,
   *check(cluster) {
-    const atRest = readsPerNode(cluster, nothingLost)
-    if (!atRest) return
+    const healthyReads = computeReadsPerNode(cluster, noFailure)
+    if (!healthyReads) return
     for (const datacenter of cluster.datacenters) {
-      const capacity = datacenter.declared?.readsPerSecond
-      if (capacity === undefined || busiest(cluster, datacenter, atRest) > capacity) continue
-      for (const { unit, name } of unitsOf(cluster, datacenter)) {
-        const { shape, network } = projectCluster(cluster)
-        const { loss } = lossOf(shape, network, [unit])
-        const left = readsPerNode(cluster, loss)
-        const most = left ? busiest(cluster, datacenter, left, loss.hosts) : 0
-        if (most <= capacity) continue
+      const capacity = datacenter.config?.readsPerSecond
+      if (capacity === undefined || getMaxReadRate(cluster, datacenter, healthyReads) > capacity) continue
+      for (const { unit, name } of listFailureUnits(cluster, datacenter)) {
+        const { topology, network } = getClusterAnalysisInput(cluster)
+        const { failure } = resolveFailureUnits(topology, network, [unit])
+        const outageReads = computeReadsPerNode(cluster, failure)
+        const maxReads = outageReads ? getMaxReadRate(cluster, datacenter, outageReads, failure.hosts) : 0
+        if (maxReads <= capacity) continue
         yield {
-          at: datacenter.declared!.span,
-          message: sentences(
-            `Without ${name} a node of ${datacenter.name} answers about ${Number(most.toPrecision(2))} reads a second,`,
-            `and foretell.yaml says that one serves ${capacity}.`,
-            'Add nodes, or what is left goes down as well.',
+          span: datacenter.config!.span,
+          message: joinSentences(
+            `While ${name} is down, a node in datacenter ${datacenter.name} will have to serve`,
+            `about ${Number(maxReads.toPrecision(2))} reads per second,`,
+            `but its capacity in foretell.yaml is ${capacity}.`,
+            'The overload will take down the remaining nodes too. Add nodes.',
           ),
-          about: [datacenter],
+          entities: [datacenter],
         }
         break
       }
@@ -56,22 +76,26 @@ export default rule({
   },
 })
 
-function busiest(
+/** Returns the read rate of the busiest live node in a datacenter. */
+function getMaxReadRate(
   cluster: Cluster,
   datacenter: Datacenter,
   reads: Float64Array,
-  lost: ReadonlySet<number> = new Set(),
+  downNodes: ReadonlySet<number> = new Set(),
 ): number {
-  const { shape } = projectCluster(cluster)
-  const nodes = shape.ownersOfDatacenter[shape.datacenters.indexOf(datacenter.name)] ?? []
-  return Math.max(0, ...nodes.filter(node => !lost.has(node)).map(node => reads[node]!))
+  const { topology } = getClusterAnalysisInput(cluster)
+  const nodes = topology.ownersByDatacenter[topology.datacenters.indexOf(datacenter.name)] ?? []
+  return Math.max(0, ...nodes.filter(node => !downNodes.has(node)).map(node => reads[node]!))
 }
 
-/** The smallest losses first: a node, a rack, another datacenter whose clients come here. */
-function unitsOf(
+/**
+ * Lists the failures to try, smallest first: one node, each rack, then each other datacenter, whose clients may fail
+ * over to this one.
+ */
+function listFailureUnits(
   cluster: Cluster,
   { name, nodes, racks }: Datacenter,
-): readonly { readonly unit: LossUnit; readonly name: string }[] {
+): readonly { readonly unit: FailureUnit; readonly name: string }[] {
   const first = nodes[0]
   return [
     ...(first ? [{ unit: { kind: 'node', name: first.name } as const, name: 'one node' }] : []),
@@ -81,6 +105,6 @@ function unitsOf(
     })),
     ...cluster.datacenters
       .filter(other => other.name !== name)
-      .map(other => ({ unit: { kind: 'datacenter', name: other.name } as const, name: other.name })),
+      .map(other => ({ unit: { kind: 'datacenter', name: other.name } as const, name: `datacenter ${other.name}` })),
   ]
 }

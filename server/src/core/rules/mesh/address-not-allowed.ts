@@ -1,94 +1,133 @@
-/** A tunnel that comes up and carries nothing for an address. */
+/**
+ * Reports an interface address that the peer's AllowedIPs do not cover. The tunnel comes up but drops traffic for that
+ * address.
+ */
 
-import type { Mesh, MeshPeer, OwnAddress } from '../../model/mesh/mesh.ts'
-import { nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
-import { showAddress, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh, setKey } from '../example-mesh.ts'
-import { insertBelow } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPeersMeet, untilPrefixesHaveOnePeer } from '../yields.ts'
-import { unlessLikely } from './likely-words.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
+import type { InterfaceAddress, Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
+import { findUncoveredAddresses, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { insertLinesBelow } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { supersededByPrefixConflict, supersededByUnmatchedPeer } from '../shared-supersessions.ts'
+import { downgradeIfPeerUncertain } from './uncertain-match-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/address-not-allowed',
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard address that the other side does not allow',
-  why: sentences(
-    'AllowedIPs decide in both directions: packets for an address that no block lists are not sent,',
-    'and packets from it are dropped. The handshake works and `wg show` looks healthy.',
+  versions: 'all',
+  title: "WireGuard address that is missing from the peer's AllowedIPs",
+  description: joinSentences(
+    'Reports a [Peer] section whose AllowedIPs does not cover an address of that peer.',
+    'The addresses of the peer come from Address in its own WireGuard file.',
   ),
-  remedy: 'List the address of the other host in its block.',
+  rationale: joinSentences(
+    'AllowedIPs applies in both directions.',
+    'WireGuard does not send packets to an address that no [Peer] section lists,',
+    'and it drops packets from that address. The handshake still succeeds, so `wg show` looks healthy.',
+  ),
+  remedy: 'Add the address of the other host to AllowedIPs in the [Peer] section for that host.',
+  errorMessages: ['IPv4 packet with disallowed source address'],
   sources: [
     'wireguard-go: device/receive.go',
-    'Measured with three nodes: a block with another AllowedIPs, handshake fine, all data dropped both ways',
+    'Measured with three nodes: with wrong AllowedIPs, the handshake succeeds and all data is dropped both ways',
   ],
-  yieldsTo: [
-    ...untilPrefixesHaveOnePeer,
-    ...untilPeersMeet,
+  supersededBy: [
+    ...supersededByPrefixConflict,
+    ...supersededByUnmatchedPeer,
     { rule: 'mesh/duplicate-address', sharing: 'node' },
     { rule: 'mesh/duplicate-address', sharing: 'tunnel' },
   ],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: { AllowedIPs: '10.20.1.22/32\n#            ^^^^^^^^^^^^^ 💡 error[mesh/address-not-allowed]: 10.20.1.12' },
-        },
-      },
-    }),
-  alsoBad: () => [
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: {
-              AllowedIPs:
-                '10.20.1.12/32\n#            ^^^^^^^^^^^^^ 💡 warning[mesh/address-not-allowed]: addresses say',
-            },
-          },
-        },
-        2: { interface: { Address: '10.20.1.12/24, 10.20.1.22/24', PrivateKey: undefined, PostUp: setKey } },
-      },
-      true,
-    ),
+  invalid: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.22/32
+#            ^^^^^^^^^^^^^ 💡 error[mesh/address-not-allowed]: 10.20.1.12
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+#            ^^^^^^^^^^^^^ 💡 warning[mesh/address-not-allowed]: matched by address
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+Address = 10.20.1.12/24, 10.20.1.22/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(2),
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const peer of bothWays(mesh)) {
-      if (peer.prefixes.length === 0 || peer.prefixes.some(({ lost }) => lost)) continue
-      for (const own of uncoveredAddresses(peer)) yield unlessLikely(notAllowed(peer, own), peer, peer.back)
+    for (const peer of listTunnelPeers(mesh)) {
+      if (peer.prefixes.length === 0 || peer.prefixes.some(({ isOverridden }) => isOverridden)) continue
+      for (const uncovered of findUncoveredAddresses(peer))
+        yield downgradeIfPeerUncertain(createViolation(peer, uncovered), peer, peer.reverse)
     }
   },
 })
 
-function* bothWays({ tunnels }: Mesh): Generator<MeshPeer> {
+function* listTunnelPeers({ tunnels }: Mesh): Generator<MeshPeer> {
   for (const { a, b } of tunnels) {
     yield a
     yield b
   }
 }
 
-function notAllowed({ end, peer, to }: MeshPeer, { address, span }: OwnAddress): Report {
-  const [here, there, shown] = [nameOfEnd(end), nameOfEnd(to!), showAddress(address)]
-  const single = `${shown}/${widthOf(address.family)}`
-  const setting = peer.settings.findLast(({ key }) => key === 'AllowedIPs')!
+function createViolation({ iface, section, remote }: MeshPeer, { address, span }: InterfaceAddress): Violation {
+  const [localName, remoteName, addressText] = [
+    formatInterfaceName(iface),
+    formatInterfaceName(remote!),
+    formatIpAddress(address),
+  ]
+  const hostPrefix = `${addressText}/${getAddressWidth(address.family)}`
+  const setting = section.settings.findLast(({ key }) => key === 'AllowedIPs')!
   return {
-    at: setting.valueSpan,
-    message: sentences(
-      say`${here} does not allow ${there}’s address ${shown}:`,
-      say`the tunnel comes up, but no traffic of ${shown} passes. Add ${single}.`,
+    span: setting.valueSpan,
+    message: joinSentences(
+      msg`Host ${localName} does not list ${addressText}, an address of host ${remoteName}, in AllowedIPs.`,
+      msg`The tunnel will come up, but traffic to and from ${addressText} will be dropped.`,
+      msg`Add ${code(hostPrefix)} to AllowedIPs.`,
     ),
-    see: [{ at: span, message: say`the address of ${there}` }],
-    about: [tunnelOfEnds(end, to!)],
-    concerns: [hostOf(to!), peerOf(end.file, peer)],
+    related: [{ span, message: msg`the address of host ${remoteName}` }],
+    entities: [interfaceTunnelEntity(iface, remote!)],
+    relatedEntities: [hostEntity(remote!), peerEntity(iface.file, section)],
     fixes: () => [
-      { title: say`Add ${single}`, safe: false, edits: [insertBelow(setting.lineSpan, `AllowedIPs = ${single}`)] },
+      {
+        title: msg`Add ${hostPrefix} to AllowedIPs`,
+        safe: false,
+        edits: [insertLinesBelow(setting.lineSpan, `AllowedIPs = ${hostPrefix}`)],
+      },
     ],
   }
 }

@@ -1,96 +1,163 @@
-/** One tunnel address on two hosts. */
+/** Reports a WireGuard interface address that two hosts use. */
 
-import type { Mesh, MeshEnd, OwnAddress } from '../../model/mesh/mesh.ts'
-import { addressKeysOf, hostPrefix, isLinkLocal, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds, type IpAddress, prefixKey, readAddress, samePrefix, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import {
+  formatIpAddress,
+  getIpPrefixMapKey,
+  type IpAddress,
+  isSamePrefix,
+  parseIpAddress,
+  prefixContains,
+} from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
+import type { InterfaceAddress, Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName, getMeshAddressKeys, isLinkLocal, toHostPrefix } from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/duplicate-address',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard address on two hosts',
-  why: sentences(
-    'In each peer’s file an address belongs to one key.',
-    'Packets of the other host with the same address are dropped, and answers go to the wrong one.',
-    'Usually a file was copied and this line forgotten.',
+  versions: 'all',
+  title: 'same WireGuard address on two hosts',
+  description:
+    'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
+  rationale: joinSentences(
+    'Each peer maps an address to one public key.',
+    'Packets from the second host with that address are dropped, and responses go to the wrong host.',
+    'The usual cause is a copied file in which Address was not changed.',
   ),
-  remedy: 'Give every host an address of its own.',
-  sources: ['Measured with three nodes: two nodes with one Address, the second one’s packets are dropped'],
-  yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(3, {
-      3: {
-        interface: { Address: '10.20.1.12/24\n#         ^^^^^^^^^^^^^ error[mesh/duplicate-address]: db2' },
-        peers: { 2: undefined },
-      },
-      1: { peers: { 3: { AllowedIPs: '10.20.1.13/32' } } },
-      2: { peers: { 3: undefined } },
-    }).replace('AllowedIPs = 10.20.1.13/32', 'AllowedIPs = 10.20.1.0/24'),
-  good: () => exampleMesh(3),
+  remedy: 'Give each host a unique Address.',
+  sources: ['Measured with three nodes: if two nodes have the same Address, packets from the second are dropped'],
+  supersededBy: supersededByUnmatchedPeer,
+  invalid: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+#- db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.12/24
+#         ^^^^^^^^^^^^^ error[mesh/duplicate-address]: db2
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  valid: '#- mesh: 3',
   *check(mesh) {
-    const holders = new Map<string | number, Holder>()
-    for (const end of mesh.ends)
-      for (const own of end.addresses) {
-        if (isLinkLocal(own.address) || !own.written) continue
-        const key = prefixKey(hostPrefix(own.address))
-        const first = holders.get(key)
-        if (!first) holders.set(key, { end, own })
-        else if (first.end.host !== end.host && !isCopy(first.end, end)) yield duplicate(mesh, first, { end, own })
+    const owners = new Map<string | number, AddressOwner>()
+    for (const iface of mesh.interfaces)
+      for (const assigned of iface.addresses) {
+        if (isLinkLocal(assigned.address) || !assigned.entry) continue
+        const key = getIpPrefixMapKey(toHostPrefix(assigned.address))
+        const first = owners.get(key)
+        if (!first) owners.set(key, { iface, assigned })
+        else if (first.iface.host !== iface.host && !haveSameKey(first.iface, iface))
+          yield createViolation(mesh, first, { iface, assigned })
       }
   },
 })
 
-interface Holder {
-  readonly end: MeshEnd
-  readonly own: OwnAddress
+interface AddressOwner {
+  readonly iface: MeshInterface
+  readonly assigned: InterfaceAddress
 }
 
-const isCopy = (a: MeshEnd, b: MeshEnd) => b.publicKey !== undefined && a.publicKey === b.publicKey
+const haveSameKey = (a: MeshInterface, b: MeshInterface) => b.publicKey !== undefined && a.publicKey === b.publicKey
 
-function duplicate(mesh: Mesh, first: Holder, second: Holder): Report {
-  // Its own cassandra.yaml says which of the two has the wrong one.
-  const [odd, other] = addressMeant(mesh, first) && !addressMeant(mesh, second) ? [first, second] : [second, first]
-  const [here, there, shown] = [nameOfEnd(odd.end), nameOfEnd(other.end), showAddress(odd.own.address)]
-  const meant = addressMeant(mesh, odd)
+function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner): Violation {
+  // The nodes' cassandra.yaml files show which of the two hosts has the wrong address.
+  const [offender, other] =
+    findIntendedAddress(mesh, first) && !findIntendedAddress(mesh, second) ? [first, second] : [second, first]
+  const [localName, remoteName, addressText] = [
+    formatInterfaceName(offender.iface),
+    formatInterfaceName(other.iface),
+    formatIpAddress(offender.assigned.address),
+  ]
+  const intended = findIntendedAddress(mesh, offender)
   return {
-    at: odd.own.span,
-    message: sentences(
-      say`${there} has the address ${shown}, too: the other hosts send its packets to one of the two only.`,
-      meant ? say`Write ${showAddress(meant)}, as in the cassandra.yaml of ${here}.` : say`Give ${here} another one.`,
+    span: offender.assigned.span,
+    message: joinSentences(
+      msg`This host has the same address as host ${remoteName}, ${addressText}.`,
+      'The other hosts will send packets for this address to only one of the two hosts.',
+      intended
+        ? msg`Change the address to ${code(formatIpAddress(intended))}, which the cassandra.yaml of ${localName} uses.`
+        : msg`Give host ${localName} a different address.`,
     ),
-    see: [{ at: other.own.span, message: say`the address of ${there}` }],
-    about: [tunnelOfEnds(other.end, odd.end)],
-    concerns: [hostOf(odd.end), hostOf(other.end), ...blocksOfAddress(odd), ...blocksOfAddress(other)],
-    fixes: () => (meant ? [ownAddress(odd, meant)] : []),
+    related: [{ span: other.assigned.span, message: msg`the address of host ${remoteName}` }],
+    entities: [interfaceTunnelEntity(other.iface, offender.iface)],
+    relatedEntities: [
+      hostEntity(offender.iface),
+      hostEntity(other.iface),
+      ...listPeersWithAddress(offender),
+      ...listPeersWithAddress(other),
+    ],
+    fixes: () => (intended ? [createAddressFix(offender, intended)] : []),
   }
 }
 
-/** The address that the node's cassandra.yaml has in this network and no interface carries. */
-function addressMeant(mesh: Mesh, { end, own }: Holder): IpAddress | undefined {
-  const { listen, effectiveBroadcast } = end.node?.addresses ?? {}
+/**
+ * Finds the intended address: one that the node's cassandra.yaml uses in the same network and that no interface has.
+ */
+function findIntendedAddress(mesh: Mesh, { iface, assigned }: AddressOwner): IpAddress | undefined {
+  const { listen, effectiveBroadcast } = iface.node?.addresses ?? {}
   return [listen, effectiveBroadcast]
-    .flatMap(fact => (fact && readAddress(knownValue(fact) ?? '')) ?? [])
-    .find(address => holds(own.network, address) && !addressKeysOf(mesh).has(prefixKey(hostPrefix(address))))
+    .flatMap(fact => (fact && parseIpAddress(knownValue(fact) ?? '')) ?? [])
+    .find(
+      address =>
+        prefixContains(assigned.network, address) &&
+        !getMeshAddressKeys(mesh).has(getIpPrefixMapKey(toHostPrefix(address))),
+    )
 }
 
-/** In the file of one of the two the block of the other seems to be its own. */
-function blocksOfAddress({ end, own }: Holder) {
-  const blocks = end.peers.filter(({ prefixes }) =>
-    prefixes.some(({ prefix }) => samePrefix(prefix, hostPrefix(own.address))),
+/**
+ * Lists the entities of the [Peer] sections in the owner's file that allow exactly the duplicate address. Such a
+ * section is for the other host but appears to describe the owner itself.
+ */
+function listPeersWithAddress({ iface, assigned }: AddressOwner) {
+  const matchingPeers = iface.peers.filter(({ prefixes }) =>
+    prefixes.some(({ prefix }) => isSamePrefix(prefix, toHostPrefix(assigned.address))),
   )
-  return blocks.map(({ peer }) => peerOf(end.file, peer))
+  return matchingPeers.map(({ section }) => peerEntity(iface.file, section))
 }
 
-function ownAddress({ own }: Holder, meant: IpAddress): Fix {
-  const text = `${showAddress(meant)}/${own.network.length}`
-  return { title: say`Write ${text}`, safe: false, edits: [replace(own.span, text)] }
+function createAddressFix({ assigned }: AddressOwner, intended: IpAddress): Fix {
+  const text = `${formatIpAddress(intended)}/${assigned.network.length}`
+  return { title: msg`Change the address to ${text}`, safe: false, edits: [replaceSpan(assigned.span, text)] }
 }

@@ -1,64 +1,106 @@
-/** A private or container-bridge endpoint that the dialing host cannot reach. */
+/** Reports a private or container bridge endpoint that the connecting host cannot reach. */
 
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { findPublicAlternative, isContainerBridge } from '../../model/mesh/private-endpoints.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
-import { showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { findPeerWithPublicEndpoint, isContainerBridge } from '../../model/mesh/private-endpoints.ts'
+import { getSpanText } from '../../source/span.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
-const mesh = (endpoint: string) =>
-  `#- cluster: 2x2\n${exampleMesh(4, { 1: { peers: { 4: { Endpoint: endpoint } } } })
-    .replace(/#- db([34])/g, '#- dc2/db$1')
-    .replace(/#- db/g, '#- dc1/db')}`
-
-export default rule({
+export default defineRule({
   id: 'mesh/endpoint-out-of-reach',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
-  why: sentences(
+  description: joinSentences(
+    'Reports an Endpoint that is a container bridge address, or the private address of a peer in another datacenter.',
+    'The Endpoint is reported only if the peer is known to have a public address.',
+    'Foretell learns that address from the Endpoint that another host of the mesh uses for the peer.',
+  ),
+  rationale: joinSentences(
     'A private address or a container bridge address reaches its host only from within the same network.',
     'From another datacenter, the handshake is dropped or reaches a different host with the same address.',
     'The tunnel comes up only if the other side initiates it.',
   ),
   remedy: 'Set Endpoint to the public address of the peer.',
   sources: ['RFC 1918, section 3', 'Measured with two nodes: Endpoint on one side only'],
-  yieldsTo: untilPeersMeet,
-  bad: () => mesh('192.168.208.5:51820\n#          ^^^^^^^^^^^^^ 💡 warning[mesh/endpoint-out-of-reach]: 192.0.2.4'),
-  good: () => mesh('192.0.2.4:51820'),
+  supersededBy: supersededByUnmatchedPeer,
+  invalid: `
+#- cluster: 2x2
+#- mesh: 4
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.14/32
+Endpoint = 192.168.208.5:51820
+#          ^^^^^^^^^^^^^ 💡 warning[mesh/endpoint-out-of-reach]: 192.0.2.4
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 2x2
+#- mesh: 4
+`,
   *check(mesh) {
-    for (const end of mesh.ends)
-      for (const peer of end.peers) {
-        const alternative = findPublicAlternative(mesh, peer)
+    for (const iface of mesh.interfaces)
+      for (const peer of iface.peers) {
+        const alternative = findPeerWithPublicEndpoint(mesh, peer)
         if (!alternative) continue
-        const [to, endpoint] = [peer.to!, peer.endpoint!]
-        const [local, remote, other] = [nameOfEnd(end), nameOfEnd(to), nameOfEnd(alternative.end)]
-        const address = showAddress(endpoint.address!)
+        const [remoteIface, endpoint] = [peer.remote!, peer.endpoint!]
+        const [local, remote, otherHost] = [
+          formatInterfaceName(iface),
+          formatInterfaceName(remoteIface),
+          formatInterfaceName(alternative.iface),
+        ]
+        const address = formatIpAddress(endpoint.address!)
         yield {
-          at: endpoint.hostSpan,
-          message: sentences(
+          span: endpoint.hostSpan,
+          message: joinSentences(
             isContainerBridge(endpoint.address!)
-              ? say`${address} is usually a container bridge, so ${local} will reach itself instead of ${remote}.`
-              : say`${address} is in the private network of ${remote}, which ${local} cannot reach.`,
-            say`Set Endpoint to the public address of ${remote}.`,
-            say`Host ${other} uses ${textAt(alternative.endpoint!.span)}.`,
+              ? msg`${address} is usually a container bridge, so host ${local} will reach itself, not host ${remote}.`
+              : msg`Host ${local} cannot reach ${address}, which is in the private network of host ${remote}.`,
+            msg`Set Endpoint to the public address of ${remote}.`,
+            msg`Host ${otherHost} already uses ${code(getSpanText(alternative.endpoint!.span))} for ${remote}.`,
           ),
-          see: [{ at: alternative.endpoint!.span, message: say`the Endpoint that ${other} uses for ${remote}` }],
-          about: [tunnelOfEnds(end, to)],
+          related: [
+            { span: alternative.endpoint!.span, message: msg`the Endpoint that host ${otherHost} uses for ${remote}` },
+          ],
+          entities: [interfaceTunnelEntity(iface, remoteIface)],
           // One wrong address is one finding, however many files repeat it.
-          cause: say`${remote} ${textAt(endpoint.span)}`,
+          cause: msg`${remote} ${getSpanText(endpoint.span)}`,
           fixes: () => {
-            const chosen = chooseEndpoint(mesh, end, to)
-            return chosen
-              ? [{ title: `Set Endpoint = ${chosen}`, safe: false, edits: [replace(endpoint.span, chosen)] }]
+            const suggestion = chooseEndpoint(mesh, iface, remoteIface)
+            return suggestion
+              ? [
+                  {
+                    title: `Set Endpoint to ${suggestion}`,
+                    safe: false,
+                    edits: [replaceSpan(endpoint.span, suggestion)],
+                  },
+                ]
               : []
           },
         }

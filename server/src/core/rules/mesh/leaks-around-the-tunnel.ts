@@ -1,90 +1,127 @@
-/** Table = off: traffic for a node that leaves in clear by the default route. */
+/** Reports `Table = off` when traffic for a node then bypasses the tunnel and takes the default route unencrypted. */
 
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { mayRouteOtherwise, peerFor, routeLength } from '../../model/mesh/mesh-routes.ts'
-import { hostOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds, readAddress, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { insertBelow } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
+import { hostEntity } from '../../model/entity.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { findLongestRouteLength, findPeerForAddress, mayHaveCustomRouting } from '../../model/mesh/mesh-routes.ts'
+import { knownValue } from '../../source/fact.ts'
+import { insertLinesBelow } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/leaks-around-the-tunnel',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'Cassandra address that AllowedIPs list and no route leads to',
-  why: sentences(
-    'With Table = off wg-quick makes no routes.',
-    'An address that lies outside the interface’s own network is then sent by the default route,',
-    'past the tunnel and unencrypted, although a peer’s AllowedIPs list it.',
+  versions: 'all',
+  title: 'Cassandra address in AllowedIPs with no route into the tunnel',
+  description: joinSentences(
+    'Reports `Table = off` when AllowedIPs lists the address of another Cassandra node,',
+    'but no route sends that address into the tunnel.',
   ),
-  remedy: 'Add a route with a hook, `PostUp = ip route add PREFIX dev %i`, or leave Table out.',
+  rationale: joinSentences(
+    'With `Table = off`, wg-quick creates no routes.',
+    'Traffic for an address outside the network of the interface then takes the default route.',
+    'It bypasses the tunnel and is not encrypted, even though the AllowedIPs of a peer lists the address.',
+  ),
+  remedy: joinSentences(
+    'Add a route with a hook, or remove `Table = off`.',
+    'An example of a hook is `PostUp = ip route add PREFIX dev %i`, where PREFIX covers the address of the other node.',
+  ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured with wireguard-tools 1.0.20210914: ip route get shows the default gateway',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          interface: {
-            Address: '10.20.9.11/32',
-            PostUp: 'ip addr add 10.20.1.11/32 dev %i',
-            Table: 'off\n#^^^^^^^^^^ 💡 warning[mesh/leaks-around-the-tunnel]: 10.20.1.12',
-          },
-        },
-        2: { peers: { 1: { AllowedIPs: '10.20.9.11/32, 10.20.1.11/32' } } },
-      },
-      true,
-    ),
-  good: () => exampleMesh(2, { 1: { interface: { Table: 'off' } } }, true),
+  invalid: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.9.11/32
+ListenPort = 51820
+MTU = 1420
+PostUp = ip addr add 10.20.1.11/32 dev %i
+Table = off
+#^^^^^^^^^^ 💡 warning[mesh/leaks-around-the-tunnel]: 10.20.1.12
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.9.11/32, 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+Table = off
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check(mesh) {
-    const dialled = mesh.hosts.flatMap(({ node, name }) => {
+    const destinations = mesh.hosts.flatMap(({ node, name }) => {
       const text = node && (knownValue(node.addresses.effectiveBroadcast) ?? knownValue(node.addresses.listen))
-      const address = text === undefined ? undefined : readAddress(text)
+      const address = text === undefined ? undefined : parseIpAddress(text)
       return address ? [{ address, name, node }] : []
     })
-    for (const end of mesh.ends) {
+    for (const iface of mesh.interfaces) {
       if (
-        knownValue(end.file.interface.table) !== 'off' ||
-        mayRouteOtherwise(end) ||
-        end.file.interface.addressesUnknown
+        knownValue(iface.file.interface.table) !== 'off' ||
+        mayHaveCustomRouting(iface) ||
+        iface.file.interface.addressesUnknown
       )
         continue
-      const setting = end.file.interface.settings.findLast(({ key }) => key === 'Table')!
-      const leaking = dialled.filter(
+      const setting = iface.file.interface.settings.findLast(({ key }) => key === 'Table')!
+      const leaking = destinations.filter(
         ({ address, node }) =>
-          node !== end.node &&
-          peerFor(end, address) !== undefined &&
-          end.host.ends.every(other => routeLength(other, address) === undefined) &&
-          !end.addresses.some(({ network }) => holds(network, address)),
+          node !== iface.node &&
+          findPeerForAddress(iface, address) !== undefined &&
+          iface.host.interfaces.every(other => findLongestRouteLength(other, address) === undefined) &&
+          !iface.addresses.some(({ network }) => prefixContains(network, address)),
       )
       const [first] = leaking
-      const addresses = leaking.map(({ address }) => showAddress(address))
+      const addresses = leaking.map(({ address }) => formatIpAddress(address))
       if (!first) continue
       yield {
-        at: setting.lineSpan,
-        message: sentences(
-          say`With \`Table = off\` nothing routes ${addresses} into the tunnel:`,
-          say`${nameOfEnd(end)} sends traffic for ${leaking} unencrypted by the default route.`,
-          'Add a route with a hook, or delete `Table`.',
+        span: setting.lineSpan,
+        message: joinSentences(
+          msg`Host ${formatInterfaceName(iface)} will send traffic for [node|nodes] ${leaking} outside the tunnel,`,
+          msg`unencrypted. With \`Table = off\`, no route sends ${addresses} into the tunnel.`,
+          'Add a route with a PostUp hook, or remove `Table = off`.',
         ),
-        about: [hostOf(end)],
+        entities: [hostEntity(iface)],
         fixes: () => [
           {
-            title: 'Route the addresses with hooks',
+            title: 'Add PostUp hooks that route the addresses',
             safe: false,
             edits: [
-              insertBelow(
+              insertLinesBelow(
                 setting.lineSpan,
                 ...leaking.map(
                   ({ address }) =>
-                    `PostUp = ip route add ${showAddress(address)}/${address.family === 4 ? 32 : 128} dev %i`,
+                    `PostUp = ip route add ${formatIpAddress(address)}/${address.family === 4 ? 32 : 128} dev %i`,
                 ),
               ),
             ],

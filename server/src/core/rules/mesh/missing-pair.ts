@@ -1,75 +1,178 @@
-/** Two nodes of one cluster and one tunnel network that do not know each other. */
+/** Reports two nodes in the same cluster and tunnel network that do not list each other as peers. */
 
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { isShared } from '../../model/mesh/mesh-ends.ts'
-import { covers, hasOpenPrefixes, knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { prefixContains } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
+import {
+  areAllPeerKeysKnown,
+  formatInterfaceName,
+  hasUnknownAllowedIps,
+  ownsOrRoutesAddress,
+} from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
 import { addBothPeers } from '../peer-edits.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
-/** A mesh whose own addresses are not those that Cassandra uses. */
-function aside(changes: Parameters<typeof exampleMesh>[1]): string {
-  return exampleMesh(3, changes, true)
-    .replace(/AllowedIPs = 10\.20\.1\.1(\d)\/32/g, 'AllowedIPs = 10.99.0.$1/32')
-    .replace(/Address = 10\.20\.1\.1(\d)\/24/g, 'Address = 10.99.0.$1/24')
-}
-
-export default rule({
+export default defineRule({
   id: 'mesh/missing-pair',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'pair of Cassandra nodes without a tunnel',
-  why: sentences(
-    'Every node of a cluster talks to every other: gossip, writes to replicas, streaming.',
-    'Two nodes whose files do not list each other, and whose addresses no third peer carries, never meet.',
+  description: joinSentences(
+    'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
+    'Both nodes must be in the same cluster and tunnel network.',
+    'The nodes are not reported if either node routes the address of the other to a third peer, such as a gateway.',
   ),
-  remedy: 'Add a [Peer] block on both sides, or let a gateway carry the address.',
+  rationale: joinSentences(
+    'Every node in a cluster connects to every other node for gossip, writes to replicas and streaming.',
+    'Two nodes cannot communicate through the mesh if they do not list each other as peers and no',
+    'gateway forwards their traffic.',
+  ),
+  remedy: 'Add a [Peer] section on both sides, or route the addresses through a gateway.',
   sources: [
     'Measured with three nodes: a peer that is not listed',
     'Cassandra: OutboundConnections, one set of connections to every peer',
   ],
-  yieldsTo: [...untilPeersMeet, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  bad: () =>
-    aside({
-      1: {
-        peers: { 3: undefined },
-        interface: { Address: '10.99.0.1/24\n#         ^^^^^^^^^^^^ 💡 warning[mesh/missing-pair]: db3' },
-      },
-      3: { peers: { 1: undefined }, interface: { Address: '10.99.0.3/24' } },
-    }),
-  good: () => aside({}),
+  supersededBy: [...supersededByUnmatchedPeer, { rule: 'reach/missing-path', sharing: 'tunnel' }],
+  // In this example the mesh has its own addresses, which Cassandra does not use.
+  invalid: `
+#- cluster: 1x3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+#         ^^^^^^^^^^^^ 💡 warning[mesh/missing-pair]: db3
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.99.0.3/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.99.0.3/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.99.0.3/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.99.0.3/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.99.0.3/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check(mesh) {
-    const ends = mesh.ends.filter(
-      end =>
-        end.node?.counted && knowsAllItsPeers(end) && !hasOpenPrefixes([end]) && !end.file.interface.addressesUnknown,
+    const interfaces = mesh.interfaces.filter(
+      iface =>
+        iface.node?.counted &&
+        areAllPeerKeysKnown(iface) &&
+        !hasUnknownAllowedIps([iface]) &&
+        !iface.file.interface.addressesUnknown,
     )
-    const linked = new Map<MeshEnd, Set<MeshEnd>>(
-      ends.map(end => [end, new Set(end.peers.flatMap(peer => peer.to ?? []))]),
+    const remotesByInterface = new Map<MeshInterface, Set<MeshInterface>>(
+      interfaces.map(iface => [iface, new Set(iface.peers.flatMap(peer => peer.remote ?? []))]),
     )
-    for (const [index, end] of ends.entries()) {
-      const missing = ends.slice(index + 1).filter(other => isMissing(end, other, linked))
+    for (const [index, iface] of interfaces.entries()) {
+      const missing = interfaces.slice(index + 1).filter(other => isTunnelMissing(iface, other, remotesByInterface))
       if (missing.length === 0) continue
       yield {
-        at: end.addresses[0]?.span ?? end.span,
-        message: sentences(
-          say`Node ${nameOfEnd(end)} has no tunnel to ${missing.map(nameOfEnd)},`,
-          'and no other peer carries the traffic.',
+        span: iface.addresses[0]?.span ?? iface.span,
+        message: joinSentences(
+          msg`Node ${formatInterfaceName(iface)} has no tunnel to [node|nodes] ${missing.map(formatInterfaceName)},`,
+          'and no other peer forwards the traffic.',
           'Add a [Peer] section on both sides.',
         ),
-        see: missing
-          .slice(0, 20)
-          .map(other => ({ at: other.span, message: say`no [Peer] section for ${nameOfEnd(end)} here either` })),
-        about: [hostOf(end)],
-        concerns: missing.length > 50 ? [] : missing.flatMap(other => [tunnelOfEnds(end, other), hostOf(other)]),
+        related: missing.slice(0, 20).map(other => ({
+          span: other.span,
+          message: msg`this file has no [Peer] section for node ${formatInterfaceName(iface)}`,
+        })),
+        entities: [hostEntity(iface)],
+        relatedEntities:
+          missing.length > 50 ? [] : missing.flatMap(other => [interfaceTunnelEntity(iface, other), hostEntity(other)]),
         fixes: () => {
-          const edits = missing.slice(0, 20).flatMap(other => addBothPeers(mesh, end, other))
+          const edits = missing.slice(0, 20).flatMap(other => addBothPeers(mesh, iface, other))
           return edits.length > 0 ? [{ title: 'Add [Peer] sections on both sides', safe: false, edits }] : []
         },
       }
@@ -77,18 +180,22 @@ export default rule({
   },
 })
 
-function isMissing(a: MeshEnd, b: MeshEnd, linked: ReadonlyMap<MeshEnd, ReadonlySet<MeshEnd>>): boolean {
-  if (a.node === b.node || linked.get(a)!.has(b) || linked.get(b)!.has(a)) return false
-  const [name, other] = [knownValue(a.node!.clusterName), knownValue(b.node!.clusterName)]
-  if (name === undefined || name !== other) return false
-  const share = a.addresses.some(
-    own =>
-      isShared(own.network) &&
-      b.addresses.some(theirs => isShared(theirs.network) && holds(own.network, theirs.address)),
+function isTunnelMissing(
+  a: MeshInterface,
+  b: MeshInterface,
+  remotesByInterface: ReadonlyMap<MeshInterface, ReadonlySet<MeshInterface>>,
+): boolean {
+  if (a.node === b.node || remotesByInterface.get(a)!.has(b) || remotesByInterface.get(b)!.has(a)) return false
+  const [clusterName, otherClusterName] = [knownValue(a.node!.clusterName), knownValue(b.node!.clusterName)]
+  if (clusterName === undefined || clusterName !== otherClusterName) return false
+  const shareNetwork = a.addresses.some(
+    local =>
+      isShareableSubnet(local.network) &&
+      b.addresses.some(remote => isShareableSubnet(remote.network) && prefixContains(local.network, remote.address)),
   )
   return (
-    share &&
-    !b.addresses.some(({ address }) => covers(a.node ? a.host.ends : [a], address)) &&
-    !a.addresses.some(({ address }) => covers(b.host.ends, address))
+    shareNetwork &&
+    !b.addresses.some(({ address }) => ownsOrRoutesAddress(a.node ? a.host.interfaces : [a], address)) &&
+    !a.addresses.some(({ address }) => ownsOrRoutesAddress(b.host.interfaces, address))
   )
 }

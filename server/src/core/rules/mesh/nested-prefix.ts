@@ -1,97 +1,120 @@
-/** A peer's prefix inside a wider one of another peer. */
+/** Reports an AllowedIPs prefix that lies inside a wider prefix of another peer. */
 
-import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd, sameAddress } from '../../model/mesh/mesh-facts.ts'
-import { peerOf, prefixIn } from '../../model/thing.ts'
-import { holds, type IpPrefix, PrefixTable, showPrefix, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPrefixesHaveOnePeer } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpPrefix, getAddressWidth, type IpPrefix, PrefixTable, prefixContains } from '../../ip/ip-network.ts'
+import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-queries.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { supersededByPrefixConflict } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/nested-prefix',
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard prefix inside another peer’s wider one',
-  why: sentences(
-    'The longest prefix wins, in both directions: the narrower network goes to its own peer only,',
-    'and packets from it that come through the peer with the wider prefix are dropped.',
-    'That is fine as long as nobody counts on the wider peer as a second way.',
+  versions: 'all',
+  title: 'WireGuard prefix inside a wider prefix of another peer',
+  description: joinSentences(
+    'Reports an AllowedIPs prefix that lies inside a wider prefix of another peer.',
+    'A prefix is not reported if it is only the address of the peer that it is listed for.',
+    'A default route does not count as a wider prefix.',
   ),
-  remedy: 'Nothing, if it is meant so; else give each peer prefixes that do not overlap.',
+  rationale: joinSentences(
+    'The longest matching prefix wins in both directions.',
+    'Traffic for the narrower prefix goes only to the peer with the narrower prefix.',
+    'Packets from the narrower prefix are dropped if they arrive through the peer with the wider prefix.',
+    'The overlap is harmless unless you rely on the peer with the wider prefix for failover.',
+  ),
+  remedy: 'No change is needed if the overlap is intended. Otherwise, give the peers prefixes that do not overlap.',
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: /24 on one peer and /32 on another',
   ],
-  yieldsTo: untilPrefixesHaveOnePeer,
-  bad: () =>
-    exampleMesh(3, {
-      1: {
-        peers: {
-          2: { AllowedIPs: '10.20.1.12/32, 10.30.0.0/16' },
-          3: {
-            AllowedIPs:
-              '10.20.1.13/32, 10.30.5.0/24\n#                           ^^^^^^^^^^^^ info[mesh/nested-prefix]: 10.30.0.0/16',
-          },
-        },
-      },
-    }),
-  good: () => exampleMesh(3),
+  supersededBy: supersededByPrefixConflict,
+  invalid: `
+#- mesh: 3
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/16
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32, 10.30.5.0/24
+#                           ^^^^^^^^^^^^ info[mesh/nested-prefix]: 10.30.0.0/16
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  valid: '#- mesh: 3',
   *check(mesh) {
-    for (const end of mesh.ends) yield* nestedIn(end)
+    for (const iface of mesh.interfaces) yield* checkInterface(iface)
   },
 })
 
 type PeerPrefix = MeshPeer['prefixes'][number]
-interface Carried {
+interface PeerRoute {
   readonly peer: MeshPeer
-  readonly carried: PeerPrefix
+  readonly allowed: PeerPrefix
 }
 
-function* nestedIn(end: MeshEnd): Generator<Report> {
-  const all = end.peers.flatMap(peer => peer.prefixes.map(carried => ({ peer, carried })))
-  const lengths = [...new Set(all.map(({ carried }) => carried.prefix.length))].sort((a, b) => b - a)
+function* checkInterface(iface: MeshInterface): Generator<Violation> {
+  const routes = iface.peers.flatMap(peer => peer.prefixes.map(allowed => ({ peer, allowed })))
+  const lengths = [...new Set(routes.map(({ allowed }) => allowed.prefix.length))].sort((a, b) => b - a)
   if (lengths.length < 2) return
-  const byLength = new Map(lengths.map(length => [length, new PrefixTable<Carried>()]))
-  for (const one of all) {
-    const { prefix, lost } = one.carried
-    if (!lost && prefix.length > 0) byLength.get(prefix.length)!.add(prefix, one)
+  const tablesByLength = new Map(lengths.map(length => [length, new PrefixTable<PeerRoute>()]))
+  for (const route of routes) {
+    const { prefix, isOverridden } = route.allowed
+    if (!isOverridden && prefix.length > 0) tablesByLength.get(prefix.length)!.add(prefix, route)
   }
-  for (const { peer, carried } of all) {
-    if (carried.lost || isItsOwn(peer, carried.prefix)) continue
+  for (const { peer, allowed } of routes) {
+    if (allowed.isOverridden || isPeerHostAddress(peer, allowed.prefix)) continue
     const wider = lengths
-      .filter(length => length < carried.prefix.length)
-      .map(length => byLength.get(length)!.find(carried.prefix))
-      .find(found => found !== undefined)
-    if (wider && wider.peer !== peer && holds(wider.carried.prefix, carried.prefix))
-      yield nested({ peer, carried }, wider)
+      .filter(length => length < allowed.prefix.length)
+      .map(length => tablesByLength.get(length)!.find(allowed.prefix))
+      .find(match => match !== undefined)
+    if (wider && wider.peer !== peer && prefixContains(wider.allowed.prefix, allowed.prefix))
+      yield createViolation({ peer, allowed }, wider)
   }
 }
 
-function nested({ peer, carried }: Carried, wider: Carried): Report {
-  const [inner, outer] = [showPrefix(carried.prefix), showPrefix(wider.carried.prefix)]
-  const [mine, theirs] = [nameOf(peer), nameOf(wider.peer)]
+function createViolation({ peer, allowed }: PeerRoute, wider: PeerRoute): Violation {
+  const [inner, outer] = [formatIpPrefix(allowed.prefix), formatIpPrefix(wider.allowed.prefix)]
+  const [innerPeer, outerPeer] = [formatPeerName(peer), formatPeerName(wider.peer)]
   return {
-    at: carried.written.span,
-    message: sentences(
-      say`${inner} (${mine}) is part of ${outer} (${theirs}). Its traffic goes to ${mine} only:`,
-      say`while ${mine} is down, ${theirs} does not take over. Fine if that is meant.`,
+    span: allowed.entry.span,
+    message: joinSentences(
+      msg`Prefix ${inner} of ${innerPeer} lies inside prefix ${outer} of ${outerPeer}.`,
+      msg`Traffic for ${inner} goes only to ${innerPeer}, and will not fail over to`,
+      msg`${outerPeer} if ${innerPeer} is down.`,
+      'No change is needed if this is intended.',
     ),
-    see: [{ at: wider.carried.written.span, message: 'the wider prefix' }],
-    about: [prefixIn(peer.end.file, inner)],
-    concerns: [peerOf(peer.end.file, peer.peer)],
+    related: [{ span: wider.allowed.entry.span, message: 'the wider prefix' }],
+    entities: [ipPrefixEntity(peer.iface.file, inner)],
+    relatedEntities: [peerEntity(peer.iface.file, peer.section)],
   }
 }
 
-/** The one address of the peer's own host; of a peer without a file, any single address. */
-function isItsOwn({ to }: MeshPeer, prefix: IpPrefix): boolean {
-  if (prefix.length !== widthOf(prefix.family)) return false
-  return !to || to.host.ends.some(end => end.addresses.some(own => sameAddress(own.address, prefix)))
+/**
+ * Checks whether a prefix is a single address of the peer's own host. For a peer without a file, any single address
+ * counts.
+ */
+function isPeerHostAddress({ remote }: MeshPeer, prefix: IpPrefix): boolean {
+  if (prefix.length !== getAddressWidth(prefix.family)) return false
+  return (
+    !remote ||
+    remote.host.interfaces.some(iface => iface.addresses.some(assigned => isSameAddress(assigned.address, prefix)))
+  )
 }
 
-function nameOf(peer: MeshPeer): string {
-  return peer.to ? nameOfEnd(peer.to) : (peer.peer.name ?? 'another peer')
+function formatPeerName(peer: MeshPeer): string {
+  return peer.remote ? formatInterfaceName(peer.remote) : (peer.section.name ?? 'another peer')
 }

@@ -1,91 +1,138 @@
-/** One side alone can call, and it stays silent until it has something to say. */
+/**
+ * Reports a tunnel that only one side can initiate, if that side sends no keepalives.
+ *
+ * After a restart, the side without an Endpoint must wait until the initiator has traffic to send.
+ */
 
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { insertBelow, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
+import { insertLinesBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/passive-side-cut-off',
   scope: 'mesh',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard side that can only wait',
-  why: sentences(
-    'A host without an Endpoint for its peer knows where the peer is only after the peer has sent something.',
-    'After a restart it cannot reach the peer until then, unless the peer keeps the tunnel alive.',
+  versions: 'all',
+  title: 'WireGuard tunnel with an Endpoint on one side and no keepalive',
+  description: 'Reports a tunnel where only one side has an Endpoint, and that side sends no keepalives.',
+  rationale: joinSentences(
+    "A host with no Endpoint for a peer learns the peer's address only from incoming packets.",
+    'After the host restarts, it cannot reach the peer until the peer sends a packet.',
+    'A keepalive from the peer ends the wait.',
   ),
-  remedy: 'Write PersistentKeepalive = 25 on the side that has the Endpoint, or an Endpoint on both.',
-  sources: ['Measured with two nodes: Endpoint on one side only, 0 of 3 packets; with keepalive a restart costs 0.0 s'],
-  yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: {
-              Endpoint: '192.0.2.2:51820\n#          ^^^^^^^^^^^^^^^ 💡 warning[mesh/passive-side-cut-off]: db2',
-              PersistentKeepalive: undefined,
-            },
-          },
-        },
-        2: { peers: { 1: { Endpoint: undefined } } },
-      },
-      true,
-    ),
-  alsoBad: () => [
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            Endpoint: '192.0.2.2:51820\n#          ^^^^^^^^^^^^^^^ 💡 info[mesh/passive-side-cut-off]: db2',
-            PersistentKeepalive: undefined,
-          },
-        },
-      },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    }),
+  remedy: 'Set `PersistentKeepalive = 25` on the side that has the Endpoint, or set an Endpoint on both sides.',
+  sources: [
+    'Measured with two nodes: with one Endpoint, 0 of 3 packets arrive; with a keepalive, a restart costs 0.0 s',
   ],
-  good: () => exampleMesh(2, { 2: { peers: { 1: { Endpoint: undefined } } } }),
+  supersededBy: supersededByUnmatchedPeer,
+  invalid: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+#          ^^^^^^^^^^^^^^^ 💡 warning[mesh/passive-side-cut-off]: db2
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+#          ^^^^^^^^^^^^^^^ 💡 info[mesh/passive-side-cut-off]: db2
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
+  ],
+  valid: `
+#- mesh: 2
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     for (const tunnel of mesh.tunnels) {
-      const caller = onlyCaller(tunnel)
-      if (!caller || !isSilent(caller) || caller.end.file.linesMayBeElsewhere) continue
-      const waiting = caller.back!
-      const [name, other] = [nameOfEnd(caller.end), nameOfEnd(waiting.end)]
+      const initiator = findSoleInitiator(tunnel)
+      if (!initiator || !hasNoKeepalive(initiator) || initiator.iface.file.linesMayBeElsewhere) continue
+      const passive = initiator.reverse!
+      const [initiatorName, passiveName] = [formatInterfaceName(initiator.iface), formatInterfaceName(passive.iface)]
       yield {
-        at: caller.endpoint!.span,
-        effect: caller.end.node || waiting.end.node ? 'breaks-later' : 'informs',
-        message: sentences(
-          say`${other} has no Endpoint for ${name}: once restarted, it waits until ${name} sends something.`,
-          'Write PersistentKeepalive = 25 here.',
+        span: initiator.endpoint!.span,
+        effect: initiator.iface.node || passive.iface.node ? 'breaks-later' : 'informs',
+        message: joinSentences(
+          msg`Host ${passiveName} has no Endpoint for host ${initiatorName}.`,
+          msg`After ${passiveName} restarts, it cannot reach ${initiatorName} until ${initiatorName} sends a packet.`,
+          msg`To make ${initiatorName} send packets regularly, set ${code('PersistentKeepalive = 25')} in its [Peer] section for ${passiveName}.`,
         ),
-        see: [{ at: waiting.peer.header, message: say`no Endpoint for ${name} here` }],
-        about: [tunnelOfEnds(caller.end, waiting.end)],
-        fixes: () => [withKeepalive(caller)],
+        related: [{ span: passive.section.header, message: msg`no Endpoint for host ${initiatorName} here` }],
+        entities: [interfaceTunnelEntity(initiator.iface, passive.iface)],
+        fixes: () => [createKeepaliveFix(initiator)],
       }
     }
   },
 })
 
-function onlyCaller({ a, b }: MeshTunnel): MeshPeer | undefined {
-  if (a.endpoint && b.peer.endpoint.kind === 'absent') return a
-  return b.endpoint && a.peer.endpoint.kind === 'absent' ? b : undefined
+function findSoleInitiator({ a, b }: MeshTunnel): MeshPeer | undefined {
+  if (a.endpoint && b.section.endpoint.kind === 'absent') return a
+  return b.endpoint && a.section.endpoint.kind === 'absent' ? b : undefined
 }
 
-function isSilent({ peer }: MeshPeer): boolean {
-  return peer.keepalive.kind === 'absent' || knownValue(peer.keepalive) === 0
+function hasNoKeepalive({ section }: MeshPeer): boolean {
+  return section.keepalive.kind === 'absent' || knownValue(section.keepalive) === 0
 }
 
-function withKeepalive({ peer, endpoint }: MeshPeer): Fix {
-  const setting = peer.settings.findLast(({ key }) => key === 'PersistentKeepalive')
-  const edit = setting ? replace(setting.valueSpan, '25') : insertBelow(endpoint!.span, 'PersistentKeepalive = 25')
-  return { title: 'Write PersistentKeepalive = 25', safe: false, edits: [edit] }
+function createKeepaliveFix({ section, endpoint }: MeshPeer): Fix {
+  const setting = section.settings.findLast(({ key }) => key === 'PersistentKeepalive')
+  const edit = setting
+    ? replaceSpan(setting.valueSpan, '25')
+    : insertLinesBelow(endpoint!.span, 'PersistentKeepalive = 25')
+  return { title: 'Set PersistentKeepalive to 25', safe: false, edits: [edit] }
 }

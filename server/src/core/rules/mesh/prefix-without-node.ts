@@ -1,74 +1,105 @@
-/** Prefixes that open the mesh to more than Cassandra. */
+/** Reports an AllowedIPs prefix that contains no node of the mesh and so opens the mesh to other machines. */
 
-import { addressKeysOf, nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, prefixIn } from '../../model/thing.ts'
-import { holds, prefixKey, readAddress, showPrefix, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import {
+  formatIpPrefix,
+  getAddressWidth,
+  getIpPrefixMapKey,
+  parseIpAddress,
+  prefixContains,
+} from '../../ip/ip-network.ts'
+import { hostEntity, ipPrefixEntity } from '../../model/entity.ts'
+import { findUncoveredAddresses, formatInterfaceName, getMeshAddressKeys } from '../../model/mesh/mesh-queries.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/prefix-without-node',
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'WireGuard prefix in which no node lives',
-  why: sentences(
-    'What AllowedIPs list is routed into the tunnel and accepted from the peer.',
-    'A prefix without a node of this mesh opens it to other machines, or is left over from one that is gone.',
+  versions: 'all',
+  title: 'WireGuard prefix that contains no node',
+  description: joinSentences(
+    'Reports an AllowedIPs prefix that contains no node or host of the mesh.',
+    'Only the WireGuard files of Cassandra nodes are checked.',
   ),
-  remedy: 'Take the prefix away, or declare what lives there.',
+  rationale: joinSentences(
+    'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
+    'A prefix that contains no node of the mesh either opens the mesh to other machines or is left',
+    'over from a removed node.',
+  ),
+  remedy: joinSentences(
+    'Remove the prefix from AllowedIPs.',
+    'Or, if the prefix contains hosts, add their configuration files to the directory that Foretell checks.',
+  ),
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
     'digitalis.io: Meshing with Cassandra, advertise only the Cassandra subnets',
   ],
-  bad: () =>
-    exampleMesh(
-      3,
-      {
-        1: {
-          peers: {
-            2: {
-              AllowedIPs:
-                '10.20.1.12/32, 10.99.0.0/24\n#                           ^^^^^^^^^^^^ info[mesh/prefix-without-node]: 10.99.0.0/24',
-            },
-          },
-        },
-      },
-      true,
-    ),
-  good: () => exampleMesh(3, {}, true),
+  invalid: `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.99.0.0/24
+#                           ^^^^^^^^^^^^ info[mesh/prefix-without-node]: 10.99.0.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x3
+#- mesh: 3
+`,
   *check(mesh) {
-    const nodes = mesh.ends.filter(end => end.node)
+    const nodeInterfaces = mesh.interfaces.filter(iface => iface.node)
     if (
-      nodes.length < 2 ||
-      nodes.some(
-        end =>
-          end.file.linesMayBeElsewhere ||
-          end.file.interface.addressesUnknown ||
-          end.peers.some(peer => !peer.to || peer.peer.allowedIpsUnknown),
+      nodeInterfaces.length < 2 ||
+      nodeInterfaces.some(
+        iface =>
+          iface.file.linesMayBeElsewhere ||
+          iface.file.interface.addressesUnknown ||
+          iface.peers.some(peer => !peer.remote || peer.section.allowedIpsUnknown),
       )
     )
       return
-    const cassandra = nodes.flatMap(({ node }) => node!.knownAs.flatMap(text => readAddress(text) ?? []))
-    const addresses = [...mesh.ends.flatMap(end => end.addresses.map(({ address }) => address)), ...cassandra]
-    const keys = addressKeysOf(mesh)
-    for (const end of nodes)
-      for (const peer of end.peers) {
-        // A block with the wrong address is another rule's matter.
-        if (uncoveredAddresses(peer).length > 0) continue
-        for (const { prefix, written } of peer.prefixes) {
-          if (prefix.length === widthOf(prefix.family) && keys.has(prefixKey(prefix))) continue
-          if (addresses.some(address => holds(prefix, address))) continue
+    const nodeAddresses = nodeInterfaces.flatMap(({ node }) =>
+      node!.knownAddresses.flatMap(text => parseIpAddress(text) ?? []),
+    )
+    const addresses = [
+      ...mesh.interfaces.flatMap(iface => iface.addresses.map(({ address }) => address)),
+      ...nodeAddresses,
+    ]
+    const addressKeys = getMeshAddressKeys(mesh)
+    for (const iface of nodeInterfaces)
+      for (const peer of iface.peers) {
+        // A [Peer] section with the wrong address is reported by mesh/address-not-allowed.
+        if (findUncoveredAddresses(peer).length > 0) continue
+        for (const { prefix, entry } of peer.prefixes) {
+          if (prefix.length === getAddressWidth(prefix.family) && addressKeys.has(getIpPrefixMapKey(prefix))) continue
+          if (addresses.some(address => prefixContains(prefix, address))) continue
           yield {
-            at: written.span,
-            message: sentences(
-              say`No node of this mesh is in ${showPrefix(prefix)}: through it other machines reach ${nameOfEnd(end)}.`,
-              'Delete it if nothing needs it.',
+            span: entry.span,
+            message: joinSentences(
+              msg`Prefix ${formatIpPrefix(prefix)} contains no node of this mesh.`,
+              msg`Machines outside the mesh that have an address in this prefix`,
+              msg`can reach node ${formatInterfaceName(iface)}.`,
+              'Remove the prefix from AllowedIPs if it is not needed.',
             ),
-            about: [prefixIn(end.file, showPrefix(prefix))],
-            concerns: [hostOf(end)],
+            entities: [ipPrefixEntity(iface.file, formatIpPrefix(prefix))],
+            relatedEntities: [hostEntity(iface)],
           }
         }
       }

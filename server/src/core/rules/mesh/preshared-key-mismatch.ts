@@ -1,78 +1,105 @@
-/** Preshared keys that differ, or stand on one side only. */
+/** Reports a tunnel whose preshared keys differ, or that has a preshared key on one side only. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { presharedKeysAgree } from '../../model/mesh/wireguard-keys.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
-import { unlessLikely } from './likely-words.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { doPresharedKeysMatch } from '../../model/mesh/wireguard-keys.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
+import { downgradeIfPeerUncertain } from './uncertain-match-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/preshared-key-mismatch',
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard preshared keys that differ',
-  why: sentences(
-    'A preshared key is mixed into the handshake on both sides.',
-    'With it on one side only, or with two different ones, no handshake completes and neither side says why.',
+  versions: 'all',
+  title: 'mismatched WireGuard preshared keys',
+  description:
+    'Reports a tunnel that has different preshared keys on its two sides, or a preshared key on only one side.',
+  rationale: joinSentences(
+    'Both sides mix the preshared key into the handshake.',
+    'If the keys differ, or only one side has a key, the handshake never completes. Neither side reports the reason.',
   ),
-  remedy: 'Write the same PresharedKey on both sides, or none.',
+  remedy: 'Set the same PresharedKey on both sides, or remove it from both.',
+  errorMessages: ['Received invalid response message'],
   sources: [
-    'Measured with two nodes: a preshared key on one side, "Received invalid response message" in the debug log alone',
+    'Measured with two nodes: a preshared key on one side, "Received invalid response message" only in the debug log',
   ],
-  yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            PresharedKey: [
-              exampleKeys[3].private,
-              `#              ${'^'.repeat(44)} error[mesh/preshared-key-mismatch]: db2`,
-            ].join('\n'),
-          },
-        },
-      },
-    }),
-  alsoBad: () => [
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: {
-              PresharedKey: `${exampleKeys[3].private}
-#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/preshared-key-mismatch]: addresses say`,
-            },
-          },
-        },
-        2: { interface: { PrivateKey: undefined, PostUp: setKey } },
-      },
-      true,
-    ),
+  supersededBy: supersededByUnmatchedPeer,
+  invalid: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+PresharedKey = foretellExampleKeyOfDb4///////////////////A=
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/preshared-key-mismatch]: db2
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+PresharedKey = foretellExampleKeyOfDb4///////////////////A=
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/preshared-key-mismatch]: matched by address
+#- dc1/db2/wg0.conf
+[Interface]
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(2),
+  valid: '#- mesh: 2',
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
-      if (mayBeElsewhere(a) || mayBeElsewhere(b) || presharedKeysAgree(a.peer, b.peer) !== false) continue
-      const [odd, other] = placeOfKey(b) ? [b, a] : [a, b]
-      const [here, there] = [nameOfEnd(odd.end), nameOfEnd(other.end)]
-      yield unlessLikely(
+      if (mayBeSetElsewhere(a) || mayBeSetElsewhere(b) || doPresharedKeysMatch(a.section, b.section) !== false) continue
+      const [offender, other] = findPresharedKeySpan(b) ? [b, a] : [a, b]
+      const [localName, remoteName] = [formatInterfaceName(offender.iface), formatInterfaceName(other.iface)]
+      yield downgradeIfPeerUncertain(
         {
-          at: placeOfKey(odd) ?? odd.peer.header,
-          message: sentences(
-            say`The tunnel between ${here} and ${there} never comes up:`,
-            placeOfKey(other) ? 'their preshared keys differ.' : say`only ${here} has a PresharedKey for it.`,
-            'Write the same on both sides.',
+          span: findPresharedKeySpan(offender) ?? offender.section.header,
+          message: joinSentences(
+            msg`The tunnel between hosts ${localName} and ${remoteName} will never come up`,
+            findPresharedKeySpan(other)
+              ? 'because their preshared keys differ.'
+              : msg`because only ${localName} has a PresharedKey for it.`,
+            'Set the same PresharedKey on both sides.',
           ),
-          see: [{ at: placeOfKey(other) ?? other.peer.header, message: say`the block of ${there}` }],
-          about: [tunnelOfEnds(a.end, b.end)],
+          related: [
+            {
+              span: findPresharedKeySpan(other) ?? other.section.header,
+              message: msg`the [Peer] section on host ${remoteName}`,
+            },
+          ],
+          entities: [interfaceTunnelEntity(a.iface, b.iface)],
         },
         a,
         b,
@@ -81,11 +108,11 @@ export default rule({
   },
 })
 
-function mayBeElsewhere({ end }: MeshPeer): boolean {
-  const { linesMayBeElsewhere, interface: own } = end.file
-  return linesMayBeElsewhere || own.hooks.some(({ wholeCommand }) => /\bpreshared-key\b/.test(wholeCommand))
+function mayBeSetElsewhere({ iface }: MeshPeer): boolean {
+  const { linesMayBeElsewhere, interface: interfaceSection } = iface.file
+  return linesMayBeElsewhere || interfaceSection.hooks.some(({ fullCommand }) => /\bpreshared-key\b/.test(fullCommand))
 }
 
-function placeOfKey({ peer: { presharedKey } }: MeshPeer): Span | undefined {
-  return presharedKey.kind === 'known' && !presharedKey.value.zero ? presharedKey.value.span : undefined
+function findPresharedKeySpan({ section: { presharedKey } }: MeshPeer): Span | undefined {
+  return presharedKey.kind === 'known' && !presharedKey.value.isZero ? presharedKey.value.span : undefined
 }

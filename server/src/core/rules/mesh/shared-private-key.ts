@@ -1,65 +1,89 @@
-/** Two hosts with one private key. */
+/** Reports two hosts that have the same WireGuard private key. */
 
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleKeys, exampleMesh } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/shared-private-key',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard private key on two hosts',
-  why: sentences(
-    'Peers know a host by its key. With one key on two hosts they send to whichever of the two spoke last:',
-    'each takes the tunnel away from the other.',
+  versions: 'all',
+  title: 'same WireGuard private key on two hosts',
+  description: 'Reports two different hosts that have the same PrivateKey.',
+  rationale: joinSentences(
+    'Peers identify a host by its key.',
+    'If two hosts share a key, each peer sends to whichever host contacted it last.',
+    'The two hosts then keep taking the tunnel from each other.',
   ),
-  remedy: 'Make a new key for one of the two and tell its peers.',
+  remedy: 'Generate a new key for one of the two hosts, and update its PublicKey on all of its peers.',
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
-  yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(2, {
-      2: {
-        interface: {
-          PrivateKey: `${exampleKeys[0].private}\n#            ${'^'.repeat(44)} error[mesh/shared-private-key]: db1`,
-        },
-        peers: { 1: { PublicKey: exampleKeys[2].public } },
-      },
-      1: { peers: { 2: { PublicKey: exampleKeys[2].public } } },
-    }),
-  good: () => exampleMesh(2),
+  supersededBy: supersededByUnmatchedPeer,
+  invalid: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/shared-private-key]: db1
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const ends of mesh.endsByKey.values()) {
-      const [first, ...rest] = ends
-      for (const end of rest) {
-        if (end.host === first!.host || !differ(first!, end)) continue
-        const [here, there] = [nameOfEnd(end), nameOfEnd(first!)]
+    for (const interfaces of mesh.interfacesByKey.values()) {
+      const [first, ...rest] = interfaces
+      for (const iface of rest) {
+        if (iface.host === first!.host || !areDifferentHosts(first!, iface)) continue
+        const [localName, firstName] = [formatInterfaceName(iface), formatInterfaceName(first!)]
         yield {
-          at: placeOf(end.file.interface.privateKey) ?? end.span,
-          message: sentences(
-            say`${here} has the PrivateKey of ${there}: the other hosts send to whichever of the two spoke last.`,
-            say`Make a new key for ${here}.`,
+          span: findFactSpan(iface.file.interface.privateKey) ?? iface.span,
+          message: joinSentences(
+            msg`Host ${localName} has the same PrivateKey as host ${firstName}.`,
+            'Each peer will send the traffic for both hosts to whichever host contacted it last.',
+            msg`Generate a new key for ${localName}.`,
           ),
-          see: [{ at: placeOf(first!.file.interface.privateKey) ?? first!.span, message: 'the same key' }],
-          about: [tunnelOfEnds(first!, end)],
-          concerns: [hostOf(end)],
+          related: [
+            { span: findFactSpan(first!.file.interface.privateKey) ?? first!.span, message: 'the same private key' },
+          ],
+          entities: [interfaceTunnelEntity(first!, iface)],
+          relatedEntities: [hostEntity(iface)],
         }
       }
     }
   },
 })
 
-/** Two files with one key and one address are copies of one host’s file. */
-function differ(a: MeshEnd, b: MeshEnd): boolean {
+/**
+ * Checks whether two interfaces with the same key belong to different hosts. Files that also share an address are
+ * copies of one host's file.
+ */
+function areDifferentHosts(a: MeshInterface, b: MeshInterface): boolean {
   if (a.node && b.node) return a.node !== b.node
-  const shown = (end: MeshEnd) => end.addresses.map(({ address }) => showAddress(address)).sort()
-  const [mine, theirs] = [shown(a), shown(b)]
-  return mine.length > 0 && theirs.length > 0 && !mine.some(address => theirs.includes(address))
+  const listAddresses = (iface: MeshInterface) => iface.addresses.map(({ address }) => formatIpAddress(address)).sort()
+  const [addressesA, addressesB] = [listAddresses(a), listAddresses(b)]
+  return addressesA.length > 0 && addressesB.length > 0 && !addressesA.some(address => addressesB.includes(address))
 }

@@ -1,108 +1,155 @@
-/** Keepalives that are too rare for address translation, or missing between database nodes. */
+/** Reports a keepalive interval that is too long for NAT, and missing keepalives between Cassandra nodes. */
 
-import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { insertBelow, replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
+import { insertLinesBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/slow-keepalive',
   scope: 'mesh',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard keepalive above 25 seconds',
-  why: sentences(
-    'A router that translates addresses forgets an idle UDP connection after 30 s,',
-    'or after 120 s if packets have gone both ways for a while (Linux).',
-    'A peer without an Endpoint for this host then reaches it no more until this side sends something.',
-    'Between database nodes a keepalive also makes a restarted node call at once: without it peers wait up to 16 s.',
+  versions: 'all',
+  title: 'missing or slow WireGuard keepalive',
+  description: joinSentences(
+    'Reports a PersistentKeepalive above 25 seconds if the other side of the tunnel has no Endpoint for the sender.',
+    'Also reports a missing keepalive between two Cassandra nodes.',
   ),
-  remedy: 'Write PersistentKeepalive = 25.',
+  rationale: joinSentences(
+    'A Linux NAT router forgets an idle UDP connection after 30 s.',
+    'If packets have gone both ways for a while, the limit is 120 s.',
+    'After that, a peer that has no Endpoint for a host must wait until that host sends a packet.',
+    'A keepalive also makes a restarted Cassandra node reconnect immediately.',
+    'Without a keepalive, the other nodes wait up to 16 s for the tunnel.',
+  ),
+  remedy: 'Set `PersistentKeepalive = 25`.',
   sources: [
     'Linux: nf_conntrack_udp_timeout, 30 s, and nf_conntrack_udp_timeout_stream, 120 s',
-    'Measured with two nodes behind address translation: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
+    'Measured with two nodes behind NAT: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
     'Measured with two nodes: a restart costs 16.1 s without keepalive, 0.0 s with it',
   ],
-  yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: { 2: { PersistentKeepalive: '60\n#                     ^^ 💡 warning[mesh/slow-keepalive]: 30 s' } },
-      },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    }),
-  alsoBad: () => [
-    exampleMesh(2, { 1: { peers: { 2: { PersistentKeepalive: undefined } } } }, true).replace(
-      '[Peer]\n',
-      '[Peer]\n#^^^^^ 💡 hint[mesh/slow-keepalive]: 16 s\n',
-    ),
+  supersededBy: [...supersededByUnmatchedPeer, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
+  invalid: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 60
+#                     ^^ 💡 warning[mesh/slow-keepalive]: 30 s
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+#^^^^^ 💡 hint[mesh/slow-keepalive]: 16 s
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+`,
   ],
-  good: () => exampleMesh(2),
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const end of mesh.ends) {
-      for (const peer of end.peers) {
-        const report = tooRare(peer)
-        if (report) yield report
+    for (const iface of mesh.interfaces) {
+      for (const peer of iface.peers) {
+        const violation = checkInterval(peer)
+        if (violation) yield violation
       }
-      const silent = end.file.linesMayBeElsewhere ? [] : end.peers.filter(keepsSilent)
-      if (silent.length > 0) yield withoutKeepalive(end, silent)
+      const silentPeers = iface.file.linesMayBeElsewhere ? [] : iface.peers.filter(lacksKeepalive)
+      if (silentPeers.length > 0) yield reportMissingKeepalives(iface, silentPeers)
     }
   },
 })
 
-const settingOf = ({ peer }: MeshPeer) => peer.settings.findLast(({ key }) => key === 'PersistentKeepalive')
+const findKeepaliveSetting = ({ section }: MeshPeer) =>
+  section.settings.findLast(({ key }) => key === 'PersistentKeepalive')
 
-function tooRare(peer: MeshPeer): Report | undefined {
-  const { to, end, back } = peer
-  const interval = knownValue(peer.peer.keepalive)
-  const setting = settingOf(peer)
-  if (!to || !setting || interval === undefined || interval <= 25 || back?.peer.endpoint.kind !== 'absent')
+function checkInterval(peer: MeshPeer): Violation | undefined {
+  const { remote, iface, reverse } = peer
+  const interval = knownValue(peer.section.keepalive)
+  const setting = findKeepaliveSetting(peer)
+  if (!remote || !setting || interval === undefined || interval <= 25 || reverse?.section.endpoint.kind !== 'absent')
     return undefined
-  const [here, there] = [nameOfEnd(end), nameOfEnd(to)]
+  const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote)]
   return {
-    at: setting.valueSpan,
+    span: setting.valueSpan,
     effect: 'breaks-later',
-    message: sentences(
-      say`${there} has no Endpoint for ${here} and depends on this keepalive.`,
-      'Routers forget an idle connection after 30 s, some after 120 s:',
-      say`with ${String(interval)} s ${there} can lose ${here}.`,
-      'Write 25.',
+    message: joinSentences(
+      msg`Host ${remoteName} has no Endpoint for host ${localName} and depends on this keepalive.`,
+      'NAT routers forget an idle connection after 30 s (some after 120 s).',
+      msg`This keepalive is sent only every ${String(interval)} s,`,
+      msg`so ${remoteName} may be unable to reach ${localName}.`,
+      'Set PersistentKeepalive to `25`.',
     ),
-    see: [{ at: back.peer.header, message: 'no Endpoint here' }],
-    about: [tunnelOfEnds(end, to)],
-    fixes: () => [{ title: 'Write 25', safe: true, edits: [replace(setting.valueSpan, '25')] }],
+    related: [{ span: reverse.section.header, message: 'no Endpoint here' }],
+    entities: [interfaceTunnelEntity(iface, remote)],
+    fixes: () => [
+      { title: 'Set PersistentKeepalive to 25', safe: true, edits: [replaceSpan(setting.valueSpan, '25')] },
+    ],
   }
 }
 
-/** Between two database nodes that can both call; where one side alone can, another rule says more. */
-function keepsSilent({ peer, end, to, endpoint, back }: MeshPeer): boolean {
-  if (!end.node || !to?.node || !endpoint || back?.peer.endpoint.kind === 'absent') return false
-  return peer.keepalive.kind === 'absent' || knownValue(peer.keepalive) === 0
+/**
+ * Checks for a missing keepalive between two Cassandra nodes that both have an Endpoint. If only one side has an
+ * Endpoint, mesh/passive-side-cut-off gives a more specific finding.
+ */
+function lacksKeepalive({ section, iface, remote, endpoint, reverse }: MeshPeer): boolean {
+  if (!iface.node || !remote?.node || !endpoint || reverse?.section.endpoint.kind === 'absent') return false
+  return section.keepalive.kind === 'absent' || knownValue(section.keepalive) === 0
 }
 
-function withoutKeepalive(end: MeshEnd, silent: readonly MeshPeer[]): Report {
-  const [first, ...rest] = silent
+function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly MeshPeer[]): Violation {
+  const [first, ...rest] = silentPeers
   return {
-    at: first!.peer.header,
+    span: first!.section.header,
     effect: 'tidies',
-    message: sentences(
-      say`After a restart of ${nameOfEnd(end)} its tunnels may take 16 s to come up.`,
-      'With PersistentKeepalive = 25 it calls the others at once.',
+    message: joinSentences(
+      msg`Node ${formatInterfaceName(iface)} sends no keepalives to this peer.`,
+      'After the node restarts, its tunnels without a keepalive may take 16 s to come up.',
+      'Set `PersistentKeepalive = 25` so that WireGuard contacts the peer as soon as the interface is up.',
     ),
-    see: rest.slice(0, 20).map(({ peer }) => ({ at: peer.header, message: 'no keepalive here either' })),
-    about: [hostOf(end)],
+    related: rest
+      .slice(0, 20)
+      .map(({ section }) => ({ span: section.header, message: 'this peer also has no keepalive' })),
+    entities: [hostEntity(iface)],
     fixes: () => {
-      const edits = silent.map(peer => {
-        const setting = settingOf(peer)
-        return setting ? replace(setting.valueSpan, '25') : insertBelow(peer.endpoint!.span, 'PersistentKeepalive = 25')
+      const edits = silentPeers.map(peer => {
+        const setting = findKeepaliveSetting(peer)
+        return setting
+          ? replaceSpan(setting.valueSpan, '25')
+          : insertLinesBelow(peer.endpoint!.span, 'PersistentKeepalive = 25')
       })
-      return [{ title: 'Write PersistentKeepalive = 25', safe: false, edits }]
+      return [{ title: 'Set PersistentKeepalive to 25', safe: false, edits }]
     },
   }
 }

@@ -1,109 +1,158 @@
-/** Two interfaces of one host that both want the same route. */
+/** Reports two WireGuard interfaces of one host that need the same route. */
 
-import type { MeshEnd, MeshHost } from '../../model/mesh/mesh.ts'
-import { isShared } from '../../model/mesh/mesh-ends.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpPrefix, getIpPrefixMapKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
+import { hostEntity, ipPrefixEntity } from '../../model/entity.ts'
+import type { MeshHost, MeshInterface } from '../../model/mesh/mesh.ts'
+import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
 import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
-import { hostOf, prefixIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds, type IpPrefix, prefixKey, showPrefix } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { exampleEnd, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { type Report, rule } from '../rule.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/two-interfaces-one-prefix',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard interfaces of one host with the same route',
-  why: sentences(
-    'wg-quick makes a route for every prefix in AllowedIPs that lies outside of Address.',
-    'If another interface has that route already, `ip route add` answers "File exists"',
-    'and wg-quick removes the interface again. At boot the order decides which of the two is missing.',
+  versions: 'all',
+  title: 'same route on two WireGuard interfaces of a host',
+  description: joinSentences(
+    'Reports a Cassandra node where two WireGuard interfaces need a route for the same prefix.',
+    'The prefix can come from Address or from AllowedIPs.',
   ),
-  remedy: 'Give each interface networks of its own, or set `Table = off` on one and route by hand.',
+  rationale: joinSentences(
+    'wg-quick adds a route for every prefix in AllowedIPs that lies outside the network in Address.',
+    'If another interface already has that route, `ip route add` fails and wg-quick removes the interface.',
+    'At boot, the start order decides which of the two interfaces is missing.',
+  ),
+  remedy: 'Give each interface its own networks, or set `Table = off` on one interface and add its routes yourself.',
+  errorMessages: ['RTNETLINK answers: File exists'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured in a network namespace: "RTNETLINK answers: File exists"',
   ],
-  bad: () =>
-    [
-      `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
-      `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
-      examplePeer(4, {
-        AllowedIPs:
-          '10.98.0.0/24, 10.20.1.0/24\n#                          ^^^^^^^^^^^^ error[mesh/two-interfaces-one-prefix]: wg0',
-      }),
-      '#- cluster: 1x2\n',
-    ].join('\n'),
-  good: () =>
-    [
-      `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
-      `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
-      examplePeer(4, { AllowedIPs: '10.98.0.0/24' }),
-      '#- cluster: 1x2\n',
-    ].join('\n'),
+  invalid: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db1/wg1.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.98.0.1/24
+ListenPort = 51821
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.98.0.0/24, 10.20.1.0/24
+#                          ^^^^^^^^^^^^ error[mesh/two-interfaces-one-prefix]: wg0
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db1/wg1.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.98.0.1/24
+ListenPort = 51821
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.98.0.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
   *check(mesh) {
-    for (const host of mesh.hosts) if (host.node && host.ends.length > 1) yield* conflictsOf(host)
+    for (const host of mesh.hosts) if (host.node && host.interfaces.length > 1) yield* checkHost(host)
   },
 })
 
 interface Route {
-  readonly end: MeshEnd
+  readonly iface: MeshInterface
   readonly prefix: IpPrefix
-  readonly at: Span
-  /** Made by `ip route add`, which fails where the route exists; that of an address is added in silence. */
-  readonly isAdded: boolean
+  readonly span: Span
+  /**
+   * Whether `ip route add` creates the route, which fails if it already exists. The route of an interface address is
+   * added without an error.
+   */
+  readonly isExplicit: boolean
 }
 
-function* conflictsOf(host: MeshHost): Generator<Report> {
+function* checkHost(host: MeshHost): Generator<Violation> {
   const routes = new Map<string | number, Route>()
-  for (const end of host.ends)
-    for (const route of routesOf(end)) {
-      const key = prefixKey(route.prefix)
-      const there = routes.get(key)
-      if (!there) routes.set(key, route)
-      if (!there || there.end === end || areAlternatives(there.end, end)) continue
-      const isRefused = there.isAdded || route.isAdded
-      // The one that is added is the odd one: it may come second.
-      const [odd, other] = route.isAdded || !there.isAdded ? [route, there] : [there, route]
-      const prefix = showPrefix(route.prefix)
+  for (const iface of host.interfaces)
+    for (const route of listRoutes(iface)) {
+      const key = getIpPrefixMapKey(route.prefix)
+      const existing = routes.get(key)
+      if (!existing) routes.set(key, route)
+      if (!existing || existing.iface === iface || areAlternatives(existing.iface, iface)) continue
+      const failsToStart = existing.isExplicit || route.isExplicit
+      // Report the route that `ip route add` creates, because it fails if it comes second.
+      const [offender, other] = route.isExplicit || !existing.isExplicit ? [route, existing] : [existing, route]
+      const prefix = formatIpPrefix(route.prefix)
       yield {
-        at: odd.at,
-        message: sentences(
-          say`${other.end.interfaceName} of ${host} has the route ${prefix}, too.`,
-          isRefused
-            ? 'Whichever interface comes up second fails with "File exists", and wg-quick removes it.'
-            : 'All packets for it go to one of the two interfaces.',
-          'Give each interface networks of its own.',
+        span: offender.span,
+        message: joinSentences(
+          msg`On host ${host}, this interface and interface ${other.iface.interfaceName} both route ${prefix}.`,
+          failsToStart
+            ? 'The interface that starts second will fail with "File exists", and wg-quick will remove it.'
+            : 'All packets for this prefix will go to only one of the two interfaces.',
+          'Give each interface its own networks.',
         ),
-        see: [{ at: other.at, message: say`the same route for ${other.end.interfaceName}` }],
-        about: [prefixIn(odd.end.file, prefix)],
-        concerns: [hostOf(odd.end)],
+        related: [{ span: other.span, message: msg`the same route on interface ${other.iface.interfaceName}` }],
+        entities: [ipPrefixEntity(offender.iface.file, prefix)],
+        relatedEntities: [hostEntity(offender.iface)],
       }
     }
 }
 
-function* routesOf(end: MeshEnd): Generator<Route> {
-  if (knownValue(end.file.interface.table) === 'off' || !routesAllowedIps(end)) return
-  const networks = end.addresses.filter(({ network, written }) => written && isShared(network))
-  for (const { network, span } of networks) yield { end, prefix: network, at: span, isAdded: false }
+function* listRoutes(iface: MeshInterface): Generator<Route> {
+  if (knownValue(iface.file.interface.table) === 'off' || !routesAllowedIps(iface)) return
+  const networks = iface.addresses.filter(({ network, entry }) => entry && isShareableSubnet(network))
+  for (const { network, span } of networks) yield { iface, prefix: network, span, isExplicit: false }
   const seen = new Set<string | number>()
-  for (const peer of end.peers)
-    for (const { prefix, written } of peer.prefixes) {
-      const key = prefixKey(prefix)
-      // A default route goes into a table of its own.
-      if (prefix.length === 0 || seen.has(key) || networks.some(({ network }) => holds(network, prefix))) continue
+  for (const peer of iface.peers)
+    for (const { prefix, entry } of peer.prefixes) {
+      const key = getIpPrefixMapKey(prefix)
+      // A default route goes into a separate routing table.
+      if (prefix.length === 0 || seen.has(key) || networks.some(({ network }) => prefixContains(network, prefix)))
+        continue
       seen.add(key)
-      yield { end, prefix, at: written.span, isAdded: true }
+      yield { iface, prefix, span: entry.span, isExplicit: true }
     }
 }
 
-/** Two files for one remote host or with one key are two ways to it, of which one is up at a time. */
-function areAlternatives(a: MeshEnd, b: MeshEnd): boolean {
+/**
+ * Checks whether two files share a private key or a remote host. Such files are alternative connections, and only one
+ * is up at a time.
+ */
+function areAlternatives(a: MeshInterface, b: MeshInterface): boolean {
   if (a.publicKey !== undefined && a.publicKey === b.publicKey) return true
-  const keys = new Set(a.peers.map(({ peer }) => knownValue(peer.publicKey)))
-  return b.peers.some(({ peer }) => peer.publicKey.kind !== 'known' || keys.has(peer.publicKey.value))
+  const peerKeys = new Set(a.peers.map(({ section }) => knownValue(section.publicKey)))
+  return b.peers.some(({ section }) => section.publicKey.kind !== 'known' || peerKeys.has(section.publicKey.value))
 }

@@ -1,106 +1,179 @@
-/** An endpoint's port on which the peer does not listen. */
+/** Reports an endpoint port on which the peer does not listen. */
 
-import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { diallersOf, hostOfEndpoint, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { interfaceTunnelEntity } from '../../model/entity.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-queries.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/wrong-endpoint-port',
   scope: 'mesh',
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard endpoint with a port that the peer does not listen on',
-  why: sentences(
-    'Packets to another port reach nobody. The tunnel works all the same once the peer has called from its side,',
-    'so that the mistake shows after the next restart.',
-    'A peer without ListenPort takes a new random port at every start.',
+  versions: 'all',
+  title: 'WireGuard endpoint port that the peer does not listen on',
+  description: joinSentences(
+    "Reports an Endpoint port that differs from the peer's ListenPort.",
+    'Also reports an Endpoint for a peer that has no fixed ListenPort.',
+    "Both are reported only if your configuration shows that the Endpoint address is the peer's own.",
+    'Any other address may belong to a router that forwards the port.',
   ),
-  remedy: 'Write the peer’s ListenPort.',
+  rationale: joinSentences(
+    'Packets to the wrong port do not reach the peer.',
+    'The tunnel still works once the peer has connected from its side.',
+    'The mistake then shows only after the host with the wrong Endpoint restarts.',
+    'A peer without ListenPort picks a new random port at every start.',
+  ),
+  remedy: 'Use the ListenPort of the peer in Endpoint. If the peer has no ListenPort, set one.',
   sources: [
-    'Measured with two nodes: a wrong port on one side heals when the right side calls',
+    'Measured with two nodes: with a wrong port on one side, the tunnel comes up when the other side connects',
     'wg(8): ListenPort, chosen randomly if not given',
   ],
-  yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
-  bad: () =>
-    exampleMesh(4, {
-      1: {
-        peers: {
-          2: { Endpoint: '192.0.2.2:51821\n#                    ^^^^^ 💡 warning[mesh/wrong-endpoint-port]: 51820' },
-        },
-      },
-    }),
-  alsoBad: () => [
-    exampleMesh(4, {
-      1: {
-        peers: {
-          2: {
-            Endpoint:
-              '192.0.2.2:51821\n#                    ^^^^^ 💡 error[mesh/wrong-endpoint-port]: cannot call back',
-          },
-        },
-      },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    }),
+  supersededBy: [...supersededByUnmatchedPeer, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
+  invalid: `
+#- mesh: 4
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51821
+#                    ^^^^^ 💡 warning[mesh/wrong-endpoint-port]: 51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.14/32
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- mesh: 4
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51821
+#                    ^^^^^ 💡 error[mesh/wrong-endpoint-port]: will never come up
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.14/32
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.14/32
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(4),
+  valid: '#- mesh: 4',
   *check(mesh) {
-    for (const end of mesh.ends)
-      for (const peer of end.peers) {
-        const port = peer.to && listenPortOf(peer.to)
+    for (const iface of mesh.interfaces)
+      for (const peer of iface.peers) {
+        const port = peer.remote && findListenPort(peer.remote)
         if (port === undefined || !peer.endpoint || peer.endpoint.portKind === 'any') continue
-        if (port !== peer.endpoint.port && isItsOwnAddress(mesh, peer)) yield wrongPort(peer, port)
+        if (port !== peer.endpoint.port && isDirectEndpoint(mesh, peer)) yield createViolation(peer, port)
       }
   },
 })
 
-/** 0 where every start takes a random one; undefined when it is not known. */
-function listenPortOf({ file }: MeshEnd): number | undefined {
+/**
+ * Returns the listen port of an interface: 0 if it is chosen randomly at every start, and undefined if it is unknown.
+ */
+function findListenPort({ file }: MeshInterface): number | undefined {
   const { listenPort, hooks } = file.interface
   if (listenPort.kind === 'unknown' || file.linesMayBeElsewhere) return undefined
-  if (hooks.some(({ wholeCommand }) => /\blisten-port\b/.test(wholeCommand))) return undefined
+  if (hooks.some(({ fullCommand }) => /\blisten-port\b/.test(fullCommand))) return undefined
   return listenPort.kind === 'known' ? listenPort.value : 0
 }
 
-function wrongPort({ end, endpoint, to, back, by }: MeshPeer, port: number): Report {
-  const [here, there] = [nameOfEnd(end), nameOfEnd(to!)]
+function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPeer, port: number): Violation {
+  const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote!)]
   const { portText, portSpan } = endpoint!
-  const noWayBack = back?.peer.endpoint.kind === 'absent' && by === 'key'
+  const isRemotePassive = reverse?.section.endpoint.kind === 'absent' && matchedBy === 'key'
   return {
-    at: portSpan,
-    effect: noWayBack ? 'never-works' : 'breaks-later',
-    message: sentences(
+    span: portSpan,
+    effect: isRemotePassive ? 'never-works' : 'breaks-later',
+    message: joinSentences(
+      msg`Host ${localName} connects to port ${portText},`,
       port === 0
-        ? say`${here} dials port ${portText}, but ${there} listens on another port at every start.`
-        : say`${here} dials port ${portText}, but ${there} listens on ${String(port)}.`,
-      noWayBack ? say`${there} cannot call back: it has no Endpoint.` : say`The tunnel waits until ${there} calls.`,
-      port === 0 ? say`Write ListenPort = ${portText} on ${there}.` : say`Write ${String(port)}.`,
+        ? msg`but host ${remoteName} picks a random port at every start.`
+        : msg`but host ${remoteName} listens on port ${String(port)}.`,
+      isRemotePassive
+        ? msg`The tunnel will never come up, because ${remoteName} has no Endpoint for ${localName}.`
+        : msg`The tunnel will stay down until ${remoteName} connects from its side.`,
+      port === 0 ? msg`Set \`ListenPort = ${portText}\` on ${remoteName}.` : msg`Change the port to ${code(port)}.`,
     ),
-    see: [
+    related: [
       {
-        at: placeOf(to!.file.interface.listenPort) ?? to!.span,
-        message: port === 0 ? 'no fixed ListenPort' : say`${there} listens here`,
+        span: findFactSpan(remote!.file.interface.listenPort) ?? remote!.span,
+        message: port === 0 ? 'no fixed ListenPort' : msg`the ListenPort of host ${remoteName}`,
       },
     ],
-    about: [tunnelOfEnds(end, to!)],
+    entities: [interfaceTunnelEntity(iface, remote!)],
     fixes: () =>
-      port === 0 ? [] : [{ title: `Write port ${port}`, safe: false, edits: [replace(portSpan, String(port))] }],
+      port === 0
+        ? []
+        : [{ title: `Change the port to ${port}`, safe: false, edits: [replaceSpan(portSpan, String(port))] }],
   }
 }
 
 /**
- * A file or hook of the host carries the address, foretell.yaml says so, or two other blocks dial it for the same key;
- * else a port may be forwarded.
+ * Checks that the endpoint address belongs to the remote host itself: a file or hook of that host has the address,
+ * foretell.yaml declares it, or two other [Peer] sections use it for the same key. Otherwise the port may be forwarded.
  */
-function isItsOwnAddress(mesh: Mesh, peer: MeshPeer): boolean {
-  const host = hostOfEndpoint(peer)!
-  const diallers = diallersOf(mesh).get(peer.to!)?.get(host) ?? []
-  if (diallers.filter(other => other !== peer).length >= 2) return true
-  return diallers.length < 2 && peer.to!.underlayAddresses.has(host)
+function isDirectEndpoint(mesh: Mesh, peer: MeshPeer): boolean {
+  const host = findEndpointHost(peer)!
+  const peersUsingHost = indexPeersByEndpointHost(mesh).get(peer.remote!)?.get(host) ?? []
+  if (peersUsingHost.filter(other => other !== peer).length >= 2) return true
+  return peersUsingHost.length < 2 && peer.remote!.underlayAddresses.has(host)
 }

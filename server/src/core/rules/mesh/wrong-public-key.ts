@@ -1,60 +1,76 @@
-/** A block that was meant for one host and has another key. */
+/** Reports a [Peer] section that is meant for a known host but does not have that host's public key. */
 
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleKeys, exampleMesh } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/wrong-public-key',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard block with the wrong key',
-  why: sentences(
-    'A handshake is encrypted for the key in the block;',
-    'the host at the other end cannot read it and drops it without a word.',
-    'It happens when keys are renewed on one side,',
-    'or when the private half is pasted in the place of the public one.',
+  versions: 'all',
+  title: 'WireGuard peer with the wrong public key',
+  description: joinSentences(
+    'Reports a [Peer] section with the wrong PublicKey for its host.',
+    'It is reported only if Foretell can tell which host the section is meant for.',
   ),
-  remedy: 'Write the public half of the other host’s PrivateKey.',
+  rationale: joinSentences(
+    'A handshake is encrypted for the key in the [Peer] section.',
+    'If that key is wrong, the other host cannot read the handshake and silently drops it.',
+    'This happens when a key is rotated on only one side, or when the private key is pasted instead of the public key.',
+  ),
+  remedy: 'Set PublicKey to the public key of the other host. That key is derived from the PrivateKey of that host.',
+  errorMessages: ['Received packet with invalid mac1'],
   sources: [
-    'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" in the debug log alone',
+    'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" only in the debug log',
     'Measured: a private key as PublicKey is accepted',
   ],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            PublicKey: `${exampleKeys[3].public}\n#           ${'^'.repeat(44)} 💡 error[mesh/wrong-public-key]: db2`,
-          },
-        },
-      },
-    }),
-  good: () => exampleMesh(2),
+  invalid: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/wrong-public-key]: db2
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const { from, meant, why } of mesh.misdirected) {
-      const [here, there] = [nameOfEnd(from.end), nameOfEnd(meant)]
-      const at = from.peer.publicKeySpan ?? from.peer.header
+    for (const { peer, intended, reason } of mesh.misdirectedPeers) {
+      const [localName, remoteName] = [formatInterfaceName(peer.iface), formatInterfaceName(intended)]
+      const span = peer.section.publicKeySpan ?? peer.section.header
       yield {
-        at,
-        message: sentences(
-          why === 'private-key'
-            ? say`This block has the private key of ${there} in the place of the public one.`
-            : say`This block of ${here} is for ${there}, but has another key.`,
-          say`${there} ignores the handshakes. Write the public key of ${there}.`,
+        span,
+        message: joinSentences(
+          reason === 'private-key'
+            ? msg`This [Peer] section has the private key of host ${remoteName} instead of its public key.`
+            : msg`This [Peer] section on host ${localName} is for host ${remoteName}, but has the wrong public key.`,
+          msg`Host ${remoteName} will ignore handshakes from this host.`,
+          msg`Set PublicKey to the public key of ${remoteName}.`,
         ),
-        see: [{ at: meant.span, message: say`the file of ${there}` }],
-        about: [tunnelOfEnds(from.end, meant)],
-        concerns: [hostOf(meant)],
+        related: [{ span: intended.span, message: msg`the WireGuard file of host ${remoteName}` }],
+        entities: [interfaceTunnelEntity(peer.iface, intended)],
+        relatedEntities: [hostEntity(intended)],
         fixes: () =>
-          meant.publicKey === undefined
+          intended.publicKey === undefined
             ? []
-            : [{ title: `Write the public key of ${there}`, safe: true, edits: [replace(at, meant.publicKey)] }],
+            : [
+                {
+                  title: `Use the public key of ${remoteName}`,
+                  safe: true,
+                  edits: [replaceSpan(span, intended.publicKey)],
+                },
+              ],
       }
     }
   },

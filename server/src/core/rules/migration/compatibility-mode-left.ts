@@ -1,62 +1,75 @@
-/** Nodes of 5.0 that write for 4.x, which is gone. */
+/** Reports a cluster that runs Cassandra 5.0 on all nodes but is still in storage compatibility mode for 4.x. */
 
-import { isBetween, linesBetween } from '../../catalog/release.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
-import { textSetting } from '../../model/node/setting.ts'
-import { isRendered } from '../../text/rendered-file.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { isSeriesBetween, listSeriesBetween } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import { isRendered } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
 
-const setting = 'storage_compatibility_mode'
+const settingName = 'storage_compatibility_mode'
 
-const modeOf = factOfNode(node => textSetting(node, setting))
+const getCompatibilityMode = memoize((node: Node) => getStringSetting(node, settingName))
 
-export default rule({
+export default defineRule({
   id: 'migration/compatibility-mode-left',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: linesBetween('5.0', '6.0'),
-  title: 'compatibility with 4.x after the upgrade',
-  why: 'With CASSANDRA_4, which is the default, 5.0 gives up what 4.x could not read: times to live end in 2038, and the format bti is refused.',
-  remedy: 'When no node will go back to 4.x, set UPGRADING on all nodes, and when all run with it, NONE.',
+  versions: listSeriesBetween('5.0', '6.0'),
+  title: 'storage compatibility mode left on after the upgrade',
+  description:
+    'Reports a cluster in which all nodes run Cassandra 5.0 and storage_compatibility_mode is still `CASSANDRA_4`.',
+  rationale: joinSentences(
+    'With `CASSANDRA_4`, which is the default, Cassandra 5.0 disables the features that 4.x could not read. TTLs',
+    'cannot extend past 2038, and the BTI SSTable format is not allowed.',
+  ),
+  remedy: joinSentences(
+    'When you no longer need to roll back to 4.x, set storage_compatibility_mode to `UPGRADING` on all nodes. After',
+    'all nodes run with that value, set it to `NONE`.',
+  ),
+  errorMessages: [
+    'Request on table … exceeds maximum supported expiration date of …',
+    "Selected sstable format '…' is not available when in storage compatibility mode '…'.",
+  ],
   sources: ['Cassandra: StorageCompatibilityMode (Deletion times will be limited to 2038)'],
-  bad: () => `#- cassandra: 5.0
-${exampleCluster('1x3', {
-  'dc1/db1': {
-    storage_compatibility_mode:
-      'CASSANDRA_4\n#                           ^^^^^^^^^^^ info[migration/compatibility-mode-left]: 2038',
-  },
-})}`,
-  good: () => `#- cassandra: 5.0
-${exampleCluster('1x3', {
-  'dc1/db1': { storage_compatibility_mode: 'NONE' },
-  'dc1/db2': { storage_compatibility_mode: 'NONE' },
-  'dc1/db3': { storage_compatibility_mode: 'NONE' },
-})}`,
+  invalid: `
+#- cluster: 1x3
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#                           ^^^^^^^^^^^ info[migration/compatibility-mode-left]: 2038
+`,
+  valid: `
+#- cluster: 1x3
+#- cassandra: 5.0
+#- dc1/*/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+`,
   *check(cluster) {
-    const { nodes, declared } = cluster
-    if (nodes.length < 2 || !isComplete(cluster) || declared.upgradeTo) return
-    const places: Span[] = []
+    const { nodes, config } = cluster
+    if (nodes.length < 2 || !isClusterComplete(cluster) || config.upgradeTo) return
+    const spans: Span[] = []
     for (const node of nodes) {
-      const mode = modeOf(node)
-      const isNew = node.release.stated && isBetween(node.release.line, '5.0', '6.0')
-      if (!isNew || mode.kind !== 'known' || mode.value !== 'CASSANDRA_4') return
-      // Where an image writes the file, nobody here can change it.
+      const mode = getCompatibilityMode(node)
+      const isVersion5 = node.version.stated && isSeriesBetween(node.version.series, '5.0', '6.0')
+      if (!isVersion5 || mode.kind !== 'known' || mode.value !== 'CASSANDRA_4') return
+      // If an image generates the file, the user cannot edit it in this workspace.
       if (!node.yaml || isRendered(node.yaml.file)) return
-      if (mode.span) places.push(mode.span)
+      if (mode.span) spans.push(mode.span)
     }
     yield {
-      at: places[0] ?? nodes[0]!.span,
-      message: sentences(
-        say`All ${nodes.length} nodes run 5.0 and still write for 4.x:`,
-        'times to live end in 2038, and the format bti is refused.',
-        'When no node will go back, set UPGRADING on all nodes, and when all run with it, NONE.',
+      span: spans[0] ?? nodes[0]!.span,
+      message: joinSentences(
+        msg`All ${nodes.length} nodes run Cassandra 5.0, but storage_compatibility_mode is still \`CASSANDRA_4\`.`,
+        'In this mode, TTLs cannot extend past 2038, and the BTI SSTable format is not allowed.',
+        'When you no longer need to roll back to 4.x, set the mode to `UPGRADING` on all nodes.',
+        'After all nodes run with that value, set it to `NONE`.',
       ),
-      about: [cluster],
+      entities: [cluster],
     }
   },
 })

@@ -1,10 +1,37 @@
-/** A release that is judged by the next line's facts: said once, so that nobody takes the verdicts for its own. */
-import { linesBefore } from '../../catalog/release.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports that Cassandra 3.0 is validated as 3.11, once per cluster, so that the results are not mistaken for those of
+ * 3.0.
+ */
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
 
-const settings = (mark = '') => `#- cassandra.yaml
+export default defineRule({
+  id: 'migration/judged-as-later-release',
+  scope: 'cluster',
+  effects: ['informs'],
+  certainty: 'proven',
+  versions: listSeriesBefore('4.0'),
+  title: 'version 3.0 that is checked as 3.11',
+  description: joinSentences(
+    'Reports a cluster that runs Cassandra 3.0.',
+    'Foretell checks it as if it were 3.11, so some results for individual settings may be wrong.',
+  ),
+  rationale: joinSentences(
+    'The rules are based on Cassandra 3.11 and later. Cassandra 3.0 accepts almost the same configuration, but it',
+    'rejects the settings that were added in 3.11.',
+  ),
+  remedy: joinSentences(
+    'Remember that results for individual settings are based on 3.11 and may be wrong for 3.0.',
+    'Alternatively, upgrade to 3.11, which can read the data of 3.0.',
+  ),
+  sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
+  invalid: `
+#- cassandra: 3.0
+#- cassandra.yaml
 cluster_name: prod
-${mark}endpoint_snitch: SimpleSnitch
+#^^^^^^^^^^^^^^^^^ info[migration/judged-as-later-release]: 3.11
+endpoint_snitch: SimpleSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period_in_ms: 10000
@@ -14,27 +41,32 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: 10.0.0.1
-`
-
-export default rule({
-  id: 'migration/judged-as-later-release',
-  scope: 'cluster',
-  effects: ['informs'],
-  certainty: 'proven',
-  releases: linesBefore('4.0'),
-  title: 'release that is judged as the next one',
-  why: 'The facts behind the rules were taken from 3.11 and later. 3.0 reads nearly the same configuration, but not all of it: a key that came with 3.11 is refused there.',
-  remedy: 'Read verdicts about single settings with that in mind, or move on to 3.11, which takes the data of 3.0.',
-  sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
-  bad: () => `#- cassandra: 3.0\n${settings('#^^^^^^^^^^^^^^^^^ info[migration/judged-as-later-release]: 3.11\n')}`,
-  good: () => `#- cassandra: 3.11\n${settings()}`,
+`,
+  valid: `
+#- cassandra: 3.11
+#- cassandra.yaml
+cluster_name: prod
+endpoint_snitch: SimpleSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+disk_failure_policy: stop
+listen_address: 10.0.0.1
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
   *check(cluster) {
-    const node = cluster.nodes.find(({ release }) => release.judgedAs30)
+    const node = cluster.nodes.find(({ version }) => version.isVersion30)
     if (!node) return
     yield {
-      at: node.span,
-      message: 'Cassandra 3.0 is judged as 3.11 here: settings that came with 3.11 pass, though 3.0 refuses them.',
-      about: [node],
+      span: node.span,
+      message: joinSentences(
+        'Foretell checks Cassandra 3.0 as if it were 3.11.',
+        'Settings that were added in 3.11 will pass the check, although 3.0 rejects them.',
+      ),
+      entities: [node],
     }
   },
 })

@@ -1,57 +1,102 @@
-/** From 4.0 on one port takes both kinds of connections; nodes of 3.x still dial the one for TLS. */
-import { isBefore, isBetween } from '../../catalog/release.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports an upgrade from 3.x with internode encryption but without `legacy_ssl_storage_port_enabled`.
+ *
+ * Since Cassandra 4.0, one port accepts both plain and TLS connections, but 3.x nodes still connect to the separate TLS
+ * port.
+ */
+import { isSeriesBefore, isSeriesBetween } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const setting = 'server_encryption_options.internode_encryption'
+const settingName = 'server_encryption_options.internode_encryption'
 
-export default rule({
+export default defineRule({
   id: 'migration/legacy-ssl-port',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'upgrade from 3.x with encryption between nodes',
-  why: 'Nodes of 3.x dial ssl_storage_port for TLS. From 4.0 on a node listens there only with legacy_ssl_storage_port_enabled: without it old nodes do not reach upgraded ones.',
-  remedy: 'Give each upgraded node legacy_ssl_storage_port_enabled: true until the last one is upgraded.',
+  versions: 'all',
+  title: 'upgrade from 3.x with internode encryption but without the legacy TLS port',
+  description: 'Reports a planned upgrade from Cassandra 3.x to 4.x in a cluster that uses internode encryption.',
+  rationale: joinSentences(
+    'Cassandra 3.x nodes connect to ssl_storage_port for TLS. Since 4.0, a node listens on that port only if the',
+    'legacy TLS port is enabled. Otherwise, old nodes cannot connect to upgraded nodes.',
+  ),
+  remedy: joinSentences(
+    'On each upgraded node, set `legacy_ssl_storage_port_enabled: true` in server_encryption_options until the last',
+    'node is upgraded. In Cassandra 4.0, the setting is called enable_legacy_ssl_storage_port.',
+  ),
   sources: ['Cassandra: InboundSockets (legacy_ssl_storage_port_enabled)'],
-  bad: () => `#- foretell.yaml
+  invalid: `
+#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.1"
-${exampleOfOldFile({
-  server_encryption_options:
-    '\n  internode_encryption: all\n#                       ^^^ warning[migration/legacy-ssl-port]: until all are upgraded',
-})}`,
-  good: () => `#- foretell.yaml
+#- cassandra.yaml
+cluster_name: prod
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[migration/legacy-ssl-port]: legacy_ssl_storage_port_enabled: true
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- foretell.yaml
 cassandra: "3.11"
-upgradeTo: "4.1"
+upgradeTo: "4.0"
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[migration/legacy-ssl-port]: enable_legacy_ssl_storage_port: true
+`,
+  ],
+  valid: `
 #- cluster: 1x3
+#- foretell.yaml
+cassandra: "3.11"
+upgradeTo: "4.1"
 `,
   *check(cluster) {
-    const target = cluster.declared.upgradeTo?.line
-    if (target === undefined || !isBetween(target, '4.0', '5.0')) return
-    const concerned = cluster.nodes.filter(node => {
-      const sent = knownValue(internodeEncryption(node))
-      const isOld = node.release.stated && isBefore(node.release.line, '4.0')
-      const isReady = booleanSetting(node, 'server_encryption_options.legacy_ssl_storage_port_enabled', false)
-      return isOld && sent !== undefined && sent !== 'none' && knownValue(isReady) === false
+    const target = cluster.config.upgradeTo?.series
+    if (target === undefined || !isSeriesBetween(target, '4.0', '5.0')) return
+    const affectedNodes = cluster.nodes.filter(node => {
+      const mode = knownValue(getInternodeEncryption(node))
+      const isBefore40 = node.version.stated && isSeriesBefore(node.version.series, '4.0')
+      const legacyPortEnabled = getBooleanSetting(
+        node,
+        'server_encryption_options.legacy_ssl_storage_port_enabled',
+        false,
+      )
+      return isBefore40 && mode !== undefined && mode !== 'none' && knownValue(legacyPortEnabled) === false
     })
-    const [first] = concerned
+    const [first] = affectedNodes
     if (!first) return
-    const written = internodeEncryption(first)
+    const encryption = getInternodeEncryption(first)
+    const legacyPortKey = isSeriesBefore(target, '4.1')
+      ? 'enable_legacy_ssl_storage_port'
+      : 'legacy_ssl_storage_port_enabled'
     yield {
-      at: (written.kind === 'known' && written.span) || first.span,
-      message: sentences(
-        `Nodes that still run ${first.release.line} dial ssl_storage_port for TLS, where ${target} does not listen.`,
-        'Give each upgraded node `legacy_ssl_storage_port_enabled: true` until all are upgraded.',
+      span: (encryption.kind === 'known' && encryption.span) || first.span,
+      message: joinSentences(
+        `Nodes that still run Cassandra ${first.version.series} will not be able to connect to upgraded nodes.`,
+        `They use ssl_storage_port for TLS, and ${target} does not listen on that port by default.`,
+        `On each upgraded node, set \`${legacyPortKey}: true\` in server_encryption_options until all are upgraded.`,
       ),
-      about: [cluster],
-      concerns: concerned.slice(0, 100).map(node => settingOf(node, setting)),
+      entities: [cluster],
+      relatedEntities: affectedNodes.slice(0, 100).map(node => nodeSettingEntity(node, settingName)),
     }
   },
 })

@@ -1,74 +1,97 @@
-/** Nodes of one cluster that state different releases. */
-import { isBefore, isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+/** Reports a cluster whose nodes are configured with different Cassandra versions. */
+import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
-import { textSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/mixed-versions',
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'nodes of one cluster on different releases',
-  why: 'While releases are mixed, schema changes, repairs and new nodes wait: each may fail between nodes that speak different versions.',
-  remedy: 'Finish the upgrade. Until then leave 5.0 nodes in their compatibility mode.',
+  versions: 'all',
+  title: 'nodes of one cluster on different Cassandra versions',
+  description: joinSentences(
+    'Reports a cluster whose nodes run different Cassandra versions.',
+    'Foretell takes the version of each node from sources such as foretell.yaml.',
+    'The finding is usually informational.',
+    'It is a warning if a node with 5.0 or later uses `storage_compatibility_mode: NONE` while others are below 5.0.',
+  ),
+  rationale: joinSentences(
+    'Schema changes, repairs and adding nodes may fail between nodes of different versions.',
+    'Postpone these operations until all nodes run the same version.',
+  ),
+  remedy: joinSentences(
+    'Finish the upgrade.',
+    'Until then, keep `storage_compatibility_mode: CASSANDRA_4` on the 5.0 nodes.',
+    'If a node has already run with `UPGRADING` or `NONE`, do not switch it back, because it would not start.',
+  ),
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
-  bad: () => `#- foretell.yaml
+  invalid: `
+#- cluster: 1x3
+#- foretell.yaml
 cassandra: "4.1"
 nodes:
   db3: { cassandra: "5.0" }
-${exampleCluster('1x3', {
-  'dc1/db3': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/mixed-versions]: 5.0' },
-})}`,
-  alsoBad: () => [
-    `#- foretell.yaml
+#- dc1/db3/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[migration/mixed-versions]: 5.0
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- foretell.yaml
 cassandra: "4.1"
 nodes:
   db3: { cassandra: "5.0" }
-${exampleCluster('1x3', {
-  'dc1/db3': {
-    cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ warning[migration/mixed-versions]: CASSANDRA_4',
-    storage_compatibility_mode: 'NONE',
-  },
-})}`,
+#- dc1/db3/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ warning[migration/mixed-versions]: CASSANDRA_4
+storage_compatibility_mode: NONE
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const stated = cluster.nodes.filter(node => node.release.stated)
-    const byLine = new Map<ReleaseLine, Node[]>()
-    for (const node of stated) addTo(byLine, node.release.line, node)
-    if (byLine.size < 2) return
-    const lines = [...byLine.keys()].sort((a, b) => byLine.get(b)!.length - byLine.get(a)!.length)
-    const odd = lines.at(-1)!
-    const rest = lines.filter(line => line !== odd).flatMap(line => byLine.get(line)!)
-    const nodes = byLine.get(odd)!
-    const old = lines.some(line => isBefore(line, '5.0'))
-    const strict = stated.find(
-      node =>
-        isSince(node.release.line, '5.0') && knownValue(textSetting(node, 'storage_compatibility_mode')) === 'NONE',
+    const versionedNodes = cluster.nodes.filter(node => node.version.stated)
+    const nodesBySeries = new Map<VersionSeries, Node[]>()
+    for (const node of versionedNodes) addToGroup(nodesBySeries, node.version.series, node)
+    if (nodesBySeries.size < 2) return
+    const sortedSeries = [...nodesBySeries.keys()].sort(
+      (a, b) => nodesBySeries.get(b)!.length - nodesBySeries.get(a)!.length,
     )
-    const at = strict && old ? strict : nodes[0]!
+    const minority = sortedSeries.at(-1)!
+    const otherNodes = sortedSeries.filter(series => series !== minority).flatMap(series => nodesBySeries.get(series)!)
+    const nodes = nodesBySeries.get(minority)!
+    const hasPre50Nodes = sortedSeries.some(series => isSeriesBefore(series, '5.0'))
+    const incompatible = versionedNodes.find(
+      node =>
+        isSince(node.version.series, '5.0') &&
+        knownValue(getStringSetting(node, 'storage_compatibility_mode')) === 'NONE',
+    )
+    const reportedNode = incompatible && hasPre50Nodes ? incompatible : nodes[0]!
     yield {
-      at: at.span,
-      effect: strict && old ? 'breaks-later' : 'informs',
+      span: reportedNode.span,
+      effect: incompatible && hasPre50Nodes ? 'breaks-later' : 'informs',
       message:
-        strict && old
-          ? sentences(
-              `${strict.name} runs ${strict.release.line} with storage_compatibility_mode NONE beside older nodes,`,
-              'which cannot read what it streams. Write CASSANDRA_4 until all nodes are upgraded.',
+        incompatible && hasPre50Nodes
+          ? joinSentences(
+              `Node ${incompatible.name} has Cassandra ${incompatible.version.series} and is configured with`,
+              '`storage_compatibility_mode: NONE`, so older nodes cannot read the data that it streams.',
+              'If the node has never been started with `UPGRADING` or `NONE`,',
+              'set the mode to `CASSANDRA_4` until all nodes are upgraded.',
+              'Otherwise, finish the upgrade, because the node will not start if you switch back to `CASSANDRA_4`.',
             )
-          : sentences(
-              say`${nodes} [runs|run] ${odd}, but ${rest} ${lines.filter(line => line !== odd).join(', ')}.`,
-              'Finish the upgrade before you change the schema, repair or add nodes.',
+          : joinSentences(
+              msg`[Node|Nodes] ${nodes} [runs|run] Cassandra ${minority},`,
+              msg`but [node|nodes] ${otherNodes} [runs|run] ${sortedSeries.slice(0, -1).join(' or ')}.`,
+              'Finish the upgrade before you change the schema, run repair or add nodes.',
             ),
-      about: [cluster],
-      concerns: nodes.slice(0, 100),
+      entities: [cluster],
+      relatedEntities: nodes.slice(0, 100),
     }
   },
 })

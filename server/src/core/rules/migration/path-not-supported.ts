@@ -1,51 +1,75 @@
-/** Upgrades that skip a release which must lie between. */
+/** Reports a planned upgrade that skips a required intermediate version. */
 
-import { stopOnTheWay } from '../../catalog/upgrade-path.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/path-not-supported',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'upgrade that skips a release which must lie between',
-  why: 'During an upgrade old and new nodes talk to each other. 5.0 and later speak only to 4.0 and later: the first upgraded node would find no cluster.',
-  remedy: 'Upgrade all nodes to the release between, then go on.',
+  versions: 'all',
+  title: 'upgrade that skips a required version',
+  description: joinSentences(
+    'Reports a planned upgrade that skips a required version.',
+    'A rolling upgrade cannot go directly from 3.x to 5.0 or later, or from 3.0.12 or earlier to 4.x.',
+    'The target version is `upgradeTo` in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'During a rolling upgrade, old and new nodes must communicate. Cassandra 5.0 and later can communicate only with',
+    '4.0 and later, so the first upgraded node would not find the cluster.',
+  ),
+  remedy: 'Upgrade all nodes to the intermediate version first, and then to the target version.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: MessagingService.accept_messaging'],
-  bad: () => `#- foretell.yaml
+  invalid: `
+#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "5.0"
-${exampleOfOldFile({
-  cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ error[migration/path-not-supported]: 4.1 first',
-})}`,
-  good: () => '#- cluster: 1x1',
+#- cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ error[migration/path-not-supported]: 4.1 first
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
+  valid: '#- cluster: 1x1',
   *check(cluster) {
-    const target = cluster.declared.upgradeTo
+    const target = cluster.config.upgradeTo
     if (!target) return
-    const nodes = cluster.nodes.filter(node => node.release.stated)
-    const node = nodes.find(one => stopOnTheWay(one.release.line, target.line) !== undefined)
+    const nodes = cluster.nodes.filter(node => node.version.stated)
+    const node = nodes.find(candidate => findIntermediateSeries(candidate.version.series, target.series) !== undefined)
     if (node) {
       yield {
-        at: node.span,
-        message: sentences(
-          `Nodes of ${node.release.line} and ${target.line} do not talk to each other.`,
-          `Upgrade all nodes to ${stopOnTheWay(node.release.line, target.line)} first.`,
+        span: node.span,
+        message: joinSentences(
+          `Nodes with Cassandra ${node.version.series} and ${target.series} cannot communicate with each other.`,
+          `Upgrade all nodes to ${findIntermediateSeries(node.version.series, target.series)} first.`,
         ),
-        about: [cluster],
+        entities: [cluster],
       }
       return
     }
-    const old = nodes.find(
-      one => one.release.judgedAs30 && target.line !== one.release.line && (one.release.patch ?? 13) < 13,
+    const outdated = nodes.find(
+      candidate =>
+        candidate.version.isVersion30 &&
+        target.series !== candidate.version.series &&
+        (candidate.version.patch ?? 13) < 13,
     )
-    if (old)
+    if (outdated)
       yield {
-        at: old.span,
-        message: `3.0.${old.release.patch} cannot be upgraded to ${target.line}: go to the newest 3.0 or 3.11 first.`,
-        about: [cluster],
+        span: outdated.span,
+        message: joinSentences(
+          `Cassandra 3.0.${outdated.version.patch} cannot be upgraded directly to ${target.series}.`,
+          'Upgrade to the latest 3.0 or 3.11 first.',
+        ),
+        entities: [cluster],
       }
   },
 })

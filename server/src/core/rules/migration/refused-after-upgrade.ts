@@ -1,61 +1,84 @@
-/** What the release that an upgrade is planned to will refuse, seen before the upgrade. */
-import { isBefore } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { findProperty, newestName, topClass } from '../../catalog/settings-catalogue.ts'
+/** Reports settings, schemas and Java options that the target version of a planned upgrade will reject. */
+import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { findConfigClassProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { setting } from '../../model/node/setting.ts'
-import { judgementIn, judgementOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import type { LoadRefusalKind } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
-import { defaultSetting } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
-import type { StartRefusal } from '../../verdicts/cassandra-yaml/start/start-refusal.ts'
-import { wantedWords } from '../../verdicts/cassandra-yaml/start/start-words.ts'
-import { exampleCluster, exampleOfOldFile } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
-import { conflictWords } from '../settings/conflict-words.ts'
-import { renameEdits } from '../settings/setting-words.ts'
-import { optionsRefusedBy, schemaRefusedBy } from './schema-of-target-table.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { validateNodeSettings, validateSettingsForSeries } from '../../model/node/settings-validation.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import type { SettingLoadErrorKind } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { describeStartupConflict } from '../settings/conflict-messages.ts'
+import { buildLegacyRenameEdits } from '../settings/setting-messages.ts'
+import { checkJavaOptionsForUpgrade, checkSchemaForUpgrade } from './upgrade-errors-table.ts'
 
-const own = '[migration/refused-after-upgrade]'
-
-export default rule({
+export default defineRule({
   id: 'migration/refused-after-upgrade',
   scope: 'cluster',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'setting, table or Java option that the planned release refuses',
-  why: 'An upgraded node starts with the old files and the old schema. What the new release refuses keeps the first node of the upgrade down.',
-  remedy: 'Change it before the upgrade where both releases take the new way, else with it.',
+  versions: 'all',
+  title: 'setting, schema or JVM option that the planned version rejects',
+  description: joinSentences(
+    'Reports settings, CQL statements and JVM options that work now but will be rejected or ignored after an upgrade.',
+    'Also reports settings that have a new name in the target version.',
+    'The target version is `upgradeTo` in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'An upgraded node starts with the old files and the old schema. If the new version rejects any of them, the first',
+    'node that you upgrade will not start.',
+  ),
+  remedy: joinSentences(
+    'Change the reported setting, statement or JVM option.',
+    'If both Cassandra versions accept the new form, change it before the upgrade.',
+    'Otherwise, change it as part of the upgrade.',
+  ),
+  errorMessages: [
+    'Invalid yaml. Please remove properties […] from your cassandra.yaml',
+    "Unable to find compaction strategy class '…'",
+    'JavaScript user-defined functions were removed in CASSANDRA-18252.',
+    'Currently only Java UDFs are available in Cassandra.',
+  ],
   sources: [
     'Cassandra: SchemaKeyspace.createTableParamsFromRow, CompactionParams.classFromName',
     'Cassandra: UDFunction.assertUdfsEnabled',
     'Cassandra: Config of each release',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- foretell.yaml
+  invalid: `
+#- foretell.yaml
 cassandra: "4.0"
 upgradeTo: "5.0"
-${exampleOfOldFile({
-  commitlog_sync_period_in_ms: `10000\n#^^^^^^^^^^^^^^^^^^^^^^^^^^ hint${own}: commitlog_sync_period`,
-  enable_scripted_user_defined_functions: [
-    'true',
-    `#                                       ^^^^ warning${own}: JavaScript`,
-    `#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint${own}: scripted_user_defined_functions_enabled`,
-  ].join('\n'),
-  enable_user_defined_functions_threads: [
-    'true',
-    `#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint${own}: user_defined_functions_threads_enabled`,
-  ].join('\n'),
-})}`,
-  alsoBad: () => [
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { user_defined_functions_enabled: 'true' } },
-      `#- foretell.yaml
+#- cassandra.yaml
+cluster_name: prod
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+#^^^^^^^^^^^^^^^^^^^^^^^^^^ hint[migration/refused-after-upgrade]: commitlog_sync_period
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+enable_scripted_user_defined_functions: true
+#                                       ^^^^ warning[migration/refused-after-upgrade]: JavaScript
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint[migration/refused-after-upgrade]: scripted_user_defined_functions_enabled
+enable_user_defined_functions_threads: true
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint[migration/refused-after-upgrade]: user_defined_functions_threads_enabled
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+user_defined_functions_enabled: true
+#- foretell.yaml
 cassandra: "4.1"
 upgradeTo: "5.0"
 java: 8
@@ -66,79 +89,93 @@ java: 8
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};
 CREATE TABLE shop.visits (page text PRIMARY KEY)
   WITH compaction = {'class': 'DateTieredCompactionStrategy'};
---                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[migration/refused-after-upgrade]: alter the table
+--                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[migration/refused-after-upgrade]: Alter the table
 CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANGUAGE javascript AS 'net * 1.2';
---              ^^^^^^^^^^ warning[migration/refused-after-upgrade]: in Java alone
+--              ^^^^^^^^^^ warning[migration/refused-after-upgrade]: only Java
 `,
-    ),
   ],
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(cluster) {
-    const target = cluster.declared.upgradeTo?.line
+    const target = cluster.config.upgradeTo?.series
     if (target === undefined) return
     for (const node of [...cluster.nodes, ...cluster.templates]) {
-      const now = judgementOf(node)
-      const then = judgementIn(node, target)
-      if (!now || !then || node.release.line === target) continue
-      const known = new Set([...now.loading, ...now.start].map(({ at }) => at.start))
-      const isNew = ({ at }: { readonly at: Span }) => !known.has(at.start)
-      for (const refusal of then.loading.filter(isNew))
+      const current = validateNodeSettings(node)
+      const upgraded = validateSettingsForSeries(node, target)
+      if (!current || !upgraded || node.version.series === target) continue
+      const existingOffsets = new Set([...current.loadErrors, ...current.startupErrors].map(({ span }) => span.start))
+      const isNew = ({ span }: { readonly span: Span }) => !existingOffsets.has(span.start)
+      for (const error of upgraded.loadErrors.filter(isNew))
         yield {
-          at: refusal.at,
-          message: sentences(
-            `Cassandra ${target} refuses \`${refusal.path}\`: ${reasons[refusal.kind] ?? 'the value is not of its type'}.`,
-            refusal.kind === 'unknown-key' && whenToRemove(node, refusal.path),
+          span: error.span,
+          message: joinSentences(
+            `Cassandra ${target} will reject ${error.path}`,
+            `because ${loadErrorReasons[error.kind] ?? 'the value has the wrong type'}.`,
+            error.kind === 'unknown-key' && describeRemovalTime(node, error.path),
           ),
-          about: [settingOf(node, refusal.path)],
+          entities: [nodeSettingEntity(node, error.path)],
         }
-      for (const refusal of then.start.filter(isNew))
+      for (const error of upgraded.startupErrors.filter(isNew))
         yield {
-          at: refusal.at,
-          message: `Cassandra ${target} refuses this: ${reasonOf(refusal)}`,
-          about: refusal.settings.map(name => settingOf(node, name)),
+          span: error.span,
+          message: `Cassandra ${target} will not start with this setting. ${describeErrorReason(error)}`,
+          entities: error.settings.map(name => nodeSettingEntity(node, name)),
         }
-      yield* renamedKeys(node, target)
-      yield* optionsRefusedBy(target, node)
+      yield* checkRenamedSettings(node, target)
+      yield* checkJavaOptionsForUpgrade(target, node)
     }
     for (const keyspace of cluster.keyspaces)
-      if (isBefore(keyspace.release.line, target)) yield* schemaRefusedBy(target, keyspace)
+      if (isSeriesBefore(keyspace.version.series, target)) yield* checkSchemaForUpgrade(target, keyspace)
   },
 })
 
-/** A line that says what the release does without it can go first. */
-function whenToRemove(node: Node, name: string): string {
-  const { line } = node.release
-  const written = knownValue(setting(node, newestName(name)))
-  const isDefault = written !== undefined && written === knownValue(defaultSetting(line, newestName(name)))
-  return isDefault ? `Take the line out now: ${line} does the same without it.` : 'Take the line out with the upgrade.'
+/**
+ * Describes when to remove a setting. A line that only repeats the current default can be removed before the upgrade.
+ */
+function describeRemovalTime(node: Node, name: string): string {
+  const { series } = node.version
+  const value = knownValue(getSetting(node, getLatestSettingName(name)))
+  const isDefault = value !== undefined && value === knownValue(getDefaultSetting(series, getLatestSettingName(name)))
+  return isDefault
+    ? `Remove the line now, because it only repeats the default of ${series}.`
+    : 'Remove the line as part of the upgrade.'
 }
 
-const reasons: { readonly [K in LoadRefusalKind]?: string } = {
-  'unknown-key': 'it has no such setting',
+const loadErrorReasons: { readonly [K in SettingLoadErrorKind]?: string } = {
+  'unknown-key': 'that version has no such setting',
   'null-value': 'the value is missing',
-  'wrong-unit': 'the value wants a unit',
-  'old-and-new-name': 'old and new name stand together',
+  'wrong-unit': 'the value needs a valid unit',
+  'old-and-new-name': 'both its old and its new name are set',
 }
 
-function reasonOf(refusal: StartRefusal): string {
-  if (refusal.kind === 'conflict') return conflictWords(refusal)
-  return `\`${refusal.settings[0]}\` ${refusal.wanted ? `must be ${wantedWords(refusal.wanted)}` : 'is not taken'}.`
+function describeErrorReason(error: StartupError): string {
+  if (error.kind === 'conflict') return describeStartupConflict(error)
+  const problem = error.expected ? `must be ${describeExpectedSetting(error.expected)}` : 'is not accepted'
+  return `${error.settings[0]} ${problem}.`
 }
 
-/** Names that the target has new ones for. */
-function* renamedKeys(node: Node, target: ReleaseLine): Iterable<Report> {
-  const { line } = node.release
+/** Reports settings that have a new name in the target version. */
+function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Violation> {
+  const { series } = node.version
   for (const entry of node.yaml?.root?.entries ?? []) {
-    const found = findProperty(target, topClass, entry.key.text)
-    const isRenamed = found?.renamed !== undefined && found.name !== entry.key.text
-    if (!isRenamed || findProperty(line, topClass, entry.key.text)?.renamed) continue
-    const edits = () => (findProperty(line, topClass, found.name) ? renameEdits(entry, found) : undefined) ?? []
+    const property = findConfigClassProperty(target, rootConfigClass, entry.key.text)
+    const isRenamed = property?.renamed !== undefined && property.name !== entry.key.text
+    if (!isRenamed || findConfigClassProperty(series, rootConfigClass, entry.key.text)?.renamed) continue
+    const createEdits = () =>
+      (findConfigClassProperty(series, rootConfigClass, property.name)
+        ? buildLegacyRenameEdits(entry, property)
+        : undefined) ?? []
     yield {
-      at: entry.key.span,
+      span: entry.key.span,
       effect: 'tidies',
-      message: `In ${target} this is \`${found.name}\`. The old name still works there, with a warning at every start.`,
-      about: [settingOf(node, entry.key.text)],
-      fixes: () => [{ title: `Write ${found.name}`, safe: false, edits: edits() }].filter(fix => fix.edits.length > 0),
+      message: joinSentences(
+        `In Cassandra ${target}, this setting has the new name ${property.name}.`,
+        'Renaming it is optional. The old name will still work, but Cassandra will log a warning at every start.',
+      ),
+      entities: [nodeSettingEntity(node, entry.key.text)],
+      fixes: () =>
+        [{ title: `Rename to ${property.name}`, safe: false, edits: createEdits() }].filter(
+          fix => fix.edits.length > 0,
+        ),
     }
   }
 }

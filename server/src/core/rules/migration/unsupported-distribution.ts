@@ -1,41 +1,56 @@
-/** Files of products that share Cassandra's file names but not its settings. */
+/** Reports a configuration file of a product that shares Cassandra's file names but not its settings. */
 
-import { fileThing } from '../../model/thing.ts'
-import { list } from '../../text/words.ts'
-import { foreignDistribution } from '../../verdicts/cassandra-yaml/other-products.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/unsupported-distribution',
   scope: 'node',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'configuration of another product or of a release before 3.0',
-  why: 'Its settings are not those of Apache Cassandra 3.11 and later, so what would be refused cannot be said.',
-  remedy:
-    'Nothing: addresses, seeds, topology and tunnels are judged all the same. To see what Apache Cassandra would say, state a release.',
+  versions: 'all',
+  title: 'configuration of another product or of a version before 3.0',
+  description: joinSentences(
+    'Reports a cassandra.yaml that belongs to DataStax Enterprise, ScyllaDB, or Cassandra 2 or older.',
+    'The file is not reported if you specify a Cassandra version, for example with `cassandra` in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'Other products and older versions have different settings than Apache Cassandra 3.11 and later.',
+    'Foretell cannot tell which settings they would reject, so it does not check the settings in this cassandra.yaml.',
+  ),
+  remedy: joinSentences(
+    'No action is needed. Foretell skips the settings in this cassandra.yaml, but still checks addresses, seeds,',
+    'topology and tunnels.',
+    'To check the settings against Apache Cassandra, set `cassandra` in foretell.yaml to a version.',
+  ),
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
     'DataStax Enterprise, ScyllaDB and Cassandra 2.2 documentation: their configuration files',
   ],
-  bad: () => `#- cassandra.yaml
+  invalid: `
+#- cassandra.yaml
 cluster_name: prod
 native_transport_address: 10.0.0.1
 #^^^^^^^^^^^^^^^^^^^^^^^ info[migration/unsupported-distribution]: DataStax Enterprise
 tpc_cores: 8
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    if (!node.yaml || node.release.stated) return
-    const foreign = foreignDistribution(node.yaml)
-    if (!foreign) return
+    if (!node.yaml || node.version.stated) return
+    const product = detectOtherProduct(node.yaml)
+    if (!product) return
     yield {
-      at: foreign.at,
-      message: `This is a file of ${foreign.name}${foreign.keys.length > 0 ? ` (${list(foreign.keys)})` : ''}: its settings are not judged; seeds, topology and mesh are.`,
-      about: [fileThing(node.yaml.file)],
-      cause: foreign.name,
+      span: product.span,
+      message: joinSentences(
+        `This file is for ${product.name}${product.keys.length > 0 ? ` (it sets ${formatList(product.keys)})` : ''},`,
+        'so its settings are not checked. Seeds, topology and the WireGuard mesh are still checked.',
+      ),
+      entities: [fileEntity(node.yaml.file)],
+      cause: product.name,
     }
   },
 })

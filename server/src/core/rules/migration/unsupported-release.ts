@@ -1,42 +1,65 @@
-/** A release that gets no more fixes. */
-import { endOfSupport } from '../../catalog/release-support.ts'
-import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/** Reports a Cassandra version that has reached its end of life and no longer receives fixes. */
+import { endOfSupport } from '../../catalog/end-of-support.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/unsupported-release',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: releaseLines.filter(line => endOfSupport[line] !== undefined),
+  versions: allVersionSeries.filter(series => endOfSupport[series] !== undefined),
   appliesTo: 'production',
-  title: 'release without support',
-  why: 'The project mends three release lines at a time. Mistakes and holes that are found later may stay in the older ones for ever.',
-  remedy: 'Plan the upgrade: with upgradeTo in foretell.yaml the files are judged for the new release, too.',
+  title: 'end-of-life Cassandra version',
+  description: joinSentences(
+    'Reports a cluster whose Cassandra version has reached its end of life.',
+    'The version must be specified, for example with `cassandra` in foretell.yaml.',
+    'The cluster is not reported if `upgradeTo` in foretell.yaml already plans an upgrade.',
+  ),
+  rationale: joinSentences(
+    'The Apache Cassandra project maintains three version series at a time. Bugs and vulnerabilities that are found',
+    'later may never be fixed in older versions.',
+  ),
+  remedy:
+    'Plan the upgrade. If you set upgradeTo in foretell.yaml, Foretell also checks the files against the new version.',
   sources: [
-    'Foretell: catalog/release-support.ts, the dates',
+    'Foretell: catalog/end-of-support.ts, the dates',
     'Apache Cassandra: End-of-Life Announcement for 3.0.x and 3.11.x',
   ],
-  bad: () => `#- cassandra: 3.11
-${exampleOfOldFile({
-  cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/unsupported-release]: 2024-09-05',
-})}`,
-  good: () => '#- cassandra: 5.0\n#- cluster: 1x3',
+  invalid: `
+#- cassandra: 3.11
+#- cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[migration/unsupported-release]: 2024-09-05
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
+  valid: `
+#- cluster: 1x3
+#- cassandra: 5.0
+`,
   *check(cluster) {
-    const node = cluster.nodes.find(({ release }) => release.stated && endOfSupport[release.line] !== undefined)
-    if (!node || cluster.declared.upgradeTo) return
-    const end = endOfSupport[node.release.line]!
-    const line = node.release.judgedAs30 ? '3.0' : node.release.line
+    const node = cluster.nodes.find(({ version }) => version.stated && endOfSupport[version.series] !== undefined)
+    if (!node || cluster.config.upgradeTo) return
+    const endOfLife = endOfSupport[node.version.series]!
+    const versionName = node.version.isVersion30 ? '3.0' : node.version.series
     yield {
-      at: node.span,
-      message: sentences(
-        `The project ended its support of Cassandra ${line} when ${end.with} came out, on ${end.date}.`,
-        'Count on no more fixes, not even for security.',
-        `To see what stands in the way of ${end.next}, write \`upgradeTo: "${end.next}"\` into foretell.yaml.`,
+      span: node.span,
+      message: joinSentences(
+        `Cassandra ${versionName} reached its end of life on ${endOfLife.date}`,
+        `with the release of ${endOfLife.endedBy}.`,
+        'Do not expect any more fixes, not even security fixes.',
+        `To see what blocks an upgrade, add \`upgradeTo: "${endOfLife.upgradeTarget}"\` to foretell.yaml.`,
       ),
-      about: [cluster],
+      entities: [cluster],
     }
   },
 })

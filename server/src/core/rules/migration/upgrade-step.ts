@@ -1,84 +1,111 @@
-/** What a planned upgrade needs beside its files, in the order in which it is done. */
-import { isBefore, isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+/**
+ * Reports the steps that a planned upgrade needs in addition to file changes, in the order in which to perform them.
+ */
+import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { javaOfRelease } from '../jvm/java-of-release-table.ts'
-import { rule } from '../rule.ts'
+import { findJavaSupport } from '../jvm/java-support-table.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/upgrade-step',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'steps of an upgrade that no file shows',
-  why: 'An upgrade is more than a new binary and a changed file: another Java, formats that are switched on in steps, and from 6.0 on a service for the metadata of the cluster that somebody starts.',
-  remedy: 'Put the steps into the plan of the upgrade, in this order.',
+  versions: 'all',
+  title: 'manual steps of a major upgrade',
+  description: joinSentences(
+    'Reports the manual steps of an upgrade to a new major version.',
+    'You need these steps in addition to any changes in the configuration files.',
+    'The target version is `upgradeTo` in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'An upgrade takes more than new binaries and edited files. It may need another Java version, and new storage',
+    'formats are enabled in stages. Since Cassandra 6.0, you must also initialize the Cluster Metadata Service (CMS).',
+  ),
+  remedy: 'Add the steps to your upgrade plan, in the order given.',
   sources: [
     'Cassandra: StorageCompatibilityMode (Use this during rolling upgrades to a new major Cassandra version)',
     'Cassandra: CMSAdmin (Upgrade from gossip and initialize CMS)',
     'Cassandra: GossipProcessor',
     'cassandra.in.sh (Cassandra … requires Java …)',
   ],
-  yieldsTo: [{ rule: 'migration/path-not-supported', sharing: 'cluster' }],
-  bad: () => `#- foretell.yaml
+  supersededBy: [{ rule: 'migration/path-not-supported', sharing: 'cluster' }],
+  invalid: `
+#- cluster: 1x3
+#- foretell.yaml
 cassandra: "4.1"
 upgradeTo: "5.0"
-${exampleCluster('1x3', {
-  'dc1/db1': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/upgrade-step]: UPGRADING' },
-})}`,
-  good: () => '#- cluster: 1x3',
+#- dc1/db1/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[migration/upgrade-step]: UPGRADING
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const target = cluster.declared.upgradeTo?.line
-    const first = cluster.nodes.find(({ release }) => release.stated)
-    if (target === undefined || !first || !isBefore(first.release.line, target)) return
-    // Within 4.x nothing but the files changes.
-    if (first.release.line[0] === target[0]) return
-    const message = sentences(
-      javaStep(first, target),
-      keptMode(first, target),
-      metadataStep(cluster, first, target) ??
-        `Until all nodes run ${target}, change no schema, repair nothing and add no node.`,
+    const target = cluster.config.upgradeTo?.series
+    const first = cluster.nodes.find(({ version }) => version.stated)
+    if (target === undefined || !first || !isSeriesBefore(first.version.series, target)) return
+    // An upgrade within 4.x needs only file changes.
+    if (first.version.series[0] === target[0]) return
+    const message = joinSentences(
+      describeJavaStep(first, target),
+      describeCompatibilityStep(first, target),
+      describeMetadataStep(cluster, first, target) ??
+        `Until all nodes run Cassandra ${target}, do not change the schema, run repair or add nodes.`,
       isSince(target, '5.0') &&
-        sentences(
-          'Last set `storage_compatibility_mode` to UPGRADING on all nodes, then to NONE:',
-          `from then on there is no way back to ${first.release.line}.`,
+        joinSentences(
+          'As the last step of the upgrade,',
+          'set storage_compatibility_mode to `UPGRADING` on all nodes, and then to `NONE`.',
+          `Once you set \`UPGRADING\`, you cannot roll back to ${first.version.series}.`,
         ),
     )
-    yield { at: first.span, message, about: [cluster] }
+    yield { span: first.span, message, entities: [cluster] }
   },
 })
 
-/** Another Java comes first: one that both releases take, where there is one. */
-function javaStep({ release, declared }: Node, target: ReleaseLine): string | undefined {
-  const wanted = javaOfRelease(target)
-  const now = declared.java === undefined ? (javaOfRelease(release.line)?.usual ?? [8]) : [declared.java]
-  const tooOld = now.find(java => wanted?.takes(java) === false)
+/**
+ * Describes the Java upgrade, if one is needed. It comes first, to a version that both Cassandra versions accept if
+ * there is one.
+ */
+function describeJavaStep({ version, config }: Node, target: VersionSeries): string | undefined {
+  const support = findJavaSupport(target)
+  const currentJavas =
+    config.java === undefined ? (findJavaSupport(version.series)?.defaultVersions ?? [8]) : [config.java]
+  const tooOld = currentJavas.find(java => support?.accepts(java) === false)
   return tooOld === undefined
     ? undefined
-    : `Java ${tooOld} is too old for ${target}, which needs ${wanted!.words}: change that first.`
+    : joinSentences(
+        `Java ${tooOld} is too old for Cassandra ${target}, which needs ${support!.description}.`,
+        'Upgrade Java before Cassandra.',
+      )
 }
 
-/** 5.0 writes what 4.x can read until it is told otherwise; 6.0 does not. */
-function keptMode(node: Node, target: ReleaseLine): string | undefined {
+/**
+ * Describes the compatibility mode to set during the upgrade. By default, 5.0 writes data that 4.x can read, but 6.0
+ * does not stay compatible.
+ */
+function describeCompatibilityStep(node: Node, target: VersionSeries): string | undefined {
   if (!isSince(target, '6.0')) return undefined
-  const mode = isBefore(node.release.line, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
-  return sentences(
-    `Give each node \`storage_compatibility_mode: ${mode}\` with the new release,`,
-    'or the old one cannot read its files.',
+  const mode = isSeriesBefore(node.version.series, '5.0') ? 'CASSANDRA_4' : 'CASSANDRA_5'
+  return joinSentences(
+    `Set \`storage_compatibility_mode: ${mode}\` on each node when you upgrade it,`,
+    'or the old version will not be able to read its files.',
   )
 }
 
-/** From 6.0 on a service keeps the cluster's metadata: it begins with one member, and is down with it. */
-function metadataStep({ datacenters }: Cluster, { release }: Node, target: ReleaseLine): string | undefined {
-  if (!isBefore(release.line, '6.0') || !isSince(target, '6.0')) return undefined
-  const copies = datacenters.map(({ name, nodes }) => `${name}:${Math.min(3, nodes.length)}`)
-  return sentences(
+/**
+ * Describes how to set up the cluster metadata service (CMS) of 6.0 and later. The service starts with a single member
+ * and is unavailable while that node is down.
+ */
+function describeMetadataStep({ datacenters }: Cluster, { version }: Node, target: VersionSeries): string | undefined {
+  if (!isSeriesBefore(version.series, '6.0') || !isSince(target, '6.0')) return undefined
+  const factors = datacenters.map(({ name, nodes }) => `${name}:${Math.min(3, nodes.length)}`)
+  const factorArguments = factors.length > 0 && factors.length < 6 ? ` ${factors.join(' ')}` : ''
+  return joinSentences(
     `When all nodes run ${target}, run \`nodetool cms initialize\` on one of them`,
-    `and then \`nodetool cms reconfigure${copies.length > 0 && copies.length < 6 ? ` ${copies.join(' ')}` : ''}\`;`,
-    'until then change no schema, repair nothing and add no node.',
+    `and then \`nodetool cms reconfigure${factorArguments}\`.`,
+    'Until then, do not change the schema, run repair or add nodes.',
   )
 }

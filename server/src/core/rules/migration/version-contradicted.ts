@@ -1,24 +1,35 @@
-/** A file that is plainly for another release than the one that is stated. */
+/** Reports a cassandra.yaml that is evidently written for a different Cassandra version than the configured one. */
 
-import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { acceptsKey } from '../../catalog/settings-catalogue.ts'
-import { judgementOf } from '../../model/node/settings-verdict.ts'
-import { fileThing, settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { refusalsOfLoading } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
-import { rule } from '../rule.ts'
+import { acceptsSetting } from '../../catalog/settings-catalog.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { findSettingLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/version-contradicted',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'keys of another release than the stated one',
-  why: 'Several keys are refused by the stated release and all taken by one other: the statement is wrong, or the file belongs to another node.',
-  remedy: 'State the release that runs, in foretell.yaml or with --cassandra.',
+  versions: 'all',
+  title: 'cassandra.yaml for a different version than the specified one',
+  description: joinSentences(
+    'Reports a cassandra.yaml that seems to be written for another Cassandra version than the one you specified,',
+    'for example in foretell.yaml.',
+    'The specified version rejects three or more setting names in the file. Another version accepts all of the names.',
+  ),
+  rationale: joinSentences(
+    'The Cassandra version that you specified rejects several setting names in cassandra.yaml.',
+    'Another version accepts all of them.',
+    'Either the specified version is wrong, or the file belongs to another node.',
+  ),
+  remedy: 'Specify the version that the node runs, with `cassandra` in foretell.yaml or with the `--cassandra` flag.',
+  errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: ['Cassandra: Config of each release'],
-  bad: () => `#- cassandra: 3.11
+  invalid: `
+#- cassandra: 3.11
 #- cassandra.yaml
 cluster_name: prod
 #^^^^^^^^^^^ warning[migration/version-contradicted]: 4.1
@@ -27,35 +38,40 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period_in_ms: 10000
 read_request_timeout: 5s
-#^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: new in 4.1
+#^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: added in 4.1
 write_request_timeout: 2s
-#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: new in 4.1
+#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: added in 4.1
 range_request_timeout: 10s
-#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: new in 4.1
+#^^^^^^^^^^^^^^^^^^^^ error[settings/key-from-another-version]: added in 4.1
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const { release, yaml } = node
-    if (!release.stated || !yaml?.root || !judgementOf(node)) return
-    if (refusalsOfLoading(yaml, release.line).length === 0) return
+    const { version, yaml } = node
+    if (!version.stated || !yaml?.root || !validateNodeSettings(node)) return
+    if (findSettingLoadErrors(yaml, version.series).length === 0) return
     const keys = yaml.root.entries.filter(entry => !entry.key.placeholder).map(entry => entry.key.text)
-    const refused = keys.filter(key => !acceptsKey(release.line, key))
-    if (refused.length < 3) return
-    const others = releaseLines.filter(line => line !== release.line && keys.every(key => acceptsKey(line, key)))
-    if (others.length === 0) return
-    const first = yaml.root.entries.find(entry => entry.key.text === 'cluster_name') ?? yaml.root.entries[0]!
+    const rejected = keys.filter(key => !acceptsSetting(version.series, key))
+    if (rejected.length < 3) return
+    const matchingSeries = allVersionSeries.filter(
+      series => series !== version.series && keys.every(key => acceptsSetting(series, key)),
+    )
+    if (matchingSeries.length === 0) return
+    const anchor = yaml.root.entries.find(entry => entry.key.text === 'cluster_name') ?? yaml.root.entries[0]!
     yield {
-      at: first.key.span,
-      message: sentences(
-        say`Cassandra ${release.line} refuses ${refused.length} keys of this file (${refused}),`,
-        `and ${others.join(' or ')} takes them all. State the release that runs.`,
+      span: anchor.key.span,
+      message: joinSentences(
+        'This file seems to be written for another Cassandra version.',
+        msg`It is checked as Cassandra ${version.series},`,
+        msg`which rejects ${rejected.length} of its settings (${rejected}).`,
+        `Cassandra ${matchingSeries.join(' or ')} accepts all of them.`,
+        'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
       ),
-      about: [fileThing(yaml.file)],
-      concerns: refused.map(name => settingOf(node, name)),
+      entities: [fileEntity(yaml.file)],
+      relatedEntities: rejected.map(name => nodeSettingEntity(node, name)),
     }
   },
 })

@@ -1,69 +1,94 @@
-/** A tunnel MTU whose packets do not fit the network below. */
-import { outerLength } from '../../analysis/network/tunnel-mtu.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
-import { hostOf, settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+/** Reports a tunnel MTU whose encrypted packets do not fit the underlay. */
+import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, settingEntity } from '../../model/entity.ts'
+import { findExplicitMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-const declared = '#- foretell.yaml\nnetwork:\n  underlayMtu: 1500\n'
-
-export default rule({
+export default defineRule({
   id: 'mtu/above-underlay',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard MTU above what the network carries',
-  why: sentences(
-    'WireGuard adds 60 bytes to a packet (80 over IPv6). Where that does not fit, packets are fragmented or lost.',
-    'Gossip is small and passes, so every node looks up,',
-    'while big reads, repair and streaming hang until their sockets time out.',
+  versions: 'all',
+  title: 'WireGuard MTU that is too large for the network',
+  description: joinSentences(
+    'Reports a tunnel MTU that is too large, so that encrypted packets do not fit the underlying network.',
+    'Uses the network MTU from foretell.yaml, or else 1500 bytes for the internet.',
   ),
-  remedy: sentences(
-    'Find the MTU of the path, for example with `tracepath`, and set MTU to 60 less (80 with IPv6 endpoints).',
-    'The internet carries at most 1500 bytes; PPPoE, DS-Lite, VXLAN and cloud networks carry less.',
+  rationale: joinSentences(
+    'WireGuard adds 60 bytes to each packet, or 80 bytes over IPv6.',
+    'Packets that no longer fit the network are fragmented or dropped.',
+    'Gossip messages are small and get through, so every node appears to be up.',
+    'Large reads, repair and streaming hang until their sockets time out.',
+  ),
+  remedy: joinSentences(
+    'Find the path MTU, for example with `tracepath`.',
+    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    'The internet carries at most 1500 bytes, and PPPoE, DS-Lite, VXLAN and cloud networks carry less.',
   ),
   sources: [
     'wireguard list, 2016-December/000787: overhead of 60 and 80 bytes',
     'Measured: 38 of 38 underlays; small messages pass, 64 KiB frames and streams stall',
     'Cassandra: OutboundConnections, urgent, small and large messages',
   ],
-  bad: () =>
-    exampleMesh(2, { 1: { interface: { MTU: '1500\n#     ^^^^ 💡 warning[mtu/above-underlay]: 1440' } } }) + declared,
-  good: () => exampleMesh(2) + declared,
+  invalid: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1500
+#     ^^^^ 💡 warning[mtu/above-underlay]: 1440
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
+  valid: `
+#- mesh: 2
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
   *check(mesh) {
-    for (const end of mesh.ends) {
-      const mtu = writtenMtu(end)
-      const budget = tightestBudget(mesh, end)
-      if (mtu === undefined || !budget || mtu <= budget.largest) continue
-      const setting = end.file.interface.settings.findLast(({ key }) => key === 'MTU')!
-      const { underlay, largest, outer } = budget
-      const isDeclared = budget.declared
-      const length = String(outerLength(mtu, mtu, outer))
+    for (const iface of mesh.interfaces) {
+      const mtu = findExplicitMtu(iface)
+      const budget = findTightestMtuBudget(mesh, iface)
+      if (mtu === undefined || !budget || mtu <= budget.maxMtu) continue
+      const setting = iface.file.interface.settings.findLast(({ key }) => key === 'MTU')!
+      const { underlayMtu, maxMtu, outerFamily } = budget
+      const isConfigured = budget.isConfigured
+      const packetLength = String(computeOuterPacketLength(mtu, mtu, outerFamily))
       yield {
-        at: setting.valueSpan,
-        message: sentences(
-          say`Outside the tunnel full packets of ${nameOfEnd(end)} are ${length} bytes long.`,
-          isDeclared
-            ? say`The network carries ${String(underlay)}:`
-            : say`The internet carries ${String(underlay)} at most:`,
-          'the nodes seem to be up, but big reads, repair and streaming hang.',
-          isDeclared
-            ? say`Set MTU = ${String(largest)}.`
-            : say`Find the MTU of the path, and set MTU to ${String(underlay - largest)} less.`,
+        span: setting.valueSpan,
+        message: joinSentences(
+          msg`Full-size packets from host ${formatInterfaceName(iface)} are ${packetLength} bytes after encryption,`,
+          isConfigured
+            ? msg`but the network MTU is ${String(underlayMtu)}.`
+            : msg`but the internet carries at most ${String(underlayMtu)} bytes.`,
+          'Nodes will appear to be up, but large reads, repair and streaming will hang.',
+          isConfigured
+            ? msg`Set \`MTU = ${String(maxMtu)}\`.`
+            : msg`Find the path MTU, and set MTU to the path MTU minus ${String(underlayMtu - maxMtu)}.`,
         ),
-        see:
-          isDeclared && mesh.declared.underlayMtu
-            ? [{ at: mesh.declared.underlayMtu.span, message: 'the network as declared' }]
+        related:
+          isConfigured && mesh.config.underlayMtu
+            ? [{ span: mesh.config.underlayMtu.span, message: 'the network MTU in foretell.yaml' }]
             : [],
-        about: [settingIn(end.file, 'MTU')],
-        concerns: [hostOf(end)],
+        entities: [settingEntity(iface.file, 'MTU')],
+        relatedEntities: [hostEntity(iface)],
         fixes: () =>
-          isDeclared
-            ? [{ title: `Set MTU = ${largest}`, safe: false, edits: [replace(setting.valueSpan, String(largest))] }]
+          isConfigured
+            ? [{ title: `Set MTU to ${maxMtu}`, safe: false, edits: [replaceSpan(setting.valueSpan, String(maxMtu))] }]
             : [],
       }
     }

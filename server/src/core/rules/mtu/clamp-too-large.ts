@@ -1,84 +1,125 @@
-/** A TCP clamp that forgets the padding. */
-import { safeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { type MtuBudget, tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
-import { hostOf, settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { spanOf } from '../../text/span.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+/** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
+import { computeSafeTcpSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, settingEntity } from '../../model/entity.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { findExplicitMtu, findTightestMtuBudget, type MtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { createSpan } from '../../source/span.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-const clamp = (size: number, mark = '') =>
-  `iptables -t mangle -A FORWARD -o %i -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss ${size}${mark}`
-const declared = '#- foretell.yaml\nnetwork:\n  underlayMtu: 1500\n'
-
-export default rule({
+export default defineRule({
   id: 'mtu/clamp-too-large',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'TCP segment clamp that leaves no room for padding',
-  why: sentences(
-    'Where the tunnel’s MTU is too large for the path, a clamp of the segment size can help.',
-    'But WireGuard pads packets to 16 bytes: without room for that, full segments still do not fit.',
+  versions: 'all',
+  title: 'TCP MSS clamp that is too large for the network',
+  description: joinSentences(
+    'Reports a TCP maximum segment size (MSS) that is too large for the network.',
+    'Checks the iptables `--set-mss` value in hooks such as PostUp.',
+    'The value is reported only if the MTU of the interface is also too large.',
   ),
-  remedy: 'Set the MTU right; else clamp to the path less the overhead, rounded down to 16, less 40 (IPv6: 60).',
+  rationale: joinSentences(
+    'If the tunnel MTU is too large for the path, clamping the TCP maximum segment size (MSS) can help.',
+    'However, WireGuard pads packets to a multiple of 16 bytes.',
+    'If the clamp leaves no room for that padding, full-size segments still do not fit.',
+  ),
+  remedy: joinSentences(
+    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    'To keep the clamp instead, round the resulting MTU down to a multiple of 16.',
+    'Then subtract 40, or 60 for IPv6 inside the tunnel.',
+    'Use the result for `--set-mss`.',
+  ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
     'Measured: 90 of 90 packet lengths; a clamp of 1280 on a path of 1400 bytes works',
   ],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        interface: {
-          MTU: '1500',
-          PostUp: clamp(1420, `\n#${' '.repeat(95)}^^^^ 💡 warning[mtu/clamp-too-large]: 1400`),
-        },
-      },
-    }) + declared,
-  good: () => exampleMesh(2, { 1: { interface: { MTU: '1500', PostUp: clamp(1380) } } }) + declared,
+  invalid: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1500
+PostUp = iptables -t mangle -A FORWARD -o %i -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss 1420
+#                                                                                               ^^^^ 💡 warning[mtu/clamp-too-large]: 1400
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
+  valid: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1500
+PostUp = iptables -t mangle -A FORWARD -o %i -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss 1380
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
   *check(mesh) {
-    for (const end of mesh.ends) {
-      const mtu = writtenMtu(end)
-      const budget = tightestBudget(mesh, end)
-      if (mtu !== undefined && budget && mtu > budget.largest) yield* clampsOf(end, budget)
+    for (const iface of mesh.interfaces) {
+      const mtu = findExplicitMtu(iface)
+      const budget = findTightestMtuBudget(mesh, iface)
+      if (mtu !== undefined && budget && mtu > budget.maxMtu) yield* checkClamps(iface, budget)
     }
   },
 })
 
-/** What `iptables` and `ip6tables` clamp to, and where the number stands. */
-function* segmentSizesIn(commands: string) {
+/** Finds the `--set-mss` values of `iptables` and `ip6tables` commands, with the offset of each value. */
+function* findMssClamps(commands: string) {
   for (const { 0: command, index } of commands.matchAll(/[^;&|]+/g)) {
     const program = /\bip6?tables\b/.exec(command)?.[0]
     if (program === undefined) continue
-    for (const { 0: option, 1: size = '', index: inside } of command.matchAll(/--set-mss[ =](\d{1,5})/g))
-      yield { program, size, at: index + inside + option.length - size.length }
+    for (const { 0: option, 1: size = '', index: optionIndex } of command.matchAll(/--set-mss[ =](\d{1,5})/g))
+      yield { program, size, offset: index + optionIndex + option.length - size.length }
   }
 }
 
-function* clampsOf(end: MeshEnd, { underlay, outer, largest, declared: isDeclared }: MtuBudget): Generator<Report> {
-  for (const { command, setting } of end.file.interface.hooks)
-    for (const { program, size, at: offset } of segmentSizesIn(command)) {
-      const most = safeSegmentSize(underlay, outer, program === 'ip6tables' ? 6 : 4)
-      if (Number(size) <= most) continue
+function* checkClamps(
+  iface: MeshInterface,
+  { underlayMtu, outerFamily, maxMtu, isConfigured }: MtuBudget,
+): Generator<Violation> {
+  for (const { command, setting } of iface.file.interface.hooks)
+    for (const { program, size, offset } of findMssClamps(command)) {
+      const maxMss = computeSafeTcpSegmentSize(underlayMtu, outerFamily, program === 'ip6tables' ? 6 : 4)
+      if (Number(size) <= maxMss) continue
       const start = setting.valueSpan.start + offset
-      const at = spanOf(setting.valueSpan.file, start, start + size.length)
+      const span = createSpan(setting.valueSpan.file, start, start + size.length)
       yield {
-        at,
-        message: sentences(
-          say`Segments of ${size} bytes make packets of ${nameOfEnd(end)} larger than ${String(underlay)} bytes,`,
-          'since WireGuard fills them up to 16.',
-          isDeclared
-            ? say`Clamp to ${String(most)}, or set MTU = ${String(largest)}.`
-            : 'Set the MTU by the path instead.',
+        span,
+        message: joinSentences(
+          msg`With a TCP MSS of ${size}, encrypted packets from host ${formatInterfaceName(iface)} will be larger than`,
+          msg`the network MTU of ${String(underlayMtu)}.`,
+          'The packet size includes padding, because WireGuard pads packets to a multiple of 16 bytes.',
+          isConfigured
+            ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
+            : 'Instead of clamping the MSS, lower the MTU setting to fit the path.',
         ),
-        about: [settingIn(end.file, 'MTU')],
-        concerns: [hostOf(end)],
+        entities: [settingEntity(iface.file, 'MTU')],
+        relatedEntities: [hostEntity(iface)],
         fixes: () =>
-          isDeclared ? [{ title: `Clamp to ${most}`, safe: true, edits: [replace(at, String(most))] }] : [],
+          isConfigured
+            ? [{ title: `Clamp the MSS to ${maxMss}`, safe: true, edits: [replaceSpan(span, String(maxMss))] }]
+            : [],
       }
     }
 }

@@ -1,81 +1,114 @@
-/** No MTU on a database node: wg-quick guesses from the local link. */
-import type { Mesh, MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { automaticMtuOf, declaredUnderlay, tightestBudget } from '../../model/mesh/mesh-mtu.ts'
-import { hostOf, settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleKeys, exampleMesh } from '../example-mesh.ts'
-import { insertBelow } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+/**
+ * Reports a Cassandra node's WireGuard interface that sets no MTU, so that wg-quick guesses one from the local link.
+ */
 
-const header = '#- dc1/db1/wg0.conf\n[Interface]\n'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hostEntity, settingEntity } from '../../model/entity.ts'
+import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
+import { computeInterfaceAutoMtu, findConfiguredUnderlayMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { insertLinesBelow } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mtu/left-to-chance',
   scope: 'mesh',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard interface of a Cassandra node without MTU',
-  why: sentences(
-    'Without MTU wg-quick takes that of a local network card, less 80, and knows nothing of the way behind it:',
-    '8921 on a jumbo card whose traffic crosses the internet.',
-    'Which of several cards it takes changed in 2026.',
+  versions: 'all',
+  title: 'WireGuard interface without an MTU on a Cassandra node',
+  description: joinSentences(
+    'Reports a WireGuard interface on a Cassandra node that has no MTU setting.',
+    'It is not reported if a hook, such as PostUp, sets the MTU.',
   ),
-  remedy: sentences(
-    'Find the MTU of the path, for example with `tracepath`, and set MTU to 60 less (80 with IPv6 endpoints).',
-    '1420 does not fit PPPoE with IPv6, DS-Lite, VXLAN and some cloud networks.',
+  rationale: joinSentences(
+    'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
+    'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
+    'If there are several cards, versions of wg-quick from 2026 choose a different card than older versions.',
+    'An upgrade can therefore change the MTU.',
+  ),
+  remedy: joinSentences(
+    'Find the path MTU, for example with `tracepath`.',
+    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    'An MTU of 1420 is too large for PPPoE with IPv6, DS-Lite, VXLAN and some cloud networks.',
   ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_mtu_up',
     'wireguard-tools: commit 5150cd6',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223: 16 cases',
   ],
-  bad: () =>
-    exampleMesh(2, { 1: { interface: { MTU: undefined, PrivateKey: exampleKeys[0].private } } }, true).replace(
-      header,
-      `${header}#^^^^^^^^^^ info[mtu/left-to-chance]: 1420\n`,
-    ),
-  alsoBad: () => [
-    `${exampleMesh(2, { 1: { interface: { MTU: undefined } } }, true).replace(
-      header,
-      `${header}#^^^^^^^^^^ 💡 warning[mtu/left-to-chance]: 8940\n`,
-    )}#- foretell.yaml
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+#^^^^^^^^^^ info[mtu/left-to-chance]: 1420
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+#^^^^^^^^^^ 💡 warning[mtu/left-to-chance]: 8940
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
 network: { underlayMtu: 9000 }
 `,
   ],
-  good: () => exampleMesh(2, {}, true),
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check(mesh) {
-    for (const end of mesh.ends) if (end.node && hasNoMtu(end)) yield leftToChance(mesh, end)
+    for (const iface of mesh.interfaces) if (iface.node && hasNoMtu(iface)) yield createViolation(mesh, iface)
   },
 })
 
-function hasNoMtu({ file }: MeshEnd): boolean {
+function hasNoMtu({ file }: MeshInterface): boolean {
   const { mtu, headers, settings, hooks } = file.interface
   if (mtu.kind !== 'absent' || file.linesMayBeElsewhere || !headers[0]) return false
-  return !settings.some(({ key }) => key === 'MTU') && !hooks.some(({ wholeCommand }) => /\bmtu\b/.test(wholeCommand))
+  return !settings.some(({ key }) => key === 'MTU') && !hooks.some(({ fullCommand }) => /\bmtu\b/.test(fullCommand))
 }
 
-function leftToChance(mesh: Mesh, end: MeshEnd): Report {
-  const at = end.file.interface.headers[0]!
-  const declared = new Set(end.peers.flatMap(peer => declaredUnderlay(mesh.declared, peer) ?? []))
-  const budget = tightestBudget(mesh, end)
-  const fitting = budget?.declared ? budget.largest : undefined
+function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
+  const span = iface.file.interface.headers[0]!
+  const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh.config, peer) ?? []))
+  const budget = findTightestMtuBudget(mesh, iface)
+  const safeMtu = budget?.isConfigured ? budget.maxMtu : undefined
   return {
-    at,
-    effect: declared.size > 1 || [...declared].some(underlay => underlay > 1500) ? 'breaks-later' : 'informs',
-    message: sentences(
-      say`${nameOfEnd(end)} sets no MTU: wg-quick takes that of a local network card less 80,`,
-      say`probably ${String(automaticMtuOf(mesh, end))}, and knows nothing of smaller links on the way.`,
-      fitting === undefined
-        ? 'Find the MTU of the path, and set MTU to 60 less (80 with IPv6 endpoints).'
-        : say`Set MTU = ${String(fitting)}.`,
+    span,
+    effect: underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
+    message: joinSentences(
+      msg`MTU is not set on node ${formatInterfaceName(iface)},`,
+      msg`so wg-quick will probably use ${String(computeInterfaceAutoMtu(mesh, iface))}.`,
+      'wg-quick derives that value from a local network card (its MTU minus 80) and ignores smaller links on the path.',
+      safeMtu === undefined
+        ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'
+        : msg`Set \`MTU = ${String(safeMtu)}\`, the largest value that fits the network MTU in foretell.yaml.`,
     ),
-    about: [settingIn(end.file, 'MTU')],
-    concerns: [hostOf(end)],
+    entities: [settingEntity(iface.file, 'MTU')],
+    relatedEntities: [hostEntity(iface)],
     fixes: () =>
-      fitting === undefined
+      safeMtu === undefined
         ? []
-        : [{ title: `Set MTU = ${fitting}`, safe: false, edits: [insertBelow(at, `MTU = ${fitting}`)] }],
+        : [{ title: `Set MTU to ${safeMtu}`, safe: false, edits: [insertLinesBelow(span, `MTU = ${safeMtu}`)] }],
   }
 }

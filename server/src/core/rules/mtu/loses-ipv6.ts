@@ -1,74 +1,90 @@
-/** An MTU at which the kernel takes IPv6 away. */
+/** Reports an MTU so small that the kernel removes IPv6 from the interface. */
 
-import { automaticMtu, smallestIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
-import { settingIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { computeAutomaticMtu, minIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { knownValue } from '../../source/fact.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mtu/loses-ipv6',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard MTU below 1280 with an IPv6 address',
-  why: sentences(
-    'IPv6 needs an MTU of 1280. Below that the kernel removes IPv6 from the interface: wg-quick up succeeds,',
-    'and the address is gone; with an IPv6 route it fails.',
+  description: joinSentences(
+    'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280.',
+    'The MTU is either set in the file or derived by wg-quick from the network MTU in foretell.yaml.',
   ),
-  remedy: 'Set MTU to 1280 or more, or leave IPv6 out of the tunnel.',
+  rationale: joinSentences(
+    'IPv6 needs an MTU of at least 1280. Below that, the kernel removes IPv6 from the interface.',
+    '`wg-quick up` succeeds, but the IPv6 address is missing.',
+    'If the interface also needs an IPv6 route, `wg-quick up` fails.',
+  ),
+  remedy: 'Set MTU to 1280 or more, or do not use IPv6 in the tunnel.',
+  errorMessages: ['RTNETLINK answers: No such device'],
   sources: [
     'RFC 8200, section 5',
     'Measured with wireguard-tools 1.0.20210914: fd00::1/64 with MTU 1279, exit status 0, no address',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, {
-        Address: '10.20.1.11/24, fd00::1/64',
-        MTU: '1200\n#     ^^^^ 💡 error[mtu/loses-ipv6]: fd00::1',
-      }),
-    ),
-  good: () => exampleFile(exampleInterface(1, { Address: '10.20.1.11/24, fd00::1/64', MTU: '1280' })),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24, fd00::1/64
+ListenPort = 51820
+MTU = 1200
+#     ^^^^ 💡 error[mtu/loses-ipv6]: fd00::1
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24, fd00::1/64
+ListenPort = 51820
+MTU = 1280
+`,
   *check({ parsed, underlayMtu }) {
     if (parsed.kind !== 'wireguard') return
     const { mtu, addresses, settings, headers } = parsed.interface
-    const lost = addresses.find(({ family }) => family === 6)
-    if (!lost) return
-    const written = knownValue(mtu)
-    if (written !== undefined && written >= 68 && written < smallestIpv6Mtu) {
+    const ipv6Address = addresses.find(({ family }) => family === 6)
+    if (!ipv6Address) return
+    const explicitMtu = knownValue(mtu)
+    if (explicitMtu !== undefined && explicitMtu >= 68 && explicitMtu < minIpv6Mtu) {
       const setting = settings.findLast(({ key }) => key === 'MTU')!
       yield {
-        at: setting.valueSpan,
-        message: sentences(
-          say`The interface comes up without ${lost.text}: IPv6 needs an MTU of ${String(smallestIpv6Mtu)}.`,
-          say`Set MTU = ${String(smallestIpv6Mtu)} or more, or delete the IPv6 address.`,
+        span: setting.valueSpan,
+        message: joinSentences(
+          msg`The interface will come up without the address ${ipv6Address.text},`,
+          msg`because IPv6 needs an MTU of at least ${String(minIpv6Mtu)}.`,
+          msg`Set MTU to ${code(minIpv6Mtu)} or more, or remove the IPv6 address.`,
         ),
-        see: [{ at: lost.span, message: 'this address is lost' }],
-        about: [settingIn(parsed, 'MTU')],
+        related: [{ span: ipv6Address.span, message: 'the IPv6 address that will be missing' }],
+        entities: [settingEntity(parsed, 'MTU')],
         fixes: () => [
           {
-            title: `Set MTU = ${smallestIpv6Mtu}`,
+            title: `Set MTU to ${minIpv6Mtu}`,
             safe: false,
-            edits: [replace(setting.valueSpan, String(smallestIpv6Mtu))],
+            edits: [replaceSpan(setting.valueSpan, String(minIpv6Mtu))],
           },
         ],
       }
     }
     if (mtu.kind !== 'absent' || underlayMtu === undefined || parsed.linesMayBeElsewhere) return
-    const automatic = automaticMtu({ endpoints: [], defaultRoute: underlayMtu }, false)
-    if (automatic >= smallestIpv6Mtu) return
+    const autoMtu = computeAutomaticMtu({ endpoints: [], defaultRoute: underlayMtu }, false)
+    if (autoMtu >= minIpv6Mtu) return
     yield {
-      at: lost.span,
-      message: sentences(
-        say`The interface comes up without ${lost.text}: on a network of ${String(underlayMtu)} bytes`,
-        say`wg-quick sets an MTU of ${String(automatic)}, and IPv6 needs ${String(smallestIpv6Mtu)}.`,
-        'Delete the IPv6 address.',
+      span: ipv6Address.span,
+      message: joinSentences(
+        msg`The interface will come up without the address ${ipv6Address.text}.`,
+        msg`With a network MTU of ${String(underlayMtu)}, wg-quick will set the tunnel MTU to ${String(autoMtu)},`,
+        msg`but IPv6 needs at least ${String(minIpv6Mtu)}.`,
+        'Remove the IPv6 address.',
       ),
-      see: headers.slice(0, 1).map(at => ({ at, message: 'no MTU here' })),
-      about: [settingIn(parsed, 'MTU')],
+      related: headers.slice(0, 1).map(span => ({ span, message: 'MTU is not set in this section' })),
+      entities: [settingEntity(parsed, 'MTU')],
     }
   },
 })

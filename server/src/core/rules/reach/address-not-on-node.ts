@@ -1,61 +1,82 @@
-/** A node told to listen on a tunnel address that is not its own. */
+/** Reports a node that is configured to listen on a tunnel address that it does not have. */
 
-import { endsOfNode, sameAddress } from '../../model/mesh/mesh-facts.ts'
-import { unboundAddresses } from '../../model/mesh/node-faults.ts'
-import { settingOf } from '../../model/thing.ts'
-import { showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeInterfaces, isSameAddress } from '../../model/mesh/mesh-queries.ts'
+import { findUnbindableAddresses } from '../../model/mesh/node-faults.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-const files = `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}#- dc1/db2/wg0.conf\n${exampleEnd(2, 2)}`
-
-export default rule({
+export default defineRule({
   id: 'reach/address-not-on-node',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'listen address that is not on the node',
-  why: sentences(
-    'A process can bind only addresses of its own host.',
-    'An address of the tunnel network that this node’s WireGuard file does not carry is another host’s or nobody’s:',
-    'Cassandra stops at the bind.',
+  versions: 'all',
+  title: 'listen address that the node does not have',
+  description: joinSentences(
+    'Reports a listen_address or rpc_address in the tunnel network that the node does not have.',
+    'Compares it with Address in each WireGuard file of the node.',
   ),
-  remedy: 'Write the node’s own Address, or give the interface that address.',
+  rationale: joinSentences(
+    'A process can only bind to addresses of its own host.',
+    'If an address in the tunnel network is not in the WireGuard file of the node,',
+    'it belongs to another host or to no host. Cassandra cannot bind to it and will not start.',
+  ),
+  remedy: 'Use the Address from the WireGuard file of the node, or add the address to the interface.',
+  errorMessages: [
+    'Unable to bind to address …. Set listen_address in cassandra.yaml to an interface you can bind to',
+    'Failed to bind port … on …',
+  ],
   sources: ['POSIX: bind, EADDRNOTAVAIL', 'Cassandra: InboundSockets'],
-  yieldsTo: [unlessLoopback, { rule: 'mesh/duplicate-address', sharing: 'node' }],
-  bad: () =>
-    exampleCluster(
-      '1x2',
-      { 'dc1/db1': { rpc_address: '10.20.1.12\n#            ^^^^^^^^^^ 💡 error[reach/address-not-on-node]: db2' } },
-      files,
-    ),
-  good: () => exampleCluster('1x2', {}, files),
+  supersededBy: [supersededByLoopback, { rule: 'mesh/duplicate-address', sharing: 'node' }],
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 10.20.1.12
+#            ^^^^^^^^^^ 💡 error[reach/address-not-on-node]: db2
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
     for (const node of cluster.nodes) {
-      for (const { setting, address, span } of unboundAddresses(mesh, node)) {
-        const [end] = endsOfNode(mesh, node)
-        const owner = mesh.ends.find(other => other.addresses.some(own => sameAddress(own.address, address)))
-        const own = end!.addresses.find(each => each.address.family === address.family)
+      for (const { setting, address, span } of findUnbindableAddresses(mesh, node)) {
+        const [iface] = getNodeInterfaces(mesh, node)
+        const owner = mesh.interfaces.find(candidate =>
+          candidate.addresses.some(assigned => isSameAddress(assigned.address, address)),
+        )
+        const ownAddress = iface!.addresses.find(assigned => assigned.address.family === address.family)
         yield {
-          at: span ?? node.span,
-          message: sentences(
-            say`${node} does not have the address ${showAddress(address)}: Cassandra cannot listen there and stops.`,
-            owner && say`It is the address of ${owner.host}.`,
-            own && say`Write ${showAddress(own.address)}.`,
+          span: span ?? node.span,
+          message: joinSentences(
+            msg`Node ${node} will not start because it does not have the address ${formatIpAddress(address)}`,
+            'and cannot listen on it.',
+            owner && msg`That address belongs to host ${owner.host}.`,
+            ownAddress && msg`Use ${code(formatIpAddress(ownAddress.address))} instead.`,
           ),
-          see: end!.addresses.slice(0, 3).map(each => ({ at: each.span, message: say`an address of ${node}` })),
-          about: [settingOf(node, setting)],
-          concerns: [node],
+          related: iface!.addresses
+            .slice(0, 3)
+            .map(assigned => ({ span: assigned.span, message: msg`an address of node ${node}` })),
+          entities: [nodeSettingEntity(node, setting)],
+          relatedEntities: [node],
           fixes: () => {
-            const right = own && showAddress(own.address)
-            return right && span ? [{ title: say`Write ${right}`, safe: false, edits: [replace(span, right)] }] : []
+            const replacement = ownAddress && formatIpAddress(ownAddress.address)
+            return replacement && span
+              ? [
+                  {
+                    title: msg`Change the address to ${replacement}`,
+                    safe: false,
+                    edits: [replaceSpan(span, replacement)],
+                  },
+                ]
+              : []
           },
         }
       }

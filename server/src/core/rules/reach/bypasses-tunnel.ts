@@ -1,104 +1,131 @@
-/** A node in the mesh that is dialled outside it. */
+/** Reports a node in a WireGuard mesh whose broadcast address sends internode traffic outside the tunnel. */
 
-import type { Mesh, OwnAddress } from '../../model/mesh/mesh.ts'
-import { covers, endsOfNode, hostOfEndpoint, inTunnelNetwork } from '../../model/mesh/mesh-facts.ts'
-import { placeOf } from '../../model/node/agreement.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import type { InterfaceAddress, Mesh } from '../../model/mesh/mesh.ts'
+import {
+  findEndpointHost,
+  getNodeInterfaces,
+  isInTunnelNetwork,
+  ownsOrRoutesAddress,
+} from '../../model/mesh/mesh-queries.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { type IpAddress, kindOfAddress, readAddress, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
-import { insertBelow, replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { insertLinesBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-const tunnelled = (n: number) => ({
-  listen_address: `10.20.1.1${n}`,
-  rpc_address: `10.20.1.1${n}`,
-  seeds: '"10.20.1.11,10.20.1.12"',
-})
-const files = `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}#- dc2/db2/wg0.conf\n${exampleEnd(2, 2)}`
-
-export default rule({
+export default defineRule({
   id: 'reach/bypasses-tunnel',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'node of a mesh that is dialled at its public address',
-  why: sentences(
-    'The other nodes send to the broadcast address.',
-    'When that is a public address or the very endpoint of the tunnel,',
-    'traffic between datacenters runs beside the tunnel: unencrypted unless Cassandra’s own encryption is on,',
-    'and stopped by the first firewall that expects only the tunnel.',
+  versions: 'all',
+  title: 'broadcast address that bypasses the WireGuard tunnel',
+  description: joinSentences(
+    'Reports a node whose broadcast address is outside the WireGuard tunnel.',
+    "The node is reported only if that address is a public address or the node's WireGuard endpoint.",
+    'Only meshes with several datacenters are checked.',
   ),
-  remedy: 'Set broadcast_address to the node’s address in the mesh.',
+  rationale: joinSentences(
+    'Other nodes connect to the broadcast address of a node.',
+    'If that is a public address or the endpoint of the tunnel, traffic between datacenters bypasses the tunnel.',
+    'The traffic is unencrypted unless internode encryption is enabled,',
+    'and any firewall that allows only the tunnel will block it.',
+  ),
+  remedy: 'Set broadcast_address to the tunnel address of the node.',
   sources: [
     'cassandra.yaml: broadcast_address',
     'Measured with three nodes: an address outside AllowedIPs leaves by the default route',
   ],
-  yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {
-        'dc1/db1': tunnelled(1),
-        'dc2/db2': {
-          ...tunnelled(2),
-          broadcast_address: '192.0.2.2\n#                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2',
-        },
-      },
-      files,
-    ),
-  good: () => exampleCluster('2x1', { 'dc1/db1': tunnelled(1), 'dc2/db2': tunnelled(2) }, files),
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 2x1
+#- mesh: 2
+#- */*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/db2/cassandra.yaml (patch)
+listen_address: 10.20.1.12
+rpc_address: 10.20.1.12
+broadcast_address: 192.0.2.2
+#                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2
+`,
+  valid: `
+#- cluster: 2x1
+#- mesh: 2
+#- */*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/db2/cassandra.yaml (patch)
+listen_address: 10.20.1.12
+rpc_address: 10.20.1.12
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    const placed = cluster.nodes
-      .map(node => ({ node, ends: endsOfNode(mesh, node), datacenter: knownValue(node.location.datacenter) }))
-      .filter(({ ends }) => ends.length > 0)
+    const meshNodes = cluster.nodes
+      .map(node => ({
+        node,
+        interfaces: getNodeInterfaces(mesh, node),
+        datacenter: knownValue(node.location.datacenter),
+      }))
+      .filter(({ interfaces }) => interfaces.length > 0)
     const endpoints = new Map(
-      mesh.ends.flatMap(end => end.peers.flatMap(peer => (peer.to ? [[hostOfEndpoint(peer), peer.to] as const] : []))),
+      mesh.interfaces.flatMap(iface =>
+        iface.peers.flatMap(peer => (peer.remote ? [[findEndpointHost(peer), peer.remote] as const] : [])),
+      ),
     )
-    for (const { node, ends, datacenter } of placed) {
-      const address = dialledBesideTunnel(mesh, node)
+    for (const { node, interfaces, datacenter } of meshNodes) {
+      const address = findBroadcastOutsideTunnel(mesh, node)
       if (!address || datacenter === undefined) continue
-      if (!placed.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)) continue
-      const isEndpoint = endpoints.get(showAddress(address))?.node === node
-      if (!isEndpoint && kindOfAddress(address) !== 'public') continue
-      if (placed.some(other => other.node !== node && covers(other.ends, address))) continue
-      const own = ends[0]!.addresses.find(each => each.address.family === address.family)
-      yield besideTunnel(node, address, own)
+      if (!meshNodes.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)) continue
+      const isEndpoint = endpoints.get(formatIpAddress(address))?.node === node
+      if (!isEndpoint && classifyIpAddress(address) !== 'public') continue
+      if (meshNodes.some(other => other.node !== node && ownsOrRoutesAddress(other.interfaces, address))) continue
+      const tunnelAddress = interfaces[0]!.addresses.find(assigned => assigned.address.family === address.family)
+      yield createViolation(node, address, tunnelAddress)
     }
   },
 })
 
-/** The address that other nodes dial, where no tunnel carries it. */
-function dialledBesideTunnel(mesh: Mesh, node: Node): IpAddress | undefined {
-  const address = readAddress(knownValue(node.addresses.effectiveBroadcast) ?? '')
-  return !address || inTunnelNetwork(mesh, address) ? undefined : address
+/** Returns the node's broadcast address if it is outside the tunnel network. */
+function findBroadcastOutsideTunnel(mesh: Mesh, node: Node): IpAddress | undefined {
+  const address = parseIpAddress(knownValue(node.addresses.effectiveBroadcast) ?? '')
+  return !address || isInTunnelNetwork(mesh, address) ? undefined : address
 }
 
-function besideTunnel(node: Node, address: IpAddress, own: OwnAddress | undefined): Report {
-  const at = placeOf(node.addresses.effectiveBroadcast)
-  const right = own && showAddress(own.address)
+function createViolation(node: Node, address: IpAddress, tunnelAddress: InterfaceAddress | undefined): Violation {
+  const span = findFactSpan(node.addresses.effectiveBroadcast)
+  const replacement = tunnelAddress && formatIpAddress(tunnelAddress.address)
   return {
-    at: at ?? node.span,
-    message: sentences(
-      say`The other nodes dial ${node} at ${showAddress(address)}, past the WireGuard tunnel.`,
-      right === undefined ? 'Announce its address in the mesh.' : say`Set broadcast_address to ${right}.`,
+    span: span ?? node.span,
+    message: joinSentences(
+      msg`Other nodes will connect to node ${node} at ${formatIpAddress(address)}, bypassing the WireGuard tunnel.`,
+      msg`Set broadcast_address to ${replacement === undefined ? 'its tunnel address' : code(replacement)}.`,
     ),
-    see: own ? [{ at: own.span, message: say`the address of ${node} in the mesh` }] : [],
-    about: [settingOf(node, 'broadcast_address')],
-    concerns: [node],
+    related: tunnelAddress ? [{ span: tunnelAddress.span, message: msg`the tunnel address of node ${node}` }] : [],
+    entities: [nodeSettingEntity(node, 'broadcast_address')],
+    relatedEntities: [node],
     fixes: () => {
-      if (right === undefined || !at) return []
-      // Announced alone, nobody would listen there.
-      const listensThere = node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === right
-      const edits = listensThere ? [] : [insertBelow(at, 'listen_on_broadcast_address: true')]
-      return [{ title: say`Write ${right}`, safe: false, edits: [replace(at, right), ...edits] }]
+      if (replacement === undefined || !span) return []
+      // Changing only the broadcast address would announce an address that the node does not listen on.
+      const listensOnBroadcast =
+        node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === replacement
+      const edits = listensOnBroadcast ? [] : [insertLinesBelow(span, 'listen_on_broadcast_address: true')]
+      return [
+        {
+          title: msg`Change the address to ${replacement}`,
+          safe: false,
+          edits: [replaceSpan(span, replacement), ...edits],
+        },
+      ]
     },
   }
 }

@@ -1,59 +1,81 @@
-/** IPv6 addresses under a Java that was told to stay with IPv4. */
+/** Reports an IPv6 listen or broadcast address on a node whose JVM runs with `-Djava.net.preferIPv4Stack=true`. */
 
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { settingOf } from '../../model/thing.ts'
-import { readAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { parseIpAddress } from '../../ip/ip-network.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-const options = (line: string) => `#- dc1/db1/jvm-server.options\n${line}-XX:+UseThreadPriorities\n`
-const addresses = {
-  listen_address: 'fd00:20::11\n#               ^^^^^^^^^^^ 💡 warning[reach/ipv6-on-ipv4-only-java]: preferIPv4Stack',
-  rpc_address: '10.20.1.11',
-  seeds: '"fd00:20::11"',
-}
-
-export default rule({
+export default defineRule({
   id: 'reach/ipv6-on-ipv4-only-java',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'IPv6 address under preferIPv4Stack',
-  why: sentences(
-    'With -Djava.net.preferIPv4Stack=true, which every shipped options file sets, Java opens IPv4 sockets only:',
-    'it does not bind or dial an IPv6 address.',
+  versions: 'all',
+  title: 'IPv6 address on a JVM with preferIPv4Stack',
+  description: joinSentences(
+    'Reports an IPv6 listen_address or broadcast_address on a node whose JVM runs with',
+    '`-Djava.net.preferIPv4Stack=true`.',
   ),
-  remedy: 'Take the flag out of the options, or use IPv4 addresses.',
+  rationale: joinSentences(
+    'With `-Djava.net.preferIPv4Stack=true`, Java opens only IPv4 sockets.',
+    'It cannot listen on an IPv6 address or connect to one.',
+    'The default JVM options of every Cassandra version set this flag.',
+  ),
+  remedy: 'Remove the flag from the JVM options, or use IPv4 addresses.',
   sources: [
     'Java: Networking Properties, java.net.preferIPv4Stack',
     'jvm-server.options of Cassandra: -Djava.net.preferIPv4Stack=true',
   ],
-  yieldsTo: [unlessLoopback],
-  bad: () => exampleCluster('1x1', { 'dc1/db1': addresses }, options('-Djava.net.preferIPv4Stack=true\n')),
-  good: () => exampleCluster('1x1', { 'dc1/db1': { ...addresses, listen_address: 'fd00:20::11' } }, options('')),
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: fd00:20::11
+#               ^^^^^^^^^^^ 💡 warning[reach/ipv6-on-ipv4-only-java]: preferIPv4Stack
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "fd00:20::11"
+#- dc1/db1/jvm-server.options
+-Djava.net.preferIPv4Stack=true
+-XX:+UseThreadPriorities
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: fd00:20::11
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "fd00:20::11"
+#- dc1/db1/jvm-server.options
+-XX:+UseThreadPriorities
+`,
   *check(node) {
-    const flag = jvmFacts(node).properties.get('java.net.preferIPv4Stack')
+    const flag = getJvmFacts(node).properties.get('java.net.preferIPv4Stack')
     if (flag?.value !== 'true' || flag.placeholder) return
     for (const [setting, fact] of [
       ['listen_address', node.addresses.listen],
       ['broadcast_address', node.addresses.broadcast],
     ] as const) {
-      if (fact.kind !== 'known' || readAddress(fact.value)?.family !== 6) continue
+      if (fact.kind !== 'known' || parseIpAddress(fact.value)?.family !== 6) continue
       yield {
-        at: fact.span ?? node.span,
-        message: sentences(
-          say`With -Djava.net.preferIPv4Stack=true ${node} uses IPv4 only and cannot listen on ${fact.value}.`,
-          say`Delete the flag from ${flag.file.path}.`,
+        span: fact.span ?? node.span,
+        message: joinSentences(
+          msg`Node ${node} cannot use the IPv6 address ${fact.value},`,
+          'because `-Djava.net.preferIPv4Stack=true` limits Java to IPv4.',
+          msg`Remove the flag from ${flag.file.path}.`,
         ),
-        see: [{ at: flag.span, message: 'the flag' }],
-        about: [settingOf(node, setting)],
-        concerns: [node],
+        related: [{ span: flag.span, message: 'the flag that limits Java to IPv4' }],
+        entities: [nodeSettingEntity(node, setting)],
+        relatedEntities: [node],
         fixes: () =>
-          flag.fromScript ? [] : [{ title: 'Take the flag out', safe: false, edits: [deleteLines(flag.span)] }],
+          flag.fromScript
+            ? []
+            : [{ title: 'Remove the preferIPv4Stack flag', safe: false, edits: [deleteLines(flag.span)] }],
       }
     }
   },

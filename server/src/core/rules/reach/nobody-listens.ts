@@ -1,75 +1,77 @@
-/** Cassandra announces an address at which it does not listen. */
+/** Reports nodes that broadcast a tunnel address that Cassandra does not listen on. */
 
-import { unheardAddress } from '../../model/mesh/node-faults.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
-import { insertBelow } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { findUnboundBroadcastAddress } from '../../model/mesh/node-faults.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { insertLinesBelow } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-const files = [1, 2].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 2)}`).join('')
-const settings = { listen_address: '172.16.1.11', rpc_address: '172.16.1.11' }
-
-export default rule({
+export default defineRule({
   id: 'reach/nobody-listens',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'broadcast address in the tunnel at which Cassandra does not listen',
-  why: sentences(
-    'Cassandra listens on listen_address alone, unless listen_on_broadcast_address is true.',
-    'The other nodes dial the broadcast address. Where that is the host’s own address in the WireGuard tunnel,',
-    'no router in front translates it, and every connection is refused.',
+  versions: 'all',
+  title: 'tunnel broadcast address that Cassandra does not listen on',
+  description: joinSentences(
+    'Reports a node that does not listen on its broadcast_address.',
+    "The broadcast_address is the node's own WireGuard address, but Cassandra listens only on a different",
+    'listen_address.',
   ),
-  remedy: 'Write listen_on_broadcast_address: true, or set listen_address to the address in the tunnel.',
+  rationale: joinSentences(
+    'Cassandra listens only on listen_address, unless listen_on_broadcast_address is true.',
+    'Other nodes connect to the broadcast address.',
+    'If that is the tunnel address of the host itself, no NAT router translates it, and every connection is refused.',
+  ),
+  remedy: 'Set `listen_on_broadcast_address: true`, or set listen_address to the tunnel address.',
   sources: [
     'Cassandra: InboundSockets.withDefaultBindAddresses',
     'Cassandra: DatabaseDescriptor.shouldListenOnBroadcastAddress',
   ],
-  bad: () =>
-    exampleCluster(
-      '1x2',
-      {
-        'dc1/db1': {
-          ...settings,
-          broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ 💡 error[reach/nobody-listens]: 172.16.1.11',
-        },
-      },
-      files,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x2',
-      { 'dc1/db1': { ...settings, broadcast_address: '10.20.1.11', listen_on_broadcast_address: 'true' } },
-      files,
-    ),
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+rpc_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+#                  ^^^^^^^^^^ 💡 error[reach/nobody-listens]: 172.16.1.11
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+rpc_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+listen_on_broadcast_address: true
+`,
   *check(cluster) {
-    const nodes = cluster.nodes.filter(node => unheardAddress(node) !== undefined)
+    const nodes = cluster.nodes.filter(node => findUnboundBroadcastAddress(node) !== undefined)
     const [first, ...rest] = nodes
     if (!first) return
-    const announced = knownValue(first.addresses.broadcast)!
+    const broadcastAddress = knownValue(first.addresses.broadcast)!
     yield {
-      at: placeOf(first.addresses.broadcast) ?? first.span,
-      message: sentences(
-        say`The other nodes dial ${first} at ${announced},`,
-        say`but it listens on ${knownValue(first.addresses.listen)} only: to them it is down.`,
-        rest.length > 0 && say`The same holds for ${rest}.`,
+      span: findFactSpan(first.addresses.broadcast) ?? first.span,
+      message: joinSentences(
+        msg`Other nodes will see node ${first} as down.`,
+        msg`They connect to it at ${broadcastAddress}, but it listens only on ${knownValue(first.addresses.listen)}.`,
+        rest.length > 0 && msg`[Node|Nodes] ${rest} [has|have] the same problem.`,
         'Add `listen_on_broadcast_address: true`.',
       ),
-      see: rest
-        .slice(0, 20)
-        .map(node => ({ at: placeOf(node.addresses.broadcast) ?? node.span, message: say`${node} too` })),
-      about: [cluster],
-      concerns: nodes.flatMap(node => [node, settingOf(node, 'listen_on_broadcast_address')]),
+      related: rest.slice(0, 20).map(node => ({
+        span: findFactSpan(node.addresses.broadcast) ?? node.span,
+        message: msg`node ${node} has the same problem`,
+      })),
+      entities: [cluster],
+      relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_on_broadcast_address')]),
       fixes: () => {
-        const places = nodes.map(node => placeOf(node.addresses.broadcast))
-        const edits = places.flatMap(at => (at ? [insertBelow(at, 'listen_on_broadcast_address: true')] : []))
+        const spans = nodes.map(node => findFactSpan(node.addresses.broadcast))
+        const edits = spans.flatMap(span => (span ? [insertLinesBelow(span, 'listen_on_broadcast_address: true')] : []))
         return edits.length === nodes.length
-          ? [{ title: 'Listen on the broadcast address, too', safe: false, edits }]
+          ? [{ title: 'Enable listen_on_broadcast_address', safe: false, edits }]
           : []
       },
     }

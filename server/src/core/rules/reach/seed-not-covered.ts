@@ -1,65 +1,84 @@
-/** A seed in the tunnel network that no peer of the node carries. */
+/** Reports a seed in the tunnel network that the AllowedIPs of the node's peers do not cover. */
 
-import { covers, endsOfNode, hasOpenPrefixes, inTunnelNetwork, knowsAllItsPeers } from '../../model/mesh/mesh-facts.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { readAddress, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import {
+  areAllPeerKeysKnown,
+  getNodeInterfaces,
+  hasUnknownAllowedIps,
+  isInTunnelNetwork,
+  ownsOrRoutesAddress,
+} from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-const files = (n: number) => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 2)}`
-
-export default rule({
+export default defineRule({
   id: 'reach/seed-not-covered',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'seed that no tunnel of the node leads to',
-  why: sentences(
-    'A node asks its seeds when it starts.',
-    'A seed address in the tunnel network that no peer’s AllowedIPs hold is never reached:',
-    'with other seeds the node starts, without them it does not.',
+  versions: 'all',
+  title: 'seed that is unreachable through the tunnel',
+  description: joinSentences(
+    'Reports a seed that a node cannot reach through WireGuard.',
+    'The seed address is in the tunnel network, but no peer of the node has it in AllowedIPs.',
+    'If the seed is a known node, the rule reach/missing-path reports it instead.',
   ),
-  remedy: 'Add the address to the AllowedIPs of a peer, or take the seed off the list.',
-  sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address that no AllowedIPs hold'],
-  yieldsTo: [unlessLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  bad: () =>
-    exampleCluster(
-      '1x2',
-      {
-        'dc1/db1': {
-          seeds:
-            '"10.20.1.11,10.20.1.12,10.20.1.99"\n#                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99',
-        },
-      },
-      files(1) + files(2),
-    ),
-  good: () => exampleCluster('1x2', {}, files(1) + files(2)),
+  rationale: joinSentences(
+    'A node contacts its seeds when it starts.',
+    'It can reach a seed in the tunnel network only if a peer has the seed address in AllowedIPs.',
+    'The node starts if it can reach another seed, and fails to start otherwise.',
+  ),
+  remedy: 'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',
+  errorMessages: ['Unable to gossip with any peers'],
+  sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address outside all AllowedIPs'],
+  supersededBy: [supersededByLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.1.99"
+#                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    const dialled = new Set(cluster.nodes.flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? []))
+    const broadcastAddresses = new Set(
+      cluster.nodes.flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? []),
+    )
     for (const node of cluster.nodes) {
-      const ends = endsOfNode(mesh, node)
-      if (ends.length === 0 || hasOpenPrefixes(ends) || !ends.every(knowsAllItsPeers)) continue
+      const interfaces = getNodeInterfaces(mesh, node)
+      if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown))
+        continue
       for (const { value, span } of knownValue(node.seeds) ?? []) {
-        const address = value.address === undefined ? undefined : readAddress(value.address)
-        // A node's own address without a way is a missing path, which says more.
-        if (!address || dialled.has(value.address!) || !inTunnelNetwork(mesh, address) || covers(ends, address))
+        const address = value.address === undefined ? undefined : parseIpAddress(value.address)
+        // An unreachable seed that is the address of a node is left to reach/missing-path, which gives more detail.
+        if (
+          !address ||
+          broadcastAddresses.has(value.address!) ||
+          !isInTunnelNetwork(mesh, address) ||
+          ownsOrRoutesAddress(interfaces, address)
+        )
           continue
         yield {
-          at: span,
-          message: sentences(
-            say`${node} cannot reach the seed ${showAddress(address)}: no WireGuard peer carries that address.`,
-            'Add it to the AllowedIPs of a peer, or delete it from the seed list.',
+          span,
+          message: joinSentences(
+            msg`Node ${node} cannot reach seed ${formatIpAddress(address)},`,
+            'because no WireGuard peer has that address in AllowedIPs.',
+            'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',
           ),
-          see: [{ at: ends[0]!.span, message: `the tunnel of ${node.name}` }],
-          about: [settingOf(node, 'seeds')],
-          concerns: [node],
+          related: [{ span: interfaces[0]!.span, message: `the WireGuard interface of node ${node.name}` }],
+          entities: [nodeSettingEntity(node, 'seeds')],
+          relatedEntities: [node],
         }
       }
     }

@@ -1,74 +1,92 @@
-/** A firewall command in a hook that keeps the other nodes out. */
+/** Reports a firewall command in a WireGuard hook that blocks the storage port. */
 
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { blockedStoragePort } from '../../model/mesh/node-faults.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { insertBelow } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { findBlockedStoragePort } from '../../model/mesh/node-faults.ts'
+import { insertLinesBelow } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'reach/storage-port-blocked',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'firewall command in a hook that closes the storage port',
-  why: sentences(
-    'Gossip, writes and streaming all come in on the storage port.',
-    'A hook that drops it on the tunnel’s interface leaves the node alone, while the tunnel itself looks healthy.',
+  versions: 'all',
+  title: 'firewall rule in a WireGuard hook that blocks the storage port',
+  description: joinSentences(
+    "Reports a firewall command that drops incoming traffic to Cassandra's storage port on the tunnel interface.",
+    'Checks the commands in WireGuard hooks, such as PostUp.',
   ),
-  remedy: 'Accept the port on the interface before the command that drops the rest.',
+  rationale: joinSentences(
+    'Gossip, writes and streaming all arrive on the storage port.',
+    'A hook that blocks this port on the tunnel interface isolates the node, while the tunnel itself looks healthy.',
+  ),
+  remedy:
+    'Add a firewall rule that accepts the storage port on the interface, before the rule that drops other traffic.',
   sources: ['cassandra.yaml: storage_port, ssl_storage_port', 'iptables(8): the first rule that matches decides'],
-  yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          interface: {
-            PostUp:
-              'iptables -A INPUT -i %i -p tcp --dport 9042 -j ACCEPT; iptables -A INPUT -i %i -j DROP\n#        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[reach/storage-port-blocked]: 7000',
-          },
-        },
-      },
-      true,
-    ),
-  good: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          interface: {
-            PostUp: 'iptables -A INPUT -i %i -p tcp --dport 7000 -j ACCEPT; iptables -A INPUT -i %i -j DROP',
-          },
-        },
-      },
-      true,
-    ),
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = iptables -A INPUT -i %i -p tcp --dport 9042 -j ACCEPT; iptables -A INPUT -i %i -j DROP
+#        ^^^^^^^^^^^^^^^^^... 💡 error[reach/storage-port-blocked]: 7000
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = iptables -A INPUT -i %i -p tcp --dport 7000 -j ACCEPT; iptables -A INPUT -i %i -j DROP
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    for (const end of mesh.ends) {
-      const blocked = blockedStoragePort(mesh, end)
-      const { node } = end
+    for (const iface of mesh.interfaces) {
+      const blocked = findBlockedStoragePort(mesh, iface)
+      const { node } = iface
       if (!blocked || !node || !cluster.nodes.includes(node)) continue
-      const { port, by } = blocked
+      const { port, hook } = blocked
       yield {
-        at: by.setting.valueSpan,
-        message: sentences(
-          say`This hook drops TCP port ${String(port)} on ${end.interfaceName}: to the other nodes ${node} is down.`,
-          port === 7000 && opensOldTlsPort(end) && 'Since 4.0 TLS uses this port, too, and no longer 7001.',
-          'Accept the port before it.',
+        span: hook.setting.valueSpan,
+        message: joinSentences(
+          msg`This hook blocks TCP port ${String(port)} on interface ${iface.interfaceName},`,
+          msg`so other nodes will see node ${node} as down.`,
+          port === 7000 && opensLegacyTlsPort(iface) && 'Since Cassandra 4.0, TLS also uses this port instead of 7001.',
+          'Add a firewall rule that accepts the port, before the rule that blocks it.',
         ),
-        about: [node],
+        entities: [node],
         fixes: () => [
           {
-            title: `Accept TCP ${port} first`,
+            title: `Accept TCP port ${port} first`,
             safe: false,
             edits: [
-              insertBelow(by.setting.lineSpan, `PostUp = iptables -I INPUT 1 -i %i -p tcp --dport ${port} -j ACCEPT`),
+              insertLinesBelow(
+                hook.setting.lineSpan,
+                `PostUp = iptables -I INPUT 1 -i %i -p tcp --dport ${port} -j ACCEPT`,
+              ),
             ],
           },
         ],
@@ -77,8 +95,8 @@ export default rule({
   },
 })
 
-/** Advice for 3.x opens 7001, which newer releases do not use. */
-function opensOldTlsPort({ file }: MeshEnd): boolean {
+/** Checks whether a hook accepts port 7001, which advice for Cassandra 3.x recommends and later versions do not use. */
+function opensLegacyTlsPort({ file }: MeshInterface): boolean {
   return file.interface.hooks.some(({ command }) =>
     /-j\s+ACCEPT/.test(
       command

@@ -1,92 +1,126 @@
-/** The time that a repair takes counts as well: a deletion may just have missed one. */
-import { cycleSeconds, repairMargin, validationRate } from '../../analysis/time/repair-cycle.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { tableOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/**
+ * Reports tables whose gc_grace_seconds is too short for the repair interval plus the duration of a repair.
+ *
+ * The duration counts because a deletion can be written just after its range was repaired.
+ */
 
-const usualGrace = 864_000
+import {
+  computeRepairMargin,
+  computeRepairValidationRate,
+  estimateRepairCycleSeconds,
+} from '../../analysis/estimates/repair-cycle.ts'
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { tableEntity } from '../../model/entity.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const files = (speed: string) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 691200;
-#- foretell.yaml
-cassandra: "5.0"
-datacenters: { dc1: { load: 2TB } }
-repair: { interval: 7d, throughput: ${speed} }
-`
-
-export default rule({
+export default defineRule({
   id: 'repair/cycle-beyond-gc-grace',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'repairs that come round too late, for they take so long',
-  why: 'A deletion that is written just after its range was validated is carried by the next repair of that range: after the interval and the time that a whole repair takes. Beyond gc_grace_seconds the tombstone is gone by then, and the deleted row returns.',
-  remedy:
-    'Repair more often or in smaller parts, or raise gc_grace_seconds above the interval and the length of a repair together.',
+  title: 'repair cycle that exceeds gc_grace_seconds',
+  description: joinSentences(
+    'Reports tables whose gc_grace_seconds is shorter than one repair cycle.',
+    'A cycle is the time between repairs (`repair.interval` in foretell.yaml) plus the estimated minimum duration of',
+    'a repair.',
+  ),
+  rationale: joinSentences(
+    'A row can be deleted just after a repair has checked its token range.',
+    'The tombstone must then wait for the next repair of that range.',
+    'That wait is the repair interval plus the duration of a whole repair.',
+    'If the wait exceeds gc_grace_seconds, the tombstone is purged first and the deleted row can come back.',
+  ),
+  remedy: joinSentences(
+    'Repair more often or in smaller parts, or raise gc_grace_seconds above the repair interval',
+    'plus the repair duration.',
+  ),
   sources: ['Cassandra: TableParams.gcGraceSeconds', 'Apache Cassandra documentation: Repair, and Tombstones'],
-  yieldsTo: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
-  bad: () =>
-    exampleCluster('1x3', {}, files('10MB/s')).replace(
-      'gc_grace_seconds = 691200;\n',
-      'gc_grace_seconds = 691200;\n--                                                                   ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d\n',
-    ),
-  good: () => exampleCluster('1x3', {}, files('100MB/s')),
+  supersededBy: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY)
+  WITH gc_grace_seconds = 691200;
+--                        ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d
+#- foretell.yaml
+cassandra: "5.0"
+datacenters: { dc1: { load: 2TB } }
+repair: { interval: 7d, throughput: 10MB/s }
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY)
+  WITH gc_grace_seconds = 691200;
+#- foretell.yaml
+cassandra: "5.0"
+datacenters: { dc1: { load: 2TB } }
+repair: { interval: 7d, throughput: 100MB/s }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
-    const interval = cluster?.declared.repairIntervalMillis
+    const interval = cluster?.config.repairIntervalMillis
     if (!cluster || !interval || keyspace.isSystem) return
-    const cycle = longestCycle(cluster, keyspace)
-    if (cycle === undefined) return
-    const late = keyspace.tables.flatMap(table => {
-      const grace = knownValue(table.gcGraceSeconds) ?? usualGrace
-      const { verdict, longestSeconds } = repairMargin(interval.value / 1000, grace, cycle)
-      return grace > 0 && verdict === 'fails' ? [{ table, grace, longestSeconds }] : []
+    const repairSeconds = estimateLongestCycle(cluster, keyspace)
+    if (repairSeconds === undefined) return
+    const tablesAtRisk = keyspace.tables.flatMap(table => {
+      const graceSeconds = knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds
+      const { verdict, maxWaitSeconds } = computeRepairMargin(interval.value / 1000, graceSeconds, repairSeconds)
+      return graceSeconds > 0 && verdict === 'fails'
+        ? [{ table, grace: graceSeconds, longestSeconds: maxWaitSeconds }]
+        : []
     })
-    const [first] = late.sort((a, b) => a.grace - b.grace)
+    const [first] = tablesAtRisk.sort((a, b) => a.grace - b.grace)
     if (!first) return
-    const { table, grace, longestSeconds } = first
-    const atLeast = (value: number) => sayTold({ value, unit: 's', relation: 'atLeast' })
+    const { table, grace: graceSeconds, longestSeconds } = first
+    const tableNames = tablesAtRisk.map(entry => code(`${keyspace.name}.${entry.table.name.value}`))
+    const formatLowerBound = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })
     yield {
-      at: (table.gcGraceSeconds.kind === 'known' && table.gcGraceSeconds.span) || table.name.span,
-      message: sentences(
-        say`A deletion in ${late.map(each => `${keyspace.name}.${each.table.name.value}`)} may wait`,
-        `${atLeast(longestSeconds)} for its repair:`,
-        `${sayMillis(interval.value)} between repairs, and ${atLeast(cycle)} for one.`,
-        `It is forgotten after ${sayMillis(grace * 1000)} (gc_grace_seconds): repair more often, or raise that.`,
+      span: (table.gcGraceSeconds.kind === 'known' && table.gcGraceSeconds.span) || table.name.span,
+      message: joinSentences(
+        msg`Deleted rows can come back in [table|tables] ${tableNames}.`,
+        msg`A tombstone may wait ${formatLowerBound(longestSeconds)} to be repaired,`,
+        msg`but gc_grace_seconds is ${formatDuration(graceSeconds * 1000)}.`,
+        msg`The wait is ${formatDuration(interval.value)} between repairs,`,
+        msg`plus ${formatLowerBound(repairSeconds)} for the repair itself.`,
+        'Repair more often, or raise gc_grace_seconds.',
       ),
-      see: [{ at: interval.span, message: 'the interval' }],
-      about: [keyspace],
-      concerns: late.map(each => tableOf(keyspace, each.table)),
+      related: [{ span: interval.span, message: 'the repair interval' }],
+      entities: [keyspace],
+      relatedEntities: tablesAtRisk.map(entry => tableEntity(keyspace, entry.table)),
     }
   },
 })
 
-/** Node after node, each its own range: what all of them hold once is validated one after another. */
-function longestCycle(cluster: Cluster, keyspace: Keyspace): number | undefined {
-  const declared = cluster.declared.validationBytesPerSecond
+/**
+ * Estimates the longest repair cycle of any datacenter, in seconds. Assumes that nodes repair their primary ranges one
+ * at a time, so one replica of all the data is validated serially.
+ */
+function estimateLongestCycle(cluster: Cluster, keyspace: Keyspace): number | undefined {
+  const configuredRate = cluster.config.validationBytesPerSecond
   const cycles = cluster.datacenters.flatMap(datacenter => {
-    const bytesPerNode = datacenter.declared?.loadBytes
-    const factor = factorsOf(keyspace)?.get(datacenter.name)?.total ?? 0
-    const throttles = datacenter.nodes.map(node => knownValue(numberSetting(node, 'compaction_throughput')))
-    if (bytesPerNode === undefined || factor === 0 || throttles.includes(undefined)) return []
+    const bytesPerNode = datacenter.config?.loadBytes
+    const rf = getReplicationFactors(keyspace)?.get(datacenter.name)?.total ?? 0
+    const throttles = datacenter.nodes.map(node => knownValue(getNumberSetting(node, 'compaction_throughput')))
+    if (bytesPerNode === undefined || rf === 0 || throttles.includes(undefined)) return []
     const throttle = throttles.includes(0) ? 0 : Math.max(...(throttles as number[]))
-    const seconds = cycleSeconds({
+    const seconds = estimateRepairCycleSeconds({
       nodes: datacenter.nodes.length,
-      factor: Math.min(factor, datacenter.nodes.length),
+      rf: Math.min(rf, datacenter.nodes.length),
       bytesPerNode,
-      validationRate: validationRate(cluster.release.line, declared, throttle),
-      sequential: false,
+      validationRate: computeRepairValidationRate(cluster.version.series, configuredRate, throttle),
+      isSequential: false,
       primaryRange: true,
     })
     return seconds === undefined ? [] : [seconds]

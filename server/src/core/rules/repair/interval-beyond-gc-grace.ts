@@ -1,69 +1,84 @@
-/** Repair must come round before tombstones go. */
+/** Reports tables whose repair interval is not shorter than gc_grace_seconds, so deleted data can come back. */
 
-import { tableOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { tableEntity } from '../../model/entity.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const usualGrace = 864_000
-
-export default rule({
+export default defineRule({
   id: 'repair/interval-beyond-gc-grace',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'repairs further apart than tombstones live',
-  why: 'A deletion leaves a tombstone for gc_grace_seconds. A replica that missed it and is not repaired in that time brings the deleted row back to all others.',
-  remedy: 'Repair every table well within its gc_grace_seconds, or raise that.',
+  title: 'repair interval that is not shorter than gc_grace_seconds',
+  description: joinSentences(
+    'Reports tables whose gc_grace_seconds is shorter than or equal to the time between repairs.',
+    'Uses `repair.interval` in foretell.yaml.',
+    'For a keyspace with no known tables, Foretell assumes the default gc_grace_seconds of 10 days.',
+  ),
+  rationale: joinSentences(
+    'A deletion leaves a tombstone, which is kept for gc_grace_seconds.',
+    'If a replica missed the deletion and is not repaired in that time,',
+    'it brings the deleted row back on all other replicas.',
+  ),
+  remedy: 'Repair every table well within its gc_grace_seconds, or raise gc_grace_seconds.',
   sources: ['Apache Cassandra documentation: Repair, and Tombstones', 'Cassandra: TableParams.gcGraceSeconds'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;\n--                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 d\n",
-    ),
-  good: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
-    ),
+  invalid: `
+#- cluster: 1x3
+#- foretell.yaml
+repair: { interval: 7d }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;
+--                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 d
+`,
+  valid: `
+#- cluster: 1x3
+#- foretell.yaml
+repair: { interval: 7d }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(keyspace) {
-    const interval = keyspace.cluster?.declared.repairIntervalMillis
+    const interval = keyspace.cluster?.config.repairIntervalMillis
     if (!interval || keyspace.isSystem) return
-    const short = keyspace.tables.filter(table => {
-      const grace = knownValue(table.gcGraceSeconds)
-      return grace !== undefined && grace > 0 && grace * 1000 <= interval.value
+    const tablesAtRisk = keyspace.tables.filter(table => {
+      const graceSeconds = knownValue(table.gcGraceSeconds)
+      return graceSeconds !== undefined && graceSeconds > 0 && graceSeconds * 1000 <= interval.value
     })
-    if (short.length === 0) {
-      if (interval.value < usualGrace * 1000 || keyspace.tables.length > 0) return
+    if (tablesAtRisk.length === 0) {
+      if (interval.value < defaultGcGraceSeconds * 1000 || keyspace.tables.length > 0) return
       yield {
-        at: keyspace.nameSpan,
-        message: sentences(
-          `${keyspace.name} is repaired every ${sayMillis(interval.value)} only, and forgets deletions after 10 d.`,
-          'Deleted rows may return: repair more often.',
+        span: keyspace.nameSpan,
+        message: joinSentences(
+          msg`Deleted rows can come back in keyspace ${code(keyspace)}.`,
+          msg`Repair runs only every ${formatDuration(interval.value)}, but the default gc_grace_seconds is 10 d.`,
+          'Repair more often.',
         ),
-        see: [{ at: interval.span, message: 'the interval' }],
-        about: [keyspace],
+        related: [{ span: interval.span, message: 'the repair interval' }],
+        entities: [keyspace],
       }
       return
     }
-    const least = short.reduce((a, b) => (knownValue(b.gcGraceSeconds)! < knownValue(a.gcGraceSeconds)! ? b : a))
+    const worstTable = tablesAtRisk.reduce((a, b) =>
+      knownValue(b.gcGraceSeconds)! < knownValue(a.gcGraceSeconds)! ? b : a,
+    )
+    const tableNames = tablesAtRisk.map(table => code(`${keyspace.name}.${table.name.value}`))
     yield {
-      at: (least.gcGraceSeconds.kind === 'known' && least.gcGraceSeconds.span) || least.name.span,
-      message: sentences(
-        say`${short.map(table => `${keyspace.name}.${table.name.value}`)} [is|are] repaired`,
-        `every ${sayMillis(interval.value)} only,`,
-        `and deletions are forgotten after ${sayMillis(knownValue(least.gcGraceSeconds)! * 1000)} (gc_grace_seconds).`,
-        'Deleted rows may return: repair more often, or raise it.',
+      span: (worstTable.gcGraceSeconds.kind === 'known' && worstTable.gcGraceSeconds.span) || worstTable.name.span,
+      message: joinSentences(
+        msg`Deleted rows can come back in [table|tables] ${tableNames}.`,
+        msg`Repair runs only every ${formatDuration(interval.value)},`,
+        msg`but gc_grace_seconds is ${formatDuration(knownValue(worstTable.gcGraceSeconds)! * 1000)}.`,
+        'Repair more often, or raise gc_grace_seconds.',
       ),
-      see: [{ at: interval.span, message: 'the interval' }],
-      about: [keyspace],
-      concerns: short.map(table => tableOf(keyspace, table)),
+      related: [{ span: interval.span, message: 'the repair interval' }],
+      entities: [keyspace],
+      relatedEntities: tablesAtRisk.map(table => tableEntity(keyspace, table)),
     }
   },
 })

@@ -1,59 +1,98 @@
-/** A keyspace that keeps nothing in a datacenter of its cluster. */
+/** Reports a keyspace that has no replicas in an operational datacenter of its cluster. */
 
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { spanOf } from '../../text/span.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
-import { operationalDatacenters, writtenMap } from './replication-words.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { createSpan } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
+import { formatDatacenters } from '../workload-messages.ts'
+import { findReplicationMap, listClientFacingDatacenters } from './replication-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/datacenter-left-out',
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'keyspace without copies in an operational datacenter',
-  why: 'Clients of that datacenter read and write over the wide-area network, and LOCAL_QUORUM or LOCAL_ONE always fail there.',
-  remedy: 'Add the datacenter to the replication map and rebuild it, or declare its role in foretell.yaml.',
+  versions: 'all',
+  title: 'keyspace without replicas in a datacenter',
+  description: joinSentences(
+    'Reports a keyspace that has no replicas in a datacenter that serves clients.',
+    'A datacenter is not reported if foretell.yaml marks it as analytics or search (`role`), or as new or joining',
+    '(`state`).',
+  ),
+  rationale: joinSentences(
+    'Clients in that datacenter have to read and write across the WAN,',
+    'and their LOCAL_QUORUM and LOCAL_ONE requests always fail.',
+  ),
+  remedy: joinSentences(
+    'Add the datacenter to the replication map.',
+    'Then run `nodetool rebuild -- SOURCE_DC` on each of its nodes, where SOURCE_DC is a datacenter that has the',
+    'data.',
+    'Without SOURCE_DC, a node can stream from replicas that are empty.',
+    'If the datacenter does not serve clients, skip these steps and set its `role` in foretell.yaml to `analytics` or',
+    '`search`.',
+  ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Adding a datacenter to a cluster', 'Cassandra: ConsistencyLevel.blockFor'],
-  yieldsTo: untilNamesAreRight,
-  bad: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/datacenter-left-out]: dc2\n",
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  supersededBy: supersededByLocationName,
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/datacenter-left-out]: dc2
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
-    const factors = factorsOf(keyspace)
+    const factors = getReplicationFactors(keyspace)
     const { cluster, replication, name } = keyspace
-    if (!factors || !cluster || keyspace.isSystem || replication.kind !== 'network-topology' || !stands(keyspace))
+    if (
+      !factors ||
+      !cluster ||
+      keyspace.isSystem ||
+      replication.kind !== 'network-topology' ||
+      !isReplicationStatementAccepted(keyspace)
+    )
       return
-    const serving = operationalDatacenters(cluster)
-    const missing = serving.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
-    const held = serving.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
-    if (missing.length === 0 || held.length === 0) return
+    const operational = listClientFacingDatacenters(cluster)
+    const missing = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
+    const replicated = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
+    if (missing.length === 0 || replicated.length === 0) return
     const names = missing.map(datacenter => datacenter.name as string)
     yield {
-      at: replication.span,
-      message: `${name} keeps nothing in ${list(names, 6)}: there LOCAL_QUORUM and LOCAL_ONE on it always fail. Add ${
-        names.length === 1 ? 'it' : 'them'
-      } to the map and run nodetool rebuild, if clients use it there.`,
-      about: [keyspace],
-      concerns: names.map(name => datacenterNamed(cluster, name)),
+      span: replication.span,
+      message: joinSentences(
+        msg`Keyspace ${code(name)} has no replicas in ${formatDatacenters(names, 6)},`,
+        'so LOCAL_QUORUM and LOCAL_ONE requests will always fail there.',
+        msg`If clients use the keyspace there, add ${names.length === 1 ? 'the datacenter' : 'the datacenters'}`,
+        'to the replication map. Then run `nodetool rebuild -- SOURCE_DC` on each node there,',
+        'where SOURCE_DC is a datacenter that has the data.',
+      ),
+      entities: [keyspace],
+      relatedEntities: names.map(name => datacenterEntity(cluster, name)),
       fixes: () => {
-        const last = writtenMap(keyspace)?.entries.at(-1)
+        const lastEntry = findReplicationMap(keyspace)?.entries.at(-1)
         if (
-          !last ||
-          missing.some(datacenter => writtenMap(keyspace)!.entries.some(({ key }) => key.text === datacenter.name))
+          !lastEntry ||
+          missing.some(datacenter =>
+            findReplicationMap(keyspace)!.entries.some(({ key }) => key.text === datacenter.name),
+          )
         )
           return []
-        const factor = Math.max(...held.map(datacenter => factors.get(datacenter.name)!.total))
+        const rf = Math.max(...replicated.map(datacenter => factors.get(datacenter.name)!.total))
         const newText = missing
-          .map(datacenter => `, '${datacenter.name}': ${Math.min(factor, datacenter.nodes.length)}`)
+          .map(datacenter => `, '${datacenter.name}': ${Math.min(rf, datacenter.nodes.length)}`)
           .join('')
-        const at = spanOf(last.span.file, last.span.end, last.span.end)
-        return [{ title: `Add ${list(names, 6)}`, safe: false, edits: [{ at, newText }] }]
+        const span = createSpan(lastEntry.span.file, lastEntry.span.end, lastEntry.span.end)
+        return [{ title: `Add replicas in ${formatList(names, 6)}`, safe: false, edits: [{ span, newText }] }]
       },
     }
   },

@@ -1,39 +1,51 @@
-/** Writes that skip the commit log. */
-import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
+/** Reports a keyspace with `durable_writes = false`, whose writes skip the commit log. */
 
-export default rule({
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'replication/durable-writes-off',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'durable_writes switched off',
-  why: 'Without the commit log, a write is only in memory until its memtable is flushed. A crash of the process or the host loses it, on every replica that crashes.',
-  remedy: 'Leave durable_writes at true.',
+  title: 'keyspace with durable_writes disabled',
+  description: 'Reports a keyspace with `durable_writes = false`, whose writes skip the commit log.',
+  rationale: joinSentences(
+    'Without the commit log, a write exists only in memory until its memtable is flushed.',
+    'Every replica whose process or host crashes before then loses the write.',
+  ),
+  remedy: 'Set `durable_writes = true`, which is the default.',
   sources: [
     'Cassandra: KeyspaceParams.durableWrites',
     'Apache Cassandra documentation: CREATE KEYSPACE, durable_writes',
   ],
-  bad: () =>
-    "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = false;\n--                                                                                                          ^^^^^ 💡 warning[replication/durable-writes-off]: shop\n",
-  good: () =>
-    "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;\n",
+  invalid: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}
+  AND durable_writes = false;
+--                     ^^^^^ 💡 warning[replication/durable-writes-off]: shop
+`,
+  valid: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}
+  AND durable_writes = true;
+`,
   *check(keyspace) {
     const { durableWrites, name } = keyspace
     if (durableWrites.kind !== 'known' || durableWrites.value || !durableWrites.span || keyspace.isSystem) return
-    if (!keyspace.statements.some(({ applied }) => applied) && !stands(keyspace)) return
-    const at = durableWrites.span
+    if (!keyspace.statements.some(({ applied }) => applied) && !isReplicationStatementAccepted(keyspace)) return
+    const span = durableWrites.span
     yield {
-      at,
-      message: sentences(
-        say`Writes to ${name} skip the commit log: a node that crashes loses what it had not flushed to disk.`,
-        'Write durable_writes = true.',
+      span,
+      message: joinSentences(
+        msg`Writes to keyspace ${code(name)} skip the commit log.`,
+        'A node that crashes will lose all writes that it has not flushed to disk. Set `durable_writes = true`.',
       ),
-      about: [keyspace],
-      fixes: () => [{ title: 'Switch durable_writes on', safe: false, edits: [{ at, newText: 'true' }] }],
+      entities: [keyspace],
+      fixes: () => [{ title: 'Set durable_writes to true', safe: false, edits: [{ span, newText: 'true' }] }],
     }
   },
 })

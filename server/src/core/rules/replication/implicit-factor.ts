@@ -1,92 +1,119 @@
-/** Factors that are not written for each datacenter: they are those of the day on which the statement ran. */
+/**
+ * Reports NetworkTopologyStrategy without an explicit replication factor for each datacenter.
+ *
+ * Cassandra expands an implicit factor only to the datacenters that exist when the statement runs.
+ */
 
-import { replicationBehaves } from '../../catalog/cql-replication.ts'
-import { linesSince } from '../../catalog/release.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { keyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
-import { datacenterNames, lastStatement, stands } from '../../model/keyspace/keyspace-situation.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { networkTopologyMap, writtenMap } from './replication-words.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { getKeyspaceRelatedSettings } from '../../model/keyspace/keyspace-settings.ts'
+import {
+  findReplicationStatement,
+  isReplicationStatementAccepted,
+  listKnownDatacenterNames,
+} from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { formatDatacenters } from '../workload-messages.ts'
+import { findReplicationMap, formatNetworkTopologyMap } from './replication-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/implicit-factor',
   scope: 'keyspace',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  releases: linesSince('4.0'),
+  versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
-  title: 'factor that expands to the datacenters of today',
-  why: '`replication_factor` with NetworkTopologyStrategy is written out for the datacenters that are known when the statement runs. One that joins later gets no copy until somebody alters the keyspace, and the file does not show it.',
-  remedy: 'Write every datacenter with its factor.',
+  title: 'replication factor that is not set per datacenter',
+  description: joinSentences(
+    'Reports a keyspace that uses NetworkTopologyStrategy with the replication_factor option.',
+    'If default_keyspace_rf is 1, also reports a NetworkTopologyStrategy keyspace that lists no datacenters.',
+  ),
+  rationale: joinSentences(
+    'Cassandra applies replication_factor or default_keyspace_rf only to the datacenters that exist when the',
+    'statement runs.',
+    'A datacenter that is added later gets no replicas until the keyspace is altered.',
+    'The schema file does not show which datacenters have replicas.',
+  ),
+  remedy: 'List every datacenter with its replication factor.',
   sources: ['Cassandra: NetworkTopologyStrategy.prepareOptions', 'NEWS.txt of 4.0 and 4.1'],
-  bad: () =>
-    "#- cassandra: 4.1\n#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': 3};\n--                                                                           ^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/implicit-factor]: dc1 and dc2\n",
-  alsoBad: () => [
-    `#- cassandra: 4.1
+  invalid: `
 #- cluster: 2x3
+#- cassandra: 4.1
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'replication_factor': 3};
+--                                       ^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/implicit-factor]: dc1 and dc2
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- cassandra: 4.1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
 {'class': 'NetworkTopologyStrategy'};
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/implicit-factor]: default_keyspace_rf
 `,
   ],
-  good: () =>
-    "#- cassandra: 4.1\n#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  valid: `
+#- cluster: 2x3
+#- cassandra: 4.1
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
-    const { name, replication, release } = keyspace
-    const map = writtenMap(keyspace)
-    if (replication.kind !== 'network-topology' || !map || !stands(keyspace)) return
-    const names = datacenterNames(keyspace)
-    const factors = factorsOf(keyspace)
+    const { name, replication, version } = keyspace
+    const map = findReplicationMap(keyspace)
+    if (replication.kind !== 'network-topology' || !map || !isReplicationStatementAccepted(keyspace)) return
+    const names = listKnownDatacenterNames(keyspace)
+    const factors = getReplicationFactors(keyspace)
     const fixes = () => {
       if (names.length === 0 || !factors || factors.size === 0) return []
-      const newText = networkTopologyMap(
+      const newText = formatNetworkTopologyMap(
         [...factors].map(([datacenter, { total, transient }]) => [
           datacenter,
           transient > 0 ? `${total}/${transient}` : total,
         ]),
       )
-      return [{ title: 'Write the datacenters out', safe: false, edits: [{ at: map.span, newText }] }]
+      return [{ title: 'List each datacenter', safe: false, edits: [{ span: map.span, newText }] }]
     }
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')
-    const where =
-      names.length > 0
-        ? `in ${list(names, 6)}, the datacenters of today`
-        : 'in the datacenters that are known when this runs'
+    const scopeText =
+      names.length > 0 ? `in ${formatDatacenters(names, 6)}` : 'in the datacenters that exist when the statement runs'
     if (entry) {
       yield {
-        at: entry.span,
+        span: entry.span,
         effect: 'informs',
-        message: sentences(
-          say`${name} gets ${entry.value?.text ?? 'its'} copies ${where}. A datacenter that is added later gets none.`,
-          'Write each datacenter with its factor.',
+        message: joinSentences(
+          msg`Keyspace ${code(name)} will get ${entry.value ? `RF ${entry.value.text}` : 'replicas'} ${scopeText},`,
+          'but no replicas in a datacenter that is added later. List each datacenter with its replication factor.',
         ),
-        about: [keyspace],
+        entities: [keyspace],
         fixes,
       }
       return
     }
-    const bare = map.entries.length === 1
-    const creates = lastStatement(keyspace)?.kind === 'create-keyspace'
-    const usual = knownValue(keyspaceSettings(keyspace.cluster).defaultFactor)
+    const hasOnlyClass = map.entries.length === 1
+    const isCreate = findReplicationStatement(keyspace)?.kind === 'create-keyspace'
+    const defaultRf = knownValue(getKeyspaceRelatedSettings(keyspace.cluster).defaultRf)
     if (
-      !bare ||
-      !creates ||
-      usual !== 1 ||
-      !release.candidates.every(line => replicationBehaves('default-keyspace-factor', line))
+      !hasOnlyClass ||
+      !isCreate ||
+      defaultRf !== 1 ||
+      !version.candidates.every(series => hasReplicationBehavior('default-keyspace-factor', series))
     )
       return
     yield {
-      at: map.span,
+      span: map.span,
       effect: 'breaks-later',
-      message: sentences(
-        say`${name} names no datacenter, so it gets default_keyspace_rf, which is 1: one copy ${where}.`,
-        'Write each datacenter with its factor.',
+      message: joinSentences(
+        msg`Keyspace ${code(name)} lists no datacenters, so Cassandra will use the default_keyspace_rf setting.`,
+        `The keyspace will get only RF 1 ${scopeText}. List each datacenter with its replication factor.`,
       ),
-      about: [keyspace],
+      entities: [keyspace],
       fixes,
     }
   },

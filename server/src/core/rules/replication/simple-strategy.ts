@@ -1,68 +1,106 @@
-/** SimpleStrategy, which knows neither datacenters nor racks. */
+/** Reports a user keyspace with SimpleStrategy, which ignores datacenters and racks. */
 
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { networkTopologyMap } from './replication-words.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { formatDatacenters } from '../workload-messages.ts'
+import { formatNetworkTopologyMap } from './replication-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/simple-strategy',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
-  title: 'SimpleStrategy for data of users',
-  why: 'SimpleStrategy takes the next nodes of the ring, wherever they stand. Copies of one row may all be in one rack or one datacenter, LOCAL_QUORUM depends on chance, and a second datacenter can only be added after a change of strategy and a full repair.',
-  remedy: 'Use NetworkTopologyStrategy with a factor for each datacenter, then run a full repair of the keyspace.',
+  title: 'user keyspace with SimpleStrategy',
+  description: joinSentences(
+    'Reports a user keyspace that uses SimpleStrategy.',
+    'The severity is warning if the cluster has more than one datacenter, and info otherwise.',
+  ),
+  rationale: joinSentences(
+    'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks and datacenters.',
+    'All replicas of a row may be in one rack or one datacenter, so LOCAL_QUORUM can fail for some rows.',
+    'Before you can add a second datacenter, you have to change the strategy and run a full repair.',
+  ),
+  remedy: joinSentences(
+    'Change to NetworkTopologyStrategy with a replication factor for each datacenter,',
+    'then run a full repair of the keyspace.',
+    'ALTER KEYSPACE reassigns replicas immediately but moves no data,',
+    'so reads can miss existing data until the repair has finished.',
+    'Do not run `nodetool cleanup` before then.',
+  ),
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Dynamo, replication strategies', 'Cassandra: SimpleStrategy'],
-  yieldsTo: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
-  bad: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};\n--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/simple-strategy]: dc1 and dc2\n",
-  alsoBad: () => [
-    `#- cluster: 1x3
+  supersededBy: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'SimpleStrategy', 'replication_factor': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/simple-strategy]: dc1 and dc2
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
 {'class': 'SimpleStrategy', 'replication_factor': 3};
---^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/simple-strategy]: does not look at racks
+--^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/simple-strategy]: ignores racks
 `,
   ],
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
     const { cluster, replication, name, isSystem } = keyspace
-    if (replication.kind !== 'simple' || isSystem || !cluster || cluster.datacenters.length === 0 || !stands(keyspace))
+    if (
+      replication.kind !== 'simple' ||
+      isSystem ||
+      !cluster ||
+      cluster.datacenters.length === 0 ||
+      !isReplicationStatementAccepted(keyspace)
+    )
       return
-    const several = cluster.datacenters.length >= 2
+    const isMultiDatacenter = cluster.datacenters.length >= 2
     const names = cluster.datacenters.map(datacenter => datacenter.name as string)
-    const factor = knownValue(replication.factor)?.total
+    const rf = knownValue(replication.rf)?.total
     yield {
-      at: replication.span,
-      effect: several ? 'breaks-later' : 'informs',
-      message: several
-        ? sentences(
-            say`SimpleStrategy puts the copies of ${name} on any nodes of ${list(names, 5)}.`,
-            'LOCAL_QUORUM and LOCAL_ONE count only those that happen to be local. Use NetworkTopologyStrategy.',
-          )
-        : sentences(
-            say`SimpleStrategy does not look at racks when it places ${name}, nor at a datacenter that is added later.`,
-            say`Use NetworkTopologyStrategy with '${names[0]}'.`,
-          ),
-      about: [keyspace],
+      span: replication.span,
+      effect: isMultiDatacenter ? 'breaks-later' : 'informs',
+      message: joinSentences(
+        msg`Keyspace ${code(name)} uses SimpleStrategy, which`,
+        isMultiDatacenter
+          ? joinSentences(
+              `places replicas on any nodes in ${formatDatacenters(names, 5)}.`,
+              'LOCAL_QUORUM and LOCAL_ONE count only the replicas that happen to be local,',
+              'so they can fail for some rows.',
+              'Use NetworkTopologyStrategy.',
+            )
+          : joinSentences(
+              'ignores racks and any datacenter that you add later.',
+              `Use NetworkTopologyStrategy with datacenter ${names[0]}.`,
+            ),
+        'If the keyspace has data, reads can miss some of it after the change until a full repair has finished.',
+      ),
+      entities: [keyspace],
       fixes: () => {
-        if (factor === undefined || cluster.mayHaveNodesElsewhere) return []
-        const copiesIn = ({ nodes }: Datacenter) => Math.max(1, Math.min(factor, nodes.length))
-        // Copies by rack need racks: which factor is right with fewer of them, only a person can tell.
-        if (cluster.datacenters.some(one => one.racks.length > 1 && one.racks.length < copiesIn(one))) return []
-        const map = networkTopologyMap(cluster.datacenters.map(one => [one.name, copiesIn(one)]))
+        if (rf === undefined || cluster.mayHaveExternalNodes) return []
+        const chooseRf = ({ nodes }: Datacenter) => Math.max(1, Math.min(rf, nodes.length))
+        // Rack-aware placement needs a rack for each replica. With fewer racks, the user has to choose the replication
+        // factor.
+        if (cluster.datacenters.some(dc => dc.racks.length > 1 && dc.racks.length < chooseRf(dc))) return []
+        const map = formatNetworkTopologyMap(cluster.datacenters.map(dc => [dc.name, chooseRf(dc)]))
         return [
           {
             title: 'Use NetworkTopologyStrategy with the datacenters of this cluster',
             safe: false,
-            edits: [{ at: replication.span, newText: map }],
+            edits: [{ span: replication.span, newText: map }],
           },
         ]
       },

@@ -1,56 +1,70 @@
-/** A keyspace with replication factor 1. */
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
-import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { effectiveFactors } from '../../verdicts/cql/replication-map.ts'
-import { adviseOnFactor, recommendedFactor } from '../replica-advice.ts'
-import { rule } from '../rule.ts'
+/** Reports a keyspace with replication factor 1. */
 
-export default rule({
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { knownValue } from '../../source/fact.ts'
+import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
+import { adviseOnRf, recommendedRf } from '../replica-advice.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'replication/single-copy',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
   title: 'keyspace with a single replica',
-  why: 'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
+  description: 'Reports a user keyspace whose replication factor is 1 in total.',
+  rationale:
+    'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
   remedy: 'Use RF 3 in each datacenter, with at least three nodes in different racks, then run a full repair.',
+  errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, replication factor'],
-  bad: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};\n--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: RF 1\n",
-  good: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 1};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: RF 1
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(keyspace) {
-    const { replication, isSystem, name, release } = keyspace
-    if (isSystem || !stands(keyspace)) return
-    let copies: number | undefined
-    if (replication.kind === 'simple') copies = knownValue(replication.factor)?.total
+    const { replication, isSystem, name, version } = keyspace
+    if (isSystem || !isReplicationStatementAccepted(keyspace)) return
+    let replicas: number | undefined
+    if (replication.kind === 'simple') replicas = knownValue(replication.rf)?.total
     if (replication.kind === 'network-topology') {
-      const known = knownDatacenters(keyspace.cluster)
-      if (replication.otherDatacenters.kind !== 'absent' && !known) return
-      const factors = effectiveFactors(replication, known?.keys() ?? [], release.line)
-      copies = factors && [...factors.values()].reduce((sum, { total }) => sum + total, 0)
+      const nodeCounts = countNodesByDatacenter(keyspace.cluster)
+      if (replication.otherDatacenters.kind !== 'absent' && !nodeCounts) return
+      const factors = getEffectiveReplicationFactors(replication, nodeCounts?.keys() ?? [], version.series)
+      replicas = factors && [...factors.values()].reduce((sum, { total }) => sum + total, 0)
     }
-    if (copies !== 1) return
+    if (replicas !== 1) return
     yield {
-      at: replication.span,
-      message: sentences(
-        say`Keyspace ${name} has RF 1, so a disk failure will lose data,`,
-        'and part of the data is unavailable while any node is down.',
-        advise(keyspace),
+      span: replication.span,
+      message: joinSentences(
+        msg`Keyspace ${code(name)} has RF 1, so a disk failure will lose data,`,
+        'and part of the data will be unavailable while any node is down.',
+        formatAdvice(keyspace),
       ),
-      about: [keyspace],
+      entities: [keyspace],
     }
   },
 })
 
-function advise(keyspace: Keyspace): string {
+function formatAdvice(keyspace: Keyspace): string {
   const { cluster } = keyspace
-  const replication = placedReplication(keyspace)
+  const replication = getRingReplication(keyspace)
   if (!cluster || !replication) return 'Raise the replication factor to 3, then run a full repair.'
-  const datacenter = replication.kind === 'simple' ? undefined : [...replication.factors].find(([, { all }]) => all > 0)
-  return adviseOnFactor({ cluster, replication }, [datacenter?.[0] ?? null], recommendedFactor)
+  const datacenter =
+    replication.kind === 'simple' ? undefined : [...replication.rfByDatacenter].find(([, { total }]) => total > 0)
+  return adviseOnRf({ cluster, replication }, [datacenter?.[0] ?? null], recommendedRf)
 }

@@ -1,48 +1,89 @@
-/** Datacenters that serve the same users with different numbers of copies. */
+/** Reports a keyspace whose replication factor differs between operational datacenters. */
 
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { list } from '../../text/words.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
-import { operationalDatacenters } from './replication-words.ts'
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
+import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
+import { listClientFacingDatacenters } from './replication-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/uneven-factors',
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'different factors in operational datacenters',
-  why: 'The datacenter with fewer copies loses LOCAL_QUORUM with fewer lost nodes; when clients fail over to it, they get less than they had.',
-  remedy:
-    'Use one factor for all datacenters that serve users; declare the role of an analytics or search datacenter in foretell.yaml.',
+  versions: 'all',
+  title: 'different replication factors across datacenters',
+  description: 'Reports a keyspace whose replication factor differs between the datacenters that serve clients.',
+  rationale: joinSentences(
+    'A datacenter with fewer replicas tolerates fewer failures at LOCAL_ONE, and often at LOCAL_QUORUM too.',
+    'Clients that fail over to it can be less protected than before.',
+    'With RF 1 or 2, LOCAL_QUORUM needs every replica.',
+    'With RF 3 or 4, it tolerates one replica down.',
+    'With RF 5 or 6, it tolerates two.',
+  ),
+  remedy: joinSentences(
+    'Use the same replication factor in all datacenters that serve clients.',
+    'If a datacenter is used for analytics or search, set its `role` in foretell.yaml.',
+  ),
   sources: [
     'Cassandra: ConsistencyLevel.localQuorumFor',
     'Apache Cassandra documentation: Dynamo, multi-datacenter replication',
   ],
-  yieldsTo: untilNamesAreRight,
-  bad: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 2};\n--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[replication/uneven-factors]: 3 in dc1\n",
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  supersededBy: supersededByLocationName,
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 2};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[replication/uneven-factors]: RF 3 in dc1
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
-    const factors = factorsOf(keyspace)
+    const factors = getReplicationFactors(keyspace)
     const { cluster } = keyspace
-    if (!factors || !cluster || keyspace.isSystem || !stands(keyspace)) return
-    const held = operationalDatacenters(cluster).flatMap(({ name }) => {
+    if (!factors || !cluster || keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
+    const replicated = listClientFacingDatacenters(cluster).flatMap(({ name }) => {
       const total = factors.get(name)?.total ?? 0
       return total > 0 ? [{ name: name as string, total }] : []
     })
-    const least = held.reduce<(typeof held)[number] | undefined>((a, b) => (!a || b.total < a.total ? b : a), undefined)
-    if (!least || held.every(({ total }) => total === least.total)) return
+    const lowest = replicated.reduce<(typeof replicated)[number] | undefined>(
+      (a, b) => (!a || b.total < a.total ? b : a),
+      undefined,
+    )
+    if (!lowest || replicated.every(({ total }) => total === lowest.total)) return
+    const highest = replicated.reduce((a, b) => (b.total > a.total ? b : a))
+    const factorLabels = replicated.map(({ name, total }) => `RF ${total} in ${name}`)
     yield {
-      at: keyspace.replication.span,
-      message: `${keyspace.name} keeps ${list(
-        held.map(({ name, total }) => `${total} in ${name}`),
-        6,
-      )}: ${least.name} tolerates less than the others, also when it has to take over their clients.`,
-      about: [keyspace],
+      span: keyspace.replication.span,
+      message: joinSentences(
+        `Keyspace ${code(keyspace)} has ${formatList(factorLabels, 6)}.`,
+        compareTolerance(lowest, highest),
+        `The lower tolerance also affects clients that fail over to ${lowest.name}.`,
+      ),
+      entities: [keyspace],
     }
   },
 })
+
+interface DatacenterRf {
+  readonly name: string
+  readonly total: number
+}
+
+/** Compares the failures that two datacenters tolerate. One more replica does not always help a quorum. */
+function compareTolerance(lowest: DatacenterRf, highest: DatacenterRf): string {
+  const countTolerated = ({ total }: DatacenterRf) => total - computeQuorum(total)
+  const [min, max] = [countTolerated(lowest), countTolerated(highest)]
+  const tolerance = `LOCAL_QUORUM tolerates ${min === 0 ? 'no replica' : pluralize(min, 'replica')} down`
+  return min < max
+    ? `${tolerance} in datacenter ${lowest.name}, but ${pluralize(max, 'replica')} down in ${highest.name}.`
+    : `${tolerance} in each datacenter, but LOCAL_ONE tolerates fewer failures in datacenter ${lowest.name}.`
+}

@@ -1,66 +1,96 @@
-/** A keyspace that names a datacenter in which no node is. */
+/** Reports a keyspace that replicates to a datacenter that has no nodes. */
 
-import { replicationBehaves } from '../../catalog/cql-replication.ts'
-import { knownDatacenters } from '../../model/keyspace/keyspace-situation.ts'
-import { datacenterFor } from '../../model/thing.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
+import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { keyspaceDatacenterEntities } from '../../model/entity.ts'
+import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/unknown-datacenter',
   scope: 'keyspace',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'keyspace that names a datacenter without nodes',
-  why: 'Names of datacenters are compared letter by letter. Cassandra 4.0 and later refuse an unknown one; 3.x takes it and stores no copy anywhere for it, while levels that count it fail.',
-  remedy: 'Write the name as the nodes have it, or add the datacenter before the statement runs.',
+  versions: 'all',
+  title: 'replication to an unknown datacenter',
+  description: 'Reports a replication map that names a datacenter without any nodes.',
+  rationale: joinSentences(
+    'Datacenter names must match exactly, including case.',
+    'Cassandra 4.0 and later reject an unknown name.',
+    'Cassandra 3.x accepts the name but stores no replicas for it,',
+    'so consistency levels that count those replicas fail.',
+  ),
+  remedy: 'Use the datacenter name exactly as the nodes have it, or add the datacenter before you run the statement.',
+  errorMessages: [
+    'Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …',
+    'UnavailableException',
+    'Cannot achieve consistency level …',
+  ],
   sources: ['Cassandra: AbstractReplicationStrategy.validateExpectedOptions, NetworkTopologyStrategy'],
-  yieldsTo: [...untilNamesAreRight, { rule: 'replication/statement-refused', sharing: 'keyspace' }],
-  bad: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};\n--                                                                                     ^^^^^ 💡 error[replication/unknown-datacenter]: DC2\n",
-  alsoBad: () => [
-    `#- cassandra: 3.11
-${exampleCluster(
-  '1x1',
-  { 'dc1/db1': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' } },
-  `#- schema.cql
+  supersededBy: [...supersededByLocationName, { rule: 'replication/statement-refused', sharing: 'keyspace' }],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};
+--                                                 ^^^^^ 💡 error[replication/unknown-datacenter]: DC2
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- cassandra: 3.11
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1,
 'dc2': 1};
---^^^ 💡 error[replication/unknown-datacenter]: stores no copy
+--^^^ error[replication/unknown-datacenter]: store no replicas
 `,
-)}`,
   ],
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
-    const known = knownDatacenters(keyspace.cluster)
-    const { replication, release } = keyspace
-    if (!known || known.size === 0 || replication.kind !== 'network-topology') return
-    const refused = release.candidates.every(line => replicationBehaves('refuses-unknown-datacenter', line))
-    for (const { datacenter, factor } of replication.factors) {
+    const nodeCounts = countNodesByDatacenter(keyspace.cluster)
+    const { replication, version } = keyspace
+    if (!nodeCounts || nodeCounts.size === 0 || replication.kind !== 'network-topology') return
+    const isRejected = version.candidates.every(series => hasReplicationBehavior('refuses-unknown-datacenter', series))
+    // Suggesting a datacenter that is already in the map would duplicate its key.
+    const listedNames = new Set(replication.factors.map(({ datacenter }) => datacenter.value))
+    const unlistedNames = [...nodeCounts.keys()].filter(name => !listedNames.has(name))
+    for (const { datacenter, rf } of replication.factors) {
       const name = datacenter.value
-      if (known.has(name) || factor.kind !== 'known' || factor.value.total === 0) continue
-      const nearest =
-        nearestName(name, [...known.keys()]) ??
-        [...known.keys()].find(other => other.toLowerCase().trim() === name.toLowerCase().trim())
+      if (nodeCounts.has(name) || rf.kind !== 'known' || rf.value.total === 0) continue
+      const suggestion =
+        findClosestName(name, unlistedNames) ??
+        unlistedNames.find(candidate => candidate.toLowerCase().trim() === name.toLowerCase().trim())
       yield {
-        at: datacenter.span,
-        effect: refused ? 'refuses' : 'never-works',
-        message: `No node is in "${name}" (known: ${list([...known.keys()], 6)}): Cassandra ${
-          refused ? 'refuses the statement' : '4.0 and later refuse the statement, 3.x stores no copy there'
-        }.${nearest ? ` Did you mean "${nearest}"?` : ''}`,
-        about: [keyspace, ...datacenterFor(keyspace, name)],
+        span: datacenter.span,
+        effect: isRejected ? 'refuses' : 'never-works',
+        message: joinSentences(
+          `No node is in datacenter "${name}" (known datacenters: ${formatList([...nodeCounts.keys()], 6)}).`,
+          isRejected
+            ? 'Cassandra will reject this statement.'
+            : joinSentences(
+                'Cassandra 3.x will store no replicas for that datacenter.',
+                'Cassandra 4.0 and later will reject this statement.',
+              ),
+          suggestion && `Did you mean "${suggestion}"?`,
+        ),
+        entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],
         fixes: () =>
-          nearest
+          suggestion
             ? [
                 {
-                  title: `Write '${nearest}'`,
+                  title: `Replace with '${suggestion}'`,
                   safe: false,
-                  edits: [{ at: datacenter.span, newText: `'${nearest.replaceAll("'", "''")}'` }],
+                  edits: [{ span: datacenter.span, newText: `'${suggestion.replaceAll("'", "''")}'` }],
                 },
               ]
             : [],

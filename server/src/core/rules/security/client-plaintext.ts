@@ -1,97 +1,132 @@
-/** Clients that talk to the cluster in plain text. */
+/** Reports nodes that accept unencrypted client connections. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { clientEncryption } from '../../model/node/encryption.ts'
-import { clientExposure } from '../../model/node/exposure.ts'
+import { getClientEncryption } from '../../model/node/encryption.ts'
+import { getClientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessMisspelt } from '../yields.ts'
+import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/client-plaintext',
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'clients that may talk without encryption',
-  why: 'Without TLS everybody on the way can read queries, data and passwords. A tunnel between the nodes covers clients only where they dial an address of that tunnel. With native_transport_port_ssl the other port stays open and plain.',
-  remedy:
-    'Set enabled: true in client_encryption_options and take native_transport_port_ssl out: one port does both. While clients change, optional: true lets old ones in.',
+  versions: 'all',
+  title: 'unencrypted client connections',
+  description: joinSentences(
+    'Reports nodes that accept unencrypted client connections from other hosts.',
+    'Applies only to clusters with several datacenters. Skips nodes that listen for clients on a WireGuard address.',
+  ),
+  rationale: joinSentences(
+    'Without TLS, anyone on the network path can read queries, data and passwords. A tunnel between the nodes',
+    'protects clients only if they connect to an address inside that tunnel. With native_transport_port_ssl, the',
+    'regular client port stays open and unencrypted.',
+  ),
+  remedy: joinSentences(
+    'Set `enabled: true` in client_encryption_options.',
+    'While you migrate clients, `optional: true` in the same section still allows unencrypted connections.',
+    'Remove native_transport_port_ssl, because the regular port can serve both encrypted and unencrypted clients.',
+  ),
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption, client to node',
   ],
-  yieldsTo: [unlessMisspelt],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        rpc_address: '0.0.0.0\n#            ^^^^^^^ warning[security/client-plaintext]: 9042',
-        broadcast_rpc_address: '10.20.1.11',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        client_encryption_options: '\n  enabled: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-        native_transport_port_ssl:
-          '9142\n#                          ^^^^ info[security/client-plaintext]: native_transport_port_ssl',
-      },
-      'dc2/db2': {
-        client_encryption_options: '\n  enabled: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  supersededBy: [supersededByMisspelledKey],
+  invalid: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 0.0.0.0
+#            ^^^^^^^ warning[security/client-plaintext]: 9042
+broadcast_rpc_address: 10.20.1.11
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  keystore: conf/node.keystore
+  keystore_password: none
+native_transport_port_ssl: 9142
+#                          ^^^^ info[security/client-plaintext]: native_transport_port_ssl
+#- dc2/db2/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   ],
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
-      'dc2/db2': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
-    }),
+  valid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  require_client_auth: true
+`,
   *check(cluster) {
     if (cluster.datacenters.length < 2) return
-    const plain = cluster.nodes.filter(node => {
-      const mode = knownValue(clientEncryption(node))
+    const plaintextNodes = cluster.nodes.filter(node => {
+      const mode = knownValue(getClientEncryption(node))
       const address = knownValue(node.addresses.rpc)
-      // At an address of the mesh WireGuard encrypts what comes from other hosts.
-      const covered = address !== undefined && isTunnelAddress(node, address)
-      return (mode === 'off' || mode === 'optional') && !covered
+      // WireGuard encrypts the traffic that other hosts send to a mesh address.
+      const isTunneled = address !== undefined && isTunnelAddress(node, address)
+      return (mode === 'off' || mode === 'optional') && !isTunneled
     })
-    // The way from everywhere is the finding; that from inside goes with it.
-    const open = plain.filter(node => clientExposure(node) === 'open')
-    const nodes = open.length > 0 ? open : plain.filter(node => clientExposure(node) === 'inside')
-    const [first, ...rest] = placesOf(nodes, node => placeOf(clientEncryption(node)) ?? placeOf(node.addresses.rpc))
+    // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
+    // none.
+    const openNodes = plaintextNodes.filter(node => getClientExposure(node) === 'open')
+    const nodes = openNodes.length > 0 ? openNodes : plaintextNodes.filter(node => getClientExposure(node) === 'inside')
+    const [first, ...rest] = listSpansByFile(
+      nodes,
+      node => findFactSpan(getClientEncryption(node)) ?? findFactSpan(node.addresses.rpc),
+    )
     if (!first) return
     const [node] = first.nodes
-    const port = knownValue(numberSetting(node!, 'native_transport_port')) ?? 9042
+    const port = knownValue(getNumberSetting(node!, 'native_transport_port')) ?? 9042
     const address = knownValue(node!.addresses.rpc)
-    const isOutsideMesh = open.length === 0 && nodes.every(({ wireguard }) => wireguard.length > 0)
+    const isOutsideMesh = openNodes.length === 0 && nodes.every(({ wireguard }) => wireguard.length > 0)
     yield {
-      at: first.at,
-      effect: open.length > 0 ? 'exposes' : 'informs',
-      message: sentences(
-        say`Clients can talk to ${nodes} without encryption,`,
-        `on ${address === undefined ? '' : `${address} `}port ${port}${wayTo(open.length > 0, isOutsideMesh)}.`,
-        isOnTwoPorts(node!)
-          ? 'native_transport_port_ssl encrypts its own port only: take it out, and one port does both.'
-          : 'Set enabled: true in client_encryption_options.',
+      span: first.span,
+      effect: openNodes.length > 0 ? 'exposes' : 'informs',
+      message: joinSentences(
+        msg`[Node|Nodes] ${nodes} [accepts|accept] unencrypted client connections on`,
+        address,
+        `port ${port}${describeExposure(openNodes.length > 0, isOutsideMesh)}.`,
+        describeRemedy(node!),
       ),
-      see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-      about: [cluster],
-      concerns: nodes.slice(0, 100).flatMap(one => [one, settingOf(one, 'client_encryption_options')]),
+      related: rest
+        .slice(0, 20)
+        .map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
+      entities: [cluster],
+      relatedEntities: nodes
+        .slice(0, 100)
+        .flatMap(affected => [affected, nodeSettingEntity(affected, 'client_encryption_options')]),
     }
   },
 })
 
-function wayTo(isOpen: boolean, isOutsideMesh: boolean): string {
-  if (isOpen) return ', from every network that reaches it'
-  return isOutsideMesh ? ', which is no address of the mesh' : ''
+function describeExposure(isOpen: boolean, isOutsideMesh: boolean): string {
+  if (isOpen) return ', from every network that can reach the port'
+  return isOutsideMesh ? ', outside the WireGuard mesh' : ''
 }
 
-const isOnTwoPorts = (node: Node): boolean =>
-  knownValue(booleanSetting(node, 'client_encryption_options.enabled')) === true &&
-  numberSetting(node, 'native_transport_port_ssl').kind === 'known'
+function describeRemedy(node: Node): string {
+  if (hasSeparateTlsPort(node))
+    return joinSentences(
+      'native_transport_port_ssl encrypts only its own port. Remove that setting to use TLS on the regular port.',
+      'Also set `optional: true` in client_encryption_options until all clients use TLS on the regular port.',
+    )
+  return knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true
+    ? 'When all clients use TLS, set `optional: false` in client_encryption_options.'
+    : 'Set `enabled: true` in client_encryption_options, with `optional: true` until all clients use TLS.'
+}
+
+const hasSeparateTlsPort = (node: Node): boolean =>
+  knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true &&
+  getNumberSetting(node, 'native_transport_port_ssl').kind === 'known'

@@ -1,112 +1,132 @@
-/** Traffic between datacenters that nothing encrypts. */
+/** Reports traffic between datacenters that neither TLS nor a tunnel encrypts. */
 
-import { route } from '../../analysis/network/reachability.ts'
+import { routeCodes } from '../../analysis/network/reachability.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
-import { topologyGroups } from '../../model/node/topology-agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessMisspelt } from '../yields.ts'
+import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/internode-plaintext',
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'traffic between datacenters that Cassandra does not encrypt',
-  why: 'Between datacenters data passes networks of others. Without TLS, or a tunnel around it, everybody on the way can read it, and whoever reaches the storage port can pose as a node.',
-  remedy:
-    'Set internode_encryption: all. On a running cluster from 4.0 on in three rolling restarts: keystores first, with none; then all with optional: true; then without optional.',
+  versions: 'all',
+  title: 'unencrypted traffic between datacenters',
+  description: joinSentences(
+    'Reports nodes that send unencrypted traffic to another datacenter.',
+    'These nodes have `internode_encryption: none`, and the traffic does not go through a WireGuard tunnel.',
+  ),
+  rationale: joinSentences(
+    'Traffic between datacenters crosses networks that you do not control. Without TLS or a tunnel, anyone on the',
+    'network path can read it, and anyone who can reach the storage port can impersonate a node.',
+  ),
+  remedy: joinSentences(
+    'Set `internode_encryption: all`. On a running cluster with Cassandra 4.0 or later, this takes three rolling',
+    'restarts. First add the keystores while the value is still `none`. Then set `all` together with `optional:',
+    'true`. Finally, remove `optional: true`.',
+  ),
   sources: [
     'cassandra.yaml: server_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption, internode',
   ],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'security/internode-encryption-differs', sharing: 'cluster' },
     { rule: 'mesh/duplicate-address', sharing: 'node' },
-    unlessMisspelt,
+    supersededByMisspelledKey,
   ],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: none\n#                       ^^^^ warning[security/internode-plaintext]: dc1',
-      },
-      'dc2/db2': { server_encryption_options: '\n  internode_encryption: none' },
-    }),
-  alsoBad: () => [
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        listen_address: '100.64.1.1',
-        server_encryption_options:
-          '\n  internode_encryption: none\n#                       ^^^^ info[security/internode-plaintext]: overlay',
-      },
-      'dc2/db2': { listen_address: '100.64.2.1', server_encryption_options: '\n  internode_encryption: none' },
-    }),
+  invalid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: none
+#                       ^^^^ warning[security/internode-plaintext]: dc1
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 100.64.1.1
+server_encryption_options:
+  internode_encryption: none
+#                       ^^^^ info[security/internode-plaintext]: overlay
+#- dc2/db2/cassandra.yaml (patch)
+listen_address: 100.64.2.1
+server_encryption_options:
+  internode_encryption: none
+`,
   ],
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { server_encryption_options: '\n  internode_encryption: dc' },
-      'dc2/db2': { server_encryption_options: '\n  internode_encryption: dc' },
-    }),
+  valid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: dc
+`,
   *check(cluster) {
-    // Where topology files differ it is not certain who is in which datacenter: drift/differs-in-cluster says so.
+    // If the topology files differ, the datacenter of a node is uncertain. drift/differs-in-cluster reports that.
     if (areOnOneMachine(cluster.nodes)) return
-    if (cluster.datacenters.length < 2 || topologyGroups(cluster.nodes).length > 1) return
-    const plain = cluster.nodes.filter(node => knownValue(internodeEncryption(node)) === 'none')
-    const plainIn = new Set(plain.flatMap(node => knownValue(node.location.datacenter) ?? []))
-    if (plainIn.size < 2) return
-    const open = sendInTheOpen(cluster, plain)
-    const [first, ...rest] = placesOf(open, node => placeOf(internodeEncryption(node)))
+    if (cluster.datacenters.length < 2 || groupByTopologyFile(cluster.nodes).length > 1) return
+    const plaintextNodes = cluster.nodes.filter(node => knownValue(getInternodeEncryption(node)) === 'none')
+    const plaintextDatacenters = new Set(plaintextNodes.flatMap(node => knownValue(node.location.datacenter) ?? []))
+    if (plaintextDatacenters.size < 2) return
+    const exposedNodes = findExposedSenders(cluster, plaintextNodes)
+    const [first, ...rest] = listSpansByFile(exposedNodes, node => findFactSpan(getInternodeEncryption(node)))
     if (!first) return
-    const example = (name: string) => open.find(node => knownValue(node.location.datacenter) === name)
-    const examples = [...plainIn].flatMap(name => example(name) ?? []).slice(0, 2)
-    const isOverlay = open.every(hasOverlayAddress)
+    const findExample = (name: string) => exposedNodes.find(node => knownValue(node.location.datacenter) === name)
+    const examples = [...plaintextDatacenters].flatMap(name => findExample(name) ?? []).slice(0, 2)
+    const isOverlay = exposedNodes.every(hasOverlayAddress)
     yield {
-      at: first.at,
+      span: first.span,
       effect: isOverlay ? 'informs' : 'exposes',
-      message: sentences(
-        say`Cassandra does not encrypt the traffic between ${list([...plainIn], 4)}`,
-        `(${examples.map(({ name }) => name).join('–')}).`,
+      message: joinSentences(
+        msg`Cassandra does not encrypt the traffic between datacenters ${formatList([...plaintextDatacenters], 4)}`,
+        msg`(for example, on [node|nodes] ${examples}).`,
         isOverlay
-          ? 'Its addresses are those of an overlay network: make sure that this one encrypts.'
-          : 'Set internode_encryption: all, or lead it through a tunnel.',
+          ? 'The node addresses belong to an overlay network, so make sure that the overlay encrypts the traffic.'
+          : joinSentences(
+              'Route the traffic through a tunnel, or set `internode_encryption: all`.',
+              'Do not switch a running cluster to TLS in a single rolling restart.',
+            ),
       ),
-      see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-      about: [cluster],
-      concerns: plain.slice(0, 100).flatMap(node => [node, settingOf(node, 'server_encryption_options')]),
+      related: rest
+        .slice(0, 20)
+        .map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
+      entities: [cluster],
+      relatedEntities: plaintextNodes
+        .slice(0, 100)
+        .flatMap(node => [node, nodeSettingEntity(node, 'server_encryption_options')]),
     }
   },
 })
 
-/** Nodes that send to another datacenter beside every tunnel. */
-function sendInTheOpen(cluster: Cluster, plain: readonly Node[]): readonly Node[] {
-  const { network, nodes, shape } = projectCluster(cluster)
-  if (!network) return plain
-  const asked = new Set(plain)
-  const { groupOf, groups, ways } = network.routes
-  const open = new Map<string, boolean>()
+/** Finds the plaintext nodes whose traffic to a plaintext node in another datacenter bypasses every tunnel. */
+function findExposedSenders(cluster: Cluster, plaintextNodes: readonly Node[]): readonly Node[] {
+  const { network, nodes, topology } = getClusterAnalysisInput(cluster)
+  if (!network) return plaintextNodes
+  const plaintextSet = new Set(plaintextNodes)
+  const { groupByNode, groups, matrix } = network.routes
+  const exposureCache = new Map<string, boolean>()
   return nodes.filter((node, from) => {
-    if (!asked.has(node)) return false
-    const [group, datacenter] = [groupOf[from]!, shape.datacenterOf[from]]
+    if (!plaintextSet.has(node)) return false
+    const [group, datacenter] = [groupByNode[from]!, topology.datacenterByNode[from]]
     const key = `${group} ${datacenter}`
-    const isOpen =
-      open.get(key) ??
+    const isExposed =
+      exposureCache.get(key) ??
       groups.some(
-        (others, to) =>
-          ways[group * groups.length + to] === route.underlay &&
-          others.some(other => shape.datacenterOf[other] !== datacenter && asked.has(nodes[other]!)),
+        (members, to) =>
+          matrix[group * groups.length + to] === routeCodes.underlay &&
+          members.some(member => topology.datacenterByNode[member] !== datacenter && plaintextSet.has(nodes[member]!)),
       )
-    open.set(key, isOpen)
-    return isOpen
+    exposureCache.set(key, isExposed)
+    return isExposed
   })
 }

@@ -1,62 +1,83 @@
-/** TLS that asks nobody who he is. */
-import { clientEncryption, internodeEncryption } from '../../model/node/encryption.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+/** Reports TLS that does not require a certificate from the connecting node or client. */
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'security/mutual-tls-off',
   scope: 'node',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
   title: 'TLS without client certificates',
-  why: 'Without require_client_auth only the side that is called shows a certificate. Whoever calls needs none, between nodes not even to pass for a node.',
-  remedy: 'Set require_client_auth: true and give each side a certificate, with a truststore that holds the CA.',
+  description: joinSentences(
+    'Reports TLS without `require_client_auth: true`.',
+    'Checks connections between nodes if internode_encryption is `all`.',
+    'Checks client connections if the node requires TLS from clients.',
+  ),
+  rationale: joinSentences(
+    'Without require_client_auth, only the side that accepts a connection presents a certificate.',
+    'Any host can therefore connect without a certificate, even as another cluster node.',
+  ),
+  remedy: joinSentences(
+    'Set `require_client_auth: true`. Give each side a certificate and a truststore that contains the certificate',
+    'authority (CA).',
+  ),
   sources: ['Cassandra: EncryptionOptions.require_client_auth', 'Apache Cassandra documentation: TLS/SSL encryption'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n#                       ^^^ info[security/mutual-tls-off]: require_client_auth\n  require_client_auth: false\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ info[security/mutual-tls-off]: require_client_auth
+  require_client_auth: false
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  require_client_auth: true
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   *check(node) {
-    const between = internodeEncryption(node)
-    const mutual = booleanSetting(node, 'server_encryption_options.require_client_auth', false)
-    if (between.kind === 'known' && between.value === 'all' && between.span && knownValue(mutual) === false)
+    const internode = getInternodeEncryption(node)
+    const requiresNodeCert = getBooleanSetting(node, 'server_encryption_options.require_client_auth', false)
+    if (
+      internode.kind === 'known' &&
+      internode.value === 'all' &&
+      internode.span &&
+      knownValue(requiresNodeCert) === false
+    )
       yield {
-        at: between.span,
-        message: sentences(
-          `${sayNode(node)} lets every host connect as a node that speaks TLS, without a certificate.`,
-          'Set require_client_auth: true.',
+        span: internode.span,
+        message: joinSentences(
+          `Any host that uses TLS can connect to ${describeNode(node)} as a cluster node, without a certificate.`,
+          'Set `require_client_auth: true` in server_encryption_options.',
         ),
-        about: [settingOf(node, 'server_encryption_options')],
-        concerns: [node],
+        entities: [nodeSettingEntity(node, 'server_encryption_options')],
+        relatedEntities: [node],
       }
-    const clients = clientEncryption(node)
-    const asked = booleanSetting(node, 'client_encryption_options.require_client_auth', false)
-    if (clients.kind === 'known' && clients.value === 'on' && clients.span && knownValue(asked) === false)
+    const clients = getClientEncryption(node)
+    const requiresClientCert = getBooleanSetting(node, 'client_encryption_options.require_client_auth', false)
+    if (clients.kind === 'known' && clients.value === 'on' && clients.span && knownValue(requiresClientCert) === false)
       yield {
-        at: clients.span,
-        message: sentences(
-          `${sayNode(node)} asks clients for no certificate of their own.`,
-          'Set require_client_auth: true, if each client has one.',
+        span: clients.span,
+        message: joinSentences(
+          `Clients can connect to ${describeNode(node)} without a client certificate.`,
+          'If every client has a certificate, set `require_client_auth: true` in client_encryption_options.',
         ),
-        about: [settingOf(node, 'client_encryption_options')],
-        concerns: [node],
+        entities: [nodeSettingEntity(node, 'client_encryption_options')],
+        relatedEntities: [node],
       }
   },
 })

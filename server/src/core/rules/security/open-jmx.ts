@@ -1,68 +1,90 @@
-/** JMX from outside, without a password, is a remote shell. */
+/** Reports remote JMX without authentication, which amounts to a remote shell. */
 
-import { placeOf } from '../../model/node/agreement.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, setting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
 
-function sayOpen(node: Node, port: string | undefined): string {
-  const where = port === undefined ? 'the JMX port' : `port ${port}`
-  return `Whoever reaches ${where} controls ${sayNode(node)}: remote JMX asks for no password.`
+function describeOpenJmx(node: Node, port: string | undefined): string {
+  const portText = port === undefined ? 'the JMX port' : `port ${port}`
+  return `Anyone who can reach ${portText} can control ${describeNode(node)}, because remote JMX requires no password.`
 }
 
-export default rule({
+export default defineRule({
   id: 'security/open-jmx',
   scope: 'node',
   effects: ['exposes'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'remote JMX without a password',
-  why: 'Over JMX a node can be stopped, emptied and made to load code. With remote access and without authentication everybody who reaches the port can do so.',
-  remedy: 'Leave LOCAL_JMX=yes, or keep authenticate=true with a password file and TLS.',
+  versions: 'all',
+  title: 'remote JMX without authentication',
+  description: joinSentences(
+    'Reports a node that enables remote JMX and disables JMX authentication, in its JVM options or in',
+    'jmx_server_options.',
+  ),
+  rationale: joinSentences(
+    'JMX can stop a node, delete its data and make it load code. With remote access and no authentication, anyone who',
+    'can reach the JMX port can do all of this.',
+  ),
+  remedy: joinSentences(
+    'Allow only local JMX with `LOCAL_JMX=yes` in cassandra-env.sh.',
+    'Alternatively, set the JMX option `authenticate=true`, with a password file and TLS.',
+  ),
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/cassandra-env.sh\nLOCAL_JMX=no\nJMX_PORT="7199"\nJVM_OPTS="$JVM_OPTS -Dcassandra.jmx.remote.port=$JMX_PORT"\nJVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"\n#                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[security/open-jmx]: 7199\n',
-    ),
-  good: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/cassandra-env.sh\nLOCAL_JMX=yes\nJVM_OPTS="$JVM_OPTS -Dcassandra.jmx.local.port=7199"\nJVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"\n',
-    ),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra-env.sh
+LOCAL_JMX=no
+JMX_PORT="7199"
+JVM_OPTS="$JVM_OPTS -Dcassandra.jmx.remote.port=$JMX_PORT"
+JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
+#                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[security/open-jmx]: 7199
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra-env.sh
+LOCAL_JMX=yes
+JVM_OPTS="$JVM_OPTS -Dcassandra.jmx.local.port=7199"
+JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
+`,
   *check(node) {
-    const { properties } = jvmFacts(node)
-    const remote = properties.get('cassandra.jmx.remote.port') ?? properties.get('com.sun.management.jmxremote.port')
-    const login = properties.get('com.sun.management.jmxremote.authenticate')
-    // LOCAL_JMX decides about flags of cassandra-env.sh only.
-    const isOfScript = remote?.name === 'cassandra.jmx.remote.port'
-    if (remote && login && /^false$/i.test(login.value))
+    const { properties } = getJvmFacts(node)
+    const remotePort =
+      properties.get('cassandra.jmx.remote.port') ?? properties.get('com.sun.management.jmxremote.port')
+    const authFlag = properties.get('com.sun.management.jmxremote.authenticate')
+    // LOCAL_JMX controls only the flags that cassandra-env.sh sets.
+    const isSetByEnvScript = remotePort?.name === 'cassandra.jmx.remote.port'
+    if (remotePort && authFlag && /^false$/i.test(authFlag.value))
       yield {
-        at: login.span,
-        message: sentences(
-          sayOpen(node, /^\d+$/.test(remote.value) ? remote.value : undefined),
-          isOfScript ? 'Write authenticate=true, or LOCAL_JMX=yes.' : 'Write authenticate=true.',
+        span: authFlag.span,
+        message: joinSentences(
+          describeOpenJmx(node, /^\d+$/.test(remotePort.value) ? remotePort.value : undefined),
+          isSetByEnvScript
+            ? 'Set `authenticate=true` in this JVM option, or set `LOCAL_JMX=yes` in cassandra-env.sh.'
+            : 'Set `authenticate=true` in this JVM option.',
         ),
-        see: [{ at: remote.span, message: 'JMX is remote' }],
-        about: [node],
+        related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],
+        entities: [node],
       }
-    const asked = booleanSetting(node, 'jmx_server_options.authenticate', true)
-    if (knownValue(booleanSetting(node, 'jmx_server_options.remote', false)) !== true || knownValue(asked) !== false)
+    const authSetting = getBooleanSetting(node, 'jmx_server_options.authenticate', true)
+    if (
+      knownValue(getBooleanSetting(node, 'jmx_server_options.remote', false)) !== true ||
+      knownValue(authSetting) !== false
+    )
       return
-    const port = knownValue(setting(node, 'jmx_server_options.jmx_port'))
+    const port = knownValue(getSetting(node, 'jmx_server_options.jmx_port'))
     yield {
-      at: placeOf(asked) ?? node.span,
-      message: sentences(sayOpen(node, port === undefined ? undefined : String(port)), 'Write authenticate: true.'),
-      about: [settingOf(node, 'jmx_server_options')],
-      concerns: [node],
+      span: findFactSpan(authSetting) ?? node.span,
+      message: joinSentences(
+        describeOpenJmx(node, port === undefined ? undefined : String(port)),
+        'Set `authenticate: true` in jmx_server_options.',
+      ),
+      entities: [nodeSettingEntity(node, 'jmx_server_options')],
+      relatedEntities: [node],
     }
   },
 })

@@ -1,73 +1,101 @@
-/** A cluster that asks nobody for a password. */
+/** Reports a cluster that accepts clients without authentication. */
 
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { clientExposure } from '../../model/node/exposure.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getClientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
-import { classSetting, numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessMisspelt } from '../yields.ts'
+import { getClassSetting, getNumberSetting } from '../../model/node/setting.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByMisspelledKey } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/open-login',
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'cluster without login',
-  why: 'With AllowAllAuthenticator, the default, whoever reaches the port for clients can read, change and drop everything.',
-  remedy:
-    'In this order, or clients are cut off: give all clients a name and a password; replicate system_auth to every datacenter and repair it; set authenticator: PasswordAuthenticator node by node; make the roles and their grants, and change the password of cassandra; set authorizer: CassandraAuthorizer last.',
+  versions: 'all',
+  title: 'cluster without authentication',
+  description: joinSentences(
+    'Reports nodes that use AllowAllAuthenticator and accept clients from other hosts, in a cluster of two or more',
+    'nodes.',
+  ),
+  rationale: joinSentences(
+    'With AllowAllAuthenticator, which is the default, anyone who can reach the client port can read, change and drop',
+    'all data.',
+  ),
+  remedy: joinSentences(
+    'Follow this order, or clients will be locked out.',
+    '(1) Replicate keyspace `system_auth` to every datacenter and repair it.',
+    '(2) Choose one node that no client uses, and set `authenticator: PasswordAuthenticator` on it.',
+    '(3) On that node, create the roles and change the password of the `cassandra` role.',
+    '(4) Give all clients their credentials.',
+    '(5) Set the authenticator on the other nodes, one at a time.',
+    '(6) Set `authorizer: CassandraAuthorizer` on one node that no client uses, and grant the permissions there.',
+    '(7) Set the authorizer on the other nodes, one at a time.',
+  ),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
-  yieldsTo: [unlessMisspelt],
-  bad: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': {
-        rpc_address: '0.0.0.0\n#            ^^^^^^^ warning[security/open-login]: 9042',
-        broadcast_rpc_address: '10.20.1.11',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x2', {
-      'dc1/db1': { rpc_address: '10.20.1.11\n#            ^^^^^^^^^^ info[security/open-login]: no login' },
-    }),
+  supersededBy: [supersededByMisspelledKey],
+  invalid: `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 0.0.0.0
+#            ^^^^^^^ warning[security/open-login]: 9042
+broadcast_rpc_address: 10.20.1.11
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 10.20.1.11
+#            ^^^^^^^^^^ info[security/open-login]: Authentication is disabled
+`,
   ],
-  good: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': { authenticator: 'PasswordAuthenticator', authorizer: 'CassandraAuthorizer' },
-      'dc1/db2': { authenticator: 'PasswordAuthenticator', authorizer: 'CassandraAuthorizer' },
-    }),
+  valid: `
+#- cluster: 1x2
+#- dc1/*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+authorizer: CassandraAuthorizer
+`,
   *check(cluster) {
     if (cluster.nodes.length < 2) return
-    const open = cluster.nodes.filter(asksNoLogin)
-    // The way from everywhere is the finding; that from inside goes with it.
-    const exposed = open.filter(node => clientExposure(node) === 'open')
-    const nodes = exposed.length > 0 ? exposed : open.filter(node => clientExposure(node) === 'inside')
-    const [first, ...rest] = placesOf(
+    const nodesWithoutAuth = cluster.nodes.filter(isAuthDisabled)
+    // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
+    // none.
+    const exposed = nodesWithoutAuth.filter(node => getClientExposure(node) === 'open')
+    const nodes = exposed.length > 0 ? exposed : nodesWithoutAuth.filter(node => getClientExposure(node) === 'inside')
+    const [first, ...rest] = listSpansByFile(
       nodes,
-      node => placeOf(classSetting(node, 'authenticator')) ?? placeOf(node.addresses.rpc),
+      node => findFactSpan(getClassSetting(node, 'authenticator')) ?? findFactSpan(node.addresses.rpc),
     )
     if (!first) return
     const [node] = first.nodes
-    const port = knownValue(numberSetting(node!, 'native_transport_port')) ?? 9042
+    const port = knownValue(getNumberSetting(node!, 'native_transport_port')) ?? 9042
+    const address = knownValue(node!.addresses.rpc)
     yield {
-      at: first.at,
+      span: first.span,
       effect: exposed.length > 0 ? 'exposes' : 'informs',
-      message: sentences(
-        say`Whoever reaches ${knownValue(node!.addresses.rpc)} port ${port} can read and change everything:`,
-        say`${nodes} [asks|ask] for no login. Give clients their passwords first, then set PasswordAuthenticator.`,
+      message: joinSentences(
+        msg`Authentication is disabled on [node|nodes] ${nodes}.`,
+        `Anyone who can reach client port ${port}`,
+        address !== undefined && `(bound to ${address})`,
+        'can read and change all data.',
+        'Create the roles and give clients their passwords before you enable PasswordAuthenticator on all nodes.',
       ),
-      see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-      about: [cluster],
-      concerns: nodes.slice(0, 100).flatMap(one => [one, settingOf(one, 'authenticator')]),
+      related: rest.slice(0, 20).map(group => ({
+        span: group.span,
+        message: msg`authentication is also disabled on [node|nodes] ${group.nodes}`,
+      })),
+      entities: [cluster],
+      relatedEntities: nodes
+        .slice(0, 100)
+        .flatMap(affected => [affected, nodeSettingEntity(affected, 'authenticator')]),
     }
   },
 })
 
-const asksNoLogin: (node: Node) => boolean = factOfNode(
-  node => knownValue(classSetting(node, 'authenticator')) === 'AllowAllAuthenticator',
+const isAuthDisabled: (node: Node) => boolean = memoize(
+  node => knownValue(getClassSetting(node, 'authenticator')) === 'AllowAllAuthenticator',
 )

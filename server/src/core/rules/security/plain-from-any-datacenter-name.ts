@@ -1,65 +1,81 @@
-/** With `dc` and `rack` a node takes the word of whoever connects for where he is. */
-import { internodeEncryption } from '../../model/node/encryption.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+/**
+ * Reports internode_encryption `dc` or `rack`, with which a node accepts plaintext from any caller that claims to be in
+ * the same datacenter or rack.
+ */
 
-export default rule({
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'security/plain-from-any-datacenter-name',
   scope: 'node',
   effects: ['informs', 'exposes'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'node that takes plain connections from whoever claims to be near',
-  why: 'With internode_encryption dc or rack a node accepts connections without TLS from its own datacenter or rack. Where a connection comes from, it is told by the one who connects: a stranger names an address of the same datacenter and needs no certificate.',
-  remedy: 'Set internode_encryption: all on every node; while it is rolled out, with optional: true.',
+  title: 'internode encryption that a spoofed address can bypass',
+  description: 'Reports `internode_encryption: dc` and `internode_encryption: rack`.',
+  rationale: joinSentences(
+    'With internode_encryption set to `dc` or `rack`, a node accepts unencrypted connections from its own datacenter',
+    'or rack. The node trusts the address that the connecting side states in the handshake. An attacker can state an',
+    'address in the same datacenter or rack and connect without a certificate.',
+  ),
+  remedy: 'Set `internode_encryption: all` on every node. Use `optional: true` while you roll out the change.',
+  errorMessages: ["Setting require_client_auth is incompatible with 'rack' and 'dc' internode_encryption values."],
   sources: [
     'Cassandra: InboundConnectionInitiator, EncryptionOptions',
     'Measured: nodes of 4.1.10 and 5.0.9 with dc accept a plain handshake that names an address of their datacenter',
   ],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: dc\n#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: rack\n#                       ^^^^ warning[security/plain-from-any-datacenter-name]: certificate\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: dc
+#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: rack
+#                       ^^^^ warning[security/plain-from-any-datacenter-name]: certificate
+  require_client_auth: true
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   ],
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   *check(node) {
-    const mode = internodeEncryption(node)
+    const mode = getInternodeEncryption(node)
     if (mode.kind !== 'known' || !mode.span || (mode.value !== 'dc' && mode.value !== 'rack')) return
-    const asked = booleanSetting(node, 'server_encryption_options.require_client_auth', false)
-    const wantsCertificates = knownValue(asked) === true
-    const place = mode.value === 'dc' ? 'datacenter' : 'rack'
+    const clientAuth = getBooleanSetting(node, 'server_encryption_options.require_client_auth', false)
+    const requiresCertificates = knownValue(clientAuth) === true
+    const scope = mode.value === 'dc' ? 'datacenter' : 'rack'
     yield {
-      at: mode.span,
-      effect: wantsCertificates ? 'exposes' : 'informs',
-      message: sentences(
-        say`${sayNode(node)} takes plain connections from whoever says that he is in the same ${place}.`,
-        wantsCertificates && 'It asks him for no certificate, although require_client_auth is true.',
-        'Set internode_encryption: all.',
+      span: mode.span,
+      effect: requiresCertificates ? 'exposes' : 'informs',
+      message: joinSentences(
+        msg`Any host that claims to be in the same ${scope} can connect to ${describeNode(node)} without TLS.`,
+        requiresCertificates && 'Such a host needs no certificate, although require_client_auth is true.',
+        'Set `internode_encryption: all`.',
       ),
-      about: [settingOf(node, 'server_encryption_options')],
-      concerns: [node],
+      entities: [nodeSettingEntity(node, 'server_encryption_options')],
+      relatedEntities: [node],
     }
   },
 })

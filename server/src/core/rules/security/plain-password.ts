@@ -1,53 +1,71 @@
-/** A password in a file that many people and machines read. */
-import { writtenPasswords } from '../../model/node/password-settings.ts'
-import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+/** Reports a plaintext password in a configuration file, which many people and machines can read. */
 
-export default rule({
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { findLiteralPasswords } from '../../model/node/password-settings.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'security/plain-password',
   scope: 'file',
   effects: ['exposes'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'password in plain text',
-  why: 'Configuration files are copied, backed up and kept in repositories. Whoever reads a keystore password and gets the keystore can pose as the node.',
-  remedy:
-    'Fill the password in when the file is delivered, from a vault or a variable; from 6.0 on the …_password_file settings name a file that holds it. Change a password that was published.',
+  description: joinSentences(
+    'Reports a password that is written in a configuration file.',
+    'The default keystore or truststore password, `cassandra`, is reported only if the encryption that uses it is',
+    'enabled.',
+  ),
+  rationale: joinSentences(
+    'Configuration files are copied, backed up and stored in repositories. Anyone who has both a keystore and its',
+    'password can impersonate the node.',
+  ),
+  remedy: joinSentences(
+    'Insert the password at deployment time, from a vault or a variable. Since Cassandra 6.0, the `…_password_file`',
+    'settings can name a file that contains it. Change any password that has been exposed.',
+  ),
   sources: [
     'cassandra.yaml: server_encryption_options, client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption',
   ],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: s3cret-of-db1\n#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: none\n  keystore: conf/.keystore\n  keystore_password: cassandra',
-      },
-    }),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: conf/node.keystore
+  keystore_password: s3cret-of-db1
+#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: none
+  keystore: conf/.keystore
+  keystore_password: cassandra
+`,
   *check({ parsed }) {
-    const plain = writtenPasswords(parsed).filter(password => !password.isStock || password.inUse === true)
-    const [first, ...rest] = plain
+    const passwords = findLiteralPasswords(parsed).filter(password => !password.isDefault || password.inUse === true)
+    const [first, ...rest] = passwords
     if (!first) return
-    const keys = [...new Set(plain.map(({ key }) => key))]
+    const keys = [...new Set(passwords.map(({ key }) => key))]
     yield {
-      at: first.span,
-      message: plain.every(({ isStock }) => isStock)
-        ? say`${keys} [is|are] the shipped password, which everybody knows, although encryption is on. Choose your own.`
-        : sentences(
-            say`${keys} [stands|stand] here in plain text.`,
-            'Fill it in when the file is delivered, and change what was published.',
+      span: first.span,
+      message: passwords.every(({ isDefault }) => isDefault)
+        ? joinSentences(
+            msg`Encryption is enabled, but ${keys} still [has|have] the default password, which is publicly known.`,
+            'Set your own password.',
+          )
+        : joinSentences(
+            msg`This file contains ${keys} in plain text.`,
+            'Insert passwords at deployment time, and change any password that has been exposed.',
           ),
-      see: rest.slice(0, 20).map(password => ({ at: password.span, message: password.key })),
-      about: keys.map(key => settingIn(parsed, key)),
+      related: rest
+        .slice(0, 20)
+        .map(password => ({ span: password.span, message: `${password.key} is also in plain text` })),
+      entities: keys.map(key => settingEntity(parsed, key)),
     }
   },
 })

@@ -1,54 +1,70 @@
-/** Functions in JavaScript that run in the threads of the server: CVE-2021-44521. */
-import { linesBefore } from '../../catalog/release.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+/** Reports JavaScript user-defined functions that run in the server's own threads (CVE-2021-44521). */
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/scripted-functions',
   scope: 'node',
   effects: ['exposes'],
   certainty: 'proven',
-  releases: linesBefore('5.0'),
-  title: 'JavaScript functions without threads of their own',
-  why: 'With these three settings whoever may create a function can leave the sandbox of JavaScript and run commands on the host (CVE-2021-44521).',
-  remedy: 'Take user_defined_functions_threads_enabled: false out, and switch functions in JavaScript off.',
+  versions: listSeriesBefore('5.0'),
+  title: 'JavaScript user-defined functions that can escape the sandbox',
+  description: joinSentences(
+    'Reports a node that runs JavaScript user-defined functions (UDFs) without separate threads.',
+    'This takes three settings: UDFs enabled, scripted UDFs enabled, and UDF threads disabled.',
+  ),
+  rationale: joinSentences(
+    'If UDFs and scripted UDFs are enabled and UDF threads are disabled, a function can escape the JavaScript sandbox.',
+    'Anyone who is allowed to create a function can then run commands on the host (CVE-2021-44521).',
+  ),
+  remedy: joinSentences(
+    'Remove `user_defined_functions_threads_enabled: false`.',
+    'Also disable JavaScript UDFs with `scripted_user_defined_functions_enabled: false`.',
+    'Before Cassandra 4.1, these settings are named enable_user_defined_functions_threads and',
+    'enable_scripted_user_defined_functions.',
+  ),
   sources: ['CVE-2021-44521', 'CASSANDRA-17352'],
-  yieldsTo: [{ rule: 'settings/startup-conflict', sharing: 'setting' }],
-  bad: () =>
-    `#- cassandra: 4.1\n${exampleCluster('1x1', {
-      'dc1/db1': {
-        user_defined_functions_enabled: 'true',
-        scripted_user_defined_functions_enabled: 'true',
-        user_defined_functions_threads_enabled:
-          'false\n#                                       ^^^^^ 💡 warning[security/scripted-functions]: CVE-2021-44521',
-        allow_insecure_udfs: 'true',
-      },
-    })}`,
-  good: () =>
-    `#- cassandra: 4.1\n${exampleCluster('1x1', {
-      'dc1/db1': { user_defined_functions_enabled: 'true', scripted_user_defined_functions_enabled: 'true' },
-    })}`,
+  supersededBy: [{ rule: 'settings/startup-conflict', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x1
+#- cassandra: 4.1
+#- dc1/db1/cassandra.yaml (patch)
+user_defined_functions_enabled: true
+scripted_user_defined_functions_enabled: true
+user_defined_functions_threads_enabled: false
+#                                       ^^^^^ 💡 warning[security/scripted-functions]: CVE-2021-44521
+allow_insecure_udfs: true
+`,
+  valid: `
+#- cluster: 1x1
+#- cassandra: 4.1
+#- dc1/db1/cassandra.yaml (patch)
+user_defined_functions_enabled: true
+scripted_user_defined_functions_enabled: true
+`,
   *check(node) {
-    const isOn = (name: string) => knownValue(booleanSetting(node, name)) === true
-    const threads = booleanSetting(node, 'user_defined_functions_threads_enabled')
-    const at = placeOf(threads)
-    if (!isOn('user_defined_functions_enabled') || !isOn('scripted_user_defined_functions_enabled')) return
-    if (knownValue(threads) !== false || !at) return
+    const isEnabled = (name: string) => knownValue(getBooleanSetting(node, name)) === true
+    const threads = getBooleanSetting(node, 'user_defined_functions_threads_enabled')
+    const span = findFactSpan(threads)
+    if (!isEnabled('user_defined_functions_enabled') || !isEnabled('scripted_user_defined_functions_enabled')) return
+    if (knownValue(threads) !== false || !span) return
     yield {
-      at,
-      message: sentences(
-        `Whoever may create a function on ${sayNode(node)} can run commands on its host (CVE-2021-44521).`,
-        'Write true, and switch functions in JavaScript off.',
+      span,
+      message: joinSentences(
+        `Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
+        'Set this line to `true` to enable threads for user-defined functions (UDFs). Also disable JavaScript UDFs.',
       ),
-      about: [settingOf(node, 'user_defined_functions_threads_enabled')],
-      concerns: [node],
-      fixes: () => [{ title: 'Write true', safe: false, edits: [{ at, newText: 'true' }] }],
+      entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
+      relatedEntities: [node],
+      fixes: () => [
+        { title: 'Enable threads for user-defined functions', safe: false, edits: [{ span, newText: 'true' }] },
+      ],
     }
   },
 })

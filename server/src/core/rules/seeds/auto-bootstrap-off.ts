@@ -1,92 +1,106 @@
-/** auto_bootstrap: false is for the first nodes of a datacenter, not for a file that stays. */
+/** Reports a leftover `auto_bootstrap: false`, which is meant only for the first nodes of a new datacenter. */
 
+import { memoize } from '../../cache/memoize.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { type Fact, knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { type Fact, knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/auto-bootstrap-off',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'node that joins without its data',
-  why: sentences(
-    'With auto_bootstrap: false a new node takes over its part of the data without copying it,',
-    'and answers reads with nothing. It may not replace a dead node.',
+  versions: 'all',
+  title: 'node that joins without bootstrapping',
+  description: joinSentences(
+    'Reports `auto_bootstrap: false` on a node that is not a seed.',
+    'Skips datacenters that have `state: new` or `state: joining` in foretell.yaml.',
   ),
-  remedy: sentences(
-    'Remove the line.',
-    'Keep it only while a new datacenter is built, which nodetool rebuild then fills:',
-    'declare that datacenter as joining in foretell.yaml.',
+  rationale: joinSentences(
+    'With `auto_bootstrap: false`, a new node takes over its token ranges without streaming their data, so it returns',
+    'empty results for reads. Cassandra also does not allow such a node to replace a dead node.',
   ),
+  remedy: joinSentences(
+    'Remove the line. Keep it only while you build a new datacenter that `nodetool rebuild` will fill. In that case,',
+    'set `state: joining` for the datacenter in foretell.yaml.',
+  ),
+  errorMessages: ['Replacing a node without bootstrapping risks invalidating consistency guarantees'],
   sources: [
     'Cassandra: StorageService.shouldBootstrap',
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
   ],
-  yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { auto_bootstrap: 'false\n#               ^^^^^ 💡 warning[seeds/auto-bootstrap-off]: db3' },
-    }),
-  good: () => '#- cluster: 1x3',
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+auto_bootstrap: false
+#               ^^^^^ 💡 warning[seeds/auto-bootstrap-off]: db3
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const places = placesWithoutBootstrap(cluster)
-    const [first, ...rest] = places
+    const locations = listDisabledBootstraps(cluster)
+    const [first, ...rest] = locations
     if (!first) return
-    const nodes = places.flatMap(place => place.nodes)
+    const nodes = locations.flatMap(location => location.nodes)
     yield {
-      at: first.at,
-      message: sentences(
-        say`\`auto_bootstrap: false\`: a node that joins with the file of ${nodes} copies no data`,
-        'and answers reads with nothing. Remove the line.',
+      span: first.span,
+      message: joinSentences(
+        msg`auto_bootstrap is false on [node|nodes] ${nodes}.`,
+        'A node that joins with this setting will not stream any data, so it will return empty results for reads.',
+        'Remove the line.',
       ),
-      see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`${place.nodes} too` })),
-      about: [cluster],
-      concerns: nodes.flatMap(node => [node, settingOf(node, 'auto_bootstrap')]),
+      related: rest
+        .slice(0, 20)
+        .map(location => ({ span: location.span, message: msg`same setting on [node|nodes] ${location.nodes}` })),
+      entities: [cluster],
+      relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'auto_bootstrap')]),
       fixes: () => [
-        { title: 'Write true', safe: false, edits: places.map(place => ({ at: place.at, newText: 'true' })) },
+        {
+          title: 'Set auto_bootstrap to true',
+          safe: false,
+          edits: locations.map(location => ({ span: location.span, newText: 'true' })),
+        },
       ],
     }
   },
 })
 
-const autoBootstrap: (node: Node) => Fact<boolean> = factOfNode(node => booleanSetting(node, 'auto_bootstrap'))
+const getAutoBootstrap: (node: Node) => Fact<boolean> = memoize(node => getBooleanSetting(node, 'auto_bootstrap'))
 
-interface Place {
-  readonly at: Span
+interface SettingLocation {
+  readonly span: Span
   readonly nodes: Node[]
 }
 
-/** Where the line stands, but for datacenters that are being built and for nodes that copy nothing anyway. */
-function placesWithoutBootstrap(cluster: Cluster): readonly Place[] {
-  const building = new Set<string>(
+/**
+ * Lists the locations of `auto_bootstrap: false`, one per file. Skips datacenters that are being built and nodes that
+ * would not bootstrap anyway.
+ */
+function listDisabledBootstraps(cluster: Cluster): readonly SettingLocation[] {
+  const newDatacenters = new Set<string>(
     cluster.datacenters
       .filter(
-        ({ declared, nodes }) =>
-          declared?.state !== undefined || nodes.every(node => node.declared.state !== undefined),
+        ({ config, nodes }) => config?.state !== undefined || nodes.every(node => node.config.state !== undefined),
       )
       .map(({ name }) => name),
   )
-  const places: Place[] = []
-  for (const [node, seeds] of seedMap(cluster).listOf) {
-    const setting = autoBootstrap(node)
+  const locations: SettingLocation[] = []
+  for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
+    const setting = getAutoBootstrap(node)
     if (setting.kind !== 'known' || !setting.span || setting.value) continue
-    if (building.has(knownValue(node.location.datacenter) ?? '')) continue
-    // Its own seed: it would not stream anyway. A host name may be itself.
-    if (seedNodes(seeds).has(node) || seeds.some(seed => seed.target === 'name')) continue
-    const there = places.find(place => place.at.file === setting.span!.file)
-    if (there) there.nodes.push(node)
-    else places.push({ at: setting.span, nodes: [node] })
+    if (newDatacenters.has(knownValue(node.location.datacenter) ?? '')) continue
+    // A node that is its own seed would not stream anyway. A seed given as a host name may be the node itself.
+    if (getSeedNodes(seeds).has(node) || seeds.some(seed => seed.target === 'name')) continue
+    const existing = locations.find(location => location.span.file === setting.span!.file)
+    if (existing) existing.nodes.push(node)
+    else locations.push({ span: setting.span, nodes: [node] })
   }
-  return places
+  return locations
 }

@@ -1,69 +1,78 @@
-/** Empty entries of a seed list: a trailing comma is not harmless before 4.0. */
+/**
+ * Reports an empty entry in a seed list, such as a trailing comma, which Cassandra before 4.0 resolves to 127.0.0.1.
+ */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { unlessLoopback } from '../yields.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/empty-entry',
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'empty entry in a seed list',
-  why: sentences(
-    'Up to 3.11 an empty entry is looked up as a host name and becomes 127.0.0.1:',
-    'the node asks itself and may start a cluster of its own. From 4.0 it is skipped.',
+  description: 'Reports an empty entry, such as a trailing comma, in a seed list that also has other entries.',
+  rationale: joinSentences(
+    'Up to Cassandra 3.11, an empty entry is looked up as a host name and resolves to 127.0.0.1, so the node tries to',
+    'use its own host as a seed. A node that broadcasts 127.0.0.1 then counts as a seed and may start a cluster of',
+    'its own. Cassandra 4.0 and later skip the entry.',
   ),
   remedy: 'Remove the empty entry and its comma.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],
-  yieldsTo: [unlessLoopback, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
-  bad: () => `#- cassandra: 3.11
-${exampleCluster('1x3', {
-  'dc1/db1': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' },
-  'dc1/db2': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' },
-  'dc1/db3': {
-    commitlog_sync_period: undefined,
-    commitlog_sync_period_in_ms: '10000',
-    seeds: '"10.20.1.11,"\n#              ^^^^^^^^^^^^^ 💡 warning[seeds/empty-entry]',
-  },
-})}`,
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds: '"10.20.1.11,10.20.1.12,"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[seeds/empty-entry]: skips',
-      },
-    }),
+  supersededBy: [supersededByLoopback, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x3
+#- cassandra: 3.11
+#- dc1/*/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,"
+#              ^^^^^^^^^^^^^ 💡 warning[seeds/empty-entry]
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[seeds/empty-entry]: skips
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(node) {
     const { seeds } = node
     if (seeds.kind !== 'known' || !seeds.span) return
-    const kept = seeds.value.filter(seed => seed.value.text !== '')
-    if (kept.length === seeds.value.length || kept.length === 0) return
-    const old = isCertainlyBefore(node.release, '4.0')
-    if (!old && !isCertainlySince(node.release, '4.0')) return
-    const at = seeds.span
+    const nonEmpty = seeds.value.filter(seed => seed.value.text !== '')
+    if (nonEmpty.length === seeds.value.length || nonEmpty.length === 0) return
+    const isBefore40 = isCertainlyBefore(node.version, '4.0')
+    if (!isBefore40 && !isVersionCertainlySince(node.version, '4.0')) return
+    const span = seeds.span
     yield {
-      at,
-      effect: old ? 'breaks-later' : 'tidies',
-      message: old
-        ? sentences(
-            'Cassandra 3.x reads the empty entry as 127.0.0.1, the host itself:',
-            say`${sayNode(node)} may start a cluster of its own. Remove the entry.`,
+      span,
+      effect: isBefore40 ? 'breaks-later' : 'tidies',
+      message: isBefore40
+        ? joinSentences(
+            'Cassandra 3.x resolves the empty entry in the seed list to 127.0.0.1,',
+            msg`so ${describeNode(node)} will try to use its own host as a seed. Remove the entry.`,
           )
-        : 'Cassandra skips the empty entry. Remove it.',
-      about: [settingOf(node, 'seed_provider')],
-      concerns: [node],
+        : 'The seed list has an empty entry, which Cassandra skips. Remove the entry.',
+      entities: [nodeSettingEntity(node, 'seed_provider')],
+      relatedEntities: [node],
       fixes: () => [
         {
           title: 'Remove the empty entry',
           safe: true,
-          edits: [{ at, newText: `"${kept.map(seed => seed.value.text).join(',')}"` }],
+          edits: [{ span, newText: `"${nonEmpty.map(seed => seed.value.text).join(',')}"` }],
         },
       ],
     }

@@ -1,71 +1,83 @@
-/** A seed does not bootstrap, so a cluster of seeds only cannot be repaired node by node. */
+/**
+ * Reports a cluster in which every node is a seed.
+ *
+ * A seed does not bootstrap, so none of these nodes can be replaced.
+ */
 
-import { commonSeeds } from '../../model/cluster/common-seeds.ts'
-import { rewriteLists, seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
+import { getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-const all = '"10.20.1.11,10.20.1.12,10.20.1.13,10.20.1.14"'
-
-export default rule({
+export default defineRule({
   id: 'seeds/every-node-a-seed',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'cluster in which every node is a seed',
-  why: sentences(
-    'A node that finds its own address among its seeds copies no data when it joins,',
-    'and may not replace a dead node.',
+  description: joinSentences(
+    'Reports a cluster in which every seed list names every node.',
+    'Skips clusters with fewer than four nodes, and clusters with only one node in each datacenter.',
   ),
-  remedy: 'Keep two seeds per datacenter, the same on all nodes.',
+  rationale: joinSentences(
+    'A node is a seed if its own address is in its seed list.',
+    'A seed does not bootstrap, so it joins without data.',
+    'Cassandra also does not allow a seed to replace a dead node.',
+    'If every node is a seed, no node can be replaced while that seed list is in use.',
+  ),
+  remedy: 'Keep two seeds per datacenter, and use the same seed list on all nodes.',
+  errorMessages: [
+    'This node will not auto bootstrap because it is configured to be a seed node.',
+    'Replacing a node without bootstrapping risks invalidating consistency guarantees',
+  ],
   sources: [
     'Cassandra: StorageService.shouldBootstrap',
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
     'Apache Cassandra documentation, FAQ, What are seeds?: "Seeds do not auto bootstrap"',
   ],
-  yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('1x4', {
-      'dc1/db1': {
-        seeds: `${all}\n#              ${'^'.repeat(45)} 💡 warning[seeds/every-node-a-seed]`,
-      },
-      'dc1/db2': { seeds: all },
-      'dc1/db3': { seeds: all },
-      'dc1/db4': { seeds: all },
-    }),
-  good: () => '#- cluster: 1x4',
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 1x4
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.1.13,10.20.1.14"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/every-node-a-seed]
+`,
+  valid: '#- cluster: 1x4',
   *check(cluster) {
     if (cluster.nodes.length < 4 || cluster.templates.length > 0) return
-    // Each datacenter needs one seed: with one node each there is no choice.
+    // Each datacenter needs a seed, so with one node per datacenter every node has to be a seed.
     if (cluster.datacenters.length === cluster.nodes.length) return
-    const map = seedMap(cluster)
+    const seedMap = getResolvedSeedMap(cluster)
     for (const node of cluster.nodes) {
-      const list = map.listOf.get(node)
-      if (!list || seedNodes(list).size < cluster.nodes.length) return
+      const list = seedMap.editableLists.get(node)
+      if (!list || getSeedNodes(list).size < cluster.nodes.length) return
     }
     const first = cluster.nodes[0]!
-    const list = map.listOf.get(first)!
+    const list = seedMap.editableLists.get(first)!
     const counts = new Map<string, number>()
     for (const { entry } of list) counts.set(entry.value.text, (counts.get(entry.value.text) ?? 0) + 1)
-    const standing = [...counts].flatMap(([name, count]) => (count > 1 ? name : []))
+    const sharedNames = [...counts].flatMap(([name, count]) => (count > 1 ? name : []))
     yield {
-      at: placeOf(first.seeds) ?? first.span,
-      message: sentences(
-        say`All ${cluster.nodes.length} nodes are seeds.`,
-        'A seed copies no data when it joins, and may not replace a dead node: none of these nodes can be replaced.',
-        standing.length === 0
+      span: findFactSpan(first.seeds) ?? first.span,
+      message: joinSentences(
+        msg`All ${cluster.nodes.length} nodes are seeds.`,
+        'A seed does not bootstrap and cannot replace a dead node.',
+        'As long as this seed list is in use, none of these nodes can be replaced.',
+        sharedNames.length === 0
           ? 'Keep two seeds per datacenter.'
-          : say`${standing} [stands|stand] for several nodes: write the names of two per datacenter.`,
+          : msg`${sharedNames} [resolves|resolve] to several nodes, so list two nodes per datacenter by name instead.`,
       ),
-      about: [cluster],
+      entities: [cluster],
       fixes: () => {
-        const seeds = commonSeeds(cluster)
-        const edits = seeds.length === 0 ? [] : rewriteLists(cluster.nodes, () => seeds)
-        return edits.length > 0 ? [{ title: say`Keep ${seeds} as seeds`, safe: false, edits }] : []
+        const seeds = chooseCommonSeeds(cluster)
+        const edits = seeds.length === 0 ? [] : rewriteSeedLists(cluster.nodes, () => seeds)
+        return edits.length > 0 ? [{ title: msg`Keep only ${seeds} as seeds`, safe: false, edits }] : []
       },
     }
   },

@@ -1,56 +1,67 @@
-/** Seed lists that never lead from one part of the cluster to the other. */
+/** Reports seed lists that split a cluster into groups of nodes that cannot discover each other. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { commonSeeds } from '../../model/cluster/common-seeds.ts'
-import { type ResolvedSeed, rewriteLists, seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { seedsScalar } from '../../model/node/identity-settings.ts'
-import { announcesLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
+import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
+import { getResolvedSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { findSeedsScalar } from '../../model/node/identity-settings.ts'
+import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
-import { entryOf, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { findYamlEntry, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-const first = '"10.20.1.11,10.20.1.12"'
-const second = '"10.20.2.11,10.20.2.12"'
-
-export default rule({
+export default defineRule({
   id: 'seeds/islands',
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'seed lists that split a cluster in two',
-  why: sentences(
-    'A node that starts for the first time finds the cluster through its seeds only.',
-    'Where no list of one group names a node of the other, the two groups become two clusters with one name.',
-    'Nodes that have joined remember each other; the next new node does not.',
-    'A node that listens on a network address but keeps the default seed 127.0.0.1 reaches no seed and does not start.',
+  versions: 'all',
+  title: 'seed lists that split a cluster',
+  description: joinSentences(
+    'Reports seed lists that split a cluster into separate groups of nodes.',
+    'Also reports a template that gives each node only itself as a seed.',
+    'Also reports a node that listens on the network but has only loopback seeds, such as 127.0.0.1.',
   ),
-  remedy: 'Put one common list on all nodes, with two nodes of each datacenter.',
+  rationale: joinSentences(
+    'On its first start, a node finds the cluster only through its seeds.',
+    'If each of two groups of nodes lists only its own members as seeds, they form two clusters with the same name.',
+    'Nodes that have already joined remember each other, so the problem may appear only when you add a node.',
+    'A node that listens on a network address but keeps the default seed 127.0.0.1 reaches no seed and will not',
+    'start.',
+  ),
+  remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
-  yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('2x3', {
-      'dc1/db1': { seeds: first },
-      'dc1/db2': { seeds: first },
-      'dc1/db3': { seeds: first },
-      'dc2/db4': {
-        seeds: `${second}\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: db4, db5 and db6`,
-      },
-      'dc2/db5': { seeds: second },
-      'dc2/db6': { seeds: second },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db1': { seeds: '"127.0.0.1:7000"\n#              ^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: will not start' },
-      'dc1/db2': { seeds: '"127.0.0.1:7000"' },
-      'dc1/db3': { seeds: '"127.0.0.1:7000"' },
-    }),
-    `#- templates/cassandra.yaml.j2
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 2x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.2.11,10.20.2.12"
+#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: db4, db5 and db6
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "127.0.0.1:7000"
+#              ^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: will not start
+`,
+    `
+#- templates/cassandra.yaml.j2
 cluster_name: prod
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
@@ -64,115 +75,133 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^ warning[seeds/islands]: its own address
 `,
   ],
-  good: () => '#- cluster: 2x3',
+  valid: '#- cluster: 2x3',
   *check(cluster) {
-    const map = seedMap(cluster)
+    const seedMap = getResolvedSeedMap(cluster)
     const stranded = findNodesWithDefaultSeed(cluster)
     if (stranded.length > 0) {
       yield reportDefaultSeed(cluster, stranded)
       return
     }
-    // A template may be the node that asks both.
-    if (!map.complete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
-    const groups = components(cluster.nodes, node => map.listOf.get(node) ?? [])
-    if (groups.length < 2 || groups.some(group => group.every(node => seedNodes(map.listOf.get(node)!).size === 0)))
+    // A node made from a template may have seeds in both groups.
+    if (!seedMap.isComplete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
+    const groups = findConnectedComponents(cluster.nodes, node => seedMap.editableLists.get(node) ?? [])
+    if (
+      groups.length < 2 ||
+      groups.some(group => group.every(node => getSeedNodes(seedMap.editableLists.get(node)!).size === 0))
+    )
       return
     const [largest, ...others] = groups.sort((a, b) => b.length - a.length)
-    const there = largest![0]!
+    const reference = largest![0]!
     for (const group of others)
       yield {
-        at: placeOf(group[0]!.seeds) ?? group[0]!.span,
-        message: sentences(
-          say`${group} [has|have] no seed in common with the other nodes.`,
-          'At a first start that makes a second cluster with the same name.',
-          'Use one seed list on all nodes.',
+        span: findFactSpan(group[0]!.seeds) ?? group[0]!.span,
+        message: joinSentences(
+          msg`[Node|Nodes] ${group} [has|have] no seed in common with the other nodes.`,
+          'On first start, the nodes will split into separate clusters with the same name.',
+          'Use the same seed list on all nodes.',
         ),
-        see: [{ at: placeOf(there.seeds) ?? there.span, message: say`the seeds of ${there}` }],
+        related: [
+          { span: findFactSpan(reference.seeds) ?? reference.span, message: msg`seed list of node ${reference}` },
+        ],
         effect: 'never-works',
-        about: [cluster],
-        concerns: group,
-        fixes: () => useCommonSeeds(cluster, cluster.nodes),
+        entities: [cluster],
+        relatedEntities: group,
+        fixes: () => buildCommonSeedsFix(cluster, cluster.nodes),
       }
   },
   *checkTemplate(template) {
-    // A template of one node alone is right so; it has no snitch for several places.
+    // A template for a single node is right to be its own seed. It is recognized by SimpleSnitch, which supports only
+    // one location.
     if (!template.yaml || knownValue(template.snitch) === 'SimpleSnitch') return
-    const seeds = seedsScalar(template.yaml)
-    const own = ['broadcast_address', 'listen_address']
-      .map(key => entryOf(template.yaml!.root, key)?.value)
+    const seeds = findSeedsScalar(template.yaml)
+    const ownAddress = ['broadcast_address', 'listen_address']
+      .map(key => findYamlEntry(template.yaml!.root, key)?.value)
       .find(Boolean)
-    if (!seeds?.placeholder || own?.kind !== 'scalar' || plainText(own) !== plainText(seeds)) return
+    if (
+      !seeds?.placeholder ||
+      ownAddress?.kind !== 'scalar' ||
+      normalizeScalarText(ownAddress) !== normalizeScalarText(seeds)
+    )
+      return
     yield {
-      at: seeds.span,
+      span: seeds.span,
       effect: 'breaks-later',
-      message: sentences(
-        say`Every node made from this template has its own address as its only seed.`,
-        'At their first start each makes a cluster of its own with the same name.',
-        'Fill in the same list of two nodes of each datacenter everywhere.',
+      message: joinSentences(
+        'Every node rendered from this template has its own address as its only seed.',
+        'On first start, each node will form a separate cluster with the same name.',
+        'Use the same seed list on all nodes, with two nodes from each datacenter.',
       ),
-      see: [{ at: own.span, message: 'the same placeholder is the address' }],
-      about: [template],
+      related: [{ span: ownAddress.span, message: 'the address of the node uses the same placeholder' }],
+      entities: [template],
     }
   },
 })
 
-/** Nodes on the network whose seeds are all loopback addresses. They are not seeds themselves and reach none. */
+/**
+ * Finds nodes that listen on the network but have only loopback seeds. They are not seeds themselves and cannot reach
+ * one.
+ */
 function findNodesWithDefaultSeed(cluster: Cluster): readonly Node[] {
-  // Where a node does listen on a loopback address, the seed may be right and the address wrong.
-  if (cluster.nodes.length < 2 || cluster.nodes.some(announcesLoopback)) return []
-  const { listOf } = seedMap(cluster)
-  return cluster.nodes.filter(node => listOf.has(node) && hasOnlyLoopbackSeeds(node))
+  // If a node does listen on a loopback address, the seed may be right and the address wrong.
+  if (cluster.nodes.length < 2 || cluster.nodes.some(broadcastsLoopback)) return []
+  const { editableLists } = getResolvedSeedMap(cluster)
+  return cluster.nodes.filter(node => editableLists.has(node) && hasOnlyLoopbackSeeds(node))
 }
 
-function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Report {
-  const [first, ...others] = nodes.map(node => placeOf(node.seeds) ?? node.span)
+function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation {
+  const [first, ...others] = nodes.map(node => findFactSpan(node.seeds) ?? node.span)
   const seed = knownValue(nodes[0]!.seeds)!.find(({ value }) => value.text !== '')!.value.text
   return {
-    at: first!,
-    message: sentences(
-      say`[Node|Nodes] ${nodes} will not start ("Unable to gossip with any peers").`,
-      say`${nodes.length > 1 ? 'They listen' : 'It listens'} on the network, so no node answers at the seed ${seed}.`,
+    span: first!,
+    message: joinSentences(
+      msg`[Node|Nodes] ${nodes} will not start ("Unable to gossip with any peers").`,
+      msg`The seed ${seed} is a loopback address, and no node listens there.`,
+      `${nodes.length > 1 ? 'These nodes listen' : 'This node listens'} on the network instead.`,
       'Set the seeds to the addresses of real nodes.',
     ),
-    see: others.slice(0, 20).map(at => ({ at, message: 'this seed list has the same problem' })),
+    related: others.slice(0, 20).map(span => ({ span, message: 'this seed list has the same problem' })),
     effect: 'never-works',
-    about: [cluster],
-    concerns: nodes,
-    fixes: () => useCommonSeeds(cluster, nodes),
+    entities: [cluster],
+    relatedEntities: nodes,
+    fixes: () => buildCommonSeedsFix(cluster, nodes),
   }
 }
 
-function useCommonSeeds(cluster: Cluster, nodes: readonly Node[]): readonly Fix[] {
-  const seeds = commonSeeds(cluster)
-  const edits = seeds.length === 0 ? [] : rewriteLists(nodes, () => seeds)
+function buildCommonSeedsFix(cluster: Cluster, nodes: readonly Node[]): readonly Fix[] {
+  const seeds = chooseCommonSeeds(cluster)
+  const edits = seeds.length === 0 ? [] : rewriteSeedLists(nodes, () => seeds)
   const target = nodes.length === cluster.nodes.length ? 'all nodes' : nodes
-  return edits.length > 0 ? [{ title: say`Use ${seeds} as seeds on ${target}`, safe: false, edits }] : []
+  return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on ${target}`, safe: false, edits }] : []
 }
 
-/** Without the quotes that a placeholder keeps. */
-function plainText({ text }: YamlScalar): string {
+/** Returns a scalar's text without whitespace and without the quotes that a placeholder retains. */
+function normalizeScalarText({ text }: YamlScalar): string {
   return text.replace(/^["']|["']$/g, '').replace(/\s+/g, '')
 }
 
-/** Connected parts of the graph node – its seeds, in path order. */
-function components(nodes: readonly Node[], seeds: (node: Node) => readonly ResolvedSeed[]): Node[][] {
-  const neighbours = new Map<Node, Node[]>(nodes.map(node => [node, []]))
+/**
+ * Finds the connected components of the graph that links each node to its seeds, by breadth-first search. Each
+ * component keeps the path order of the nodes.
+ */
+function findConnectedComponents(nodes: readonly Node[], getSeeds: (node: Node) => readonly ResolvedSeed[]): Node[][] {
+  const neighbors = new Map<Node, Node[]>(nodes.map(node => [node, []]))
   for (const node of nodes)
-    for (const { target } of seeds(node))
+    for (const { target } of getSeeds(node))
       if (typeof target !== 'string') {
-        neighbours.get(node)!.push(target)
-        neighbours.get(target)?.push(node)
+        neighbors.get(node)!.push(target)
+        neighbors.get(target)?.push(node)
       }
-  const met = new Set<Node>()
+  const visited = new Set<Node>()
   const groups: Node[][] = []
   for (const start of nodes) {
-    if (met.has(start)) continue
-    met.add(start)
+    if (visited.has(start)) continue
+    visited.add(start)
     const group = [start]
     for (const node of group)
-      for (const next of neighbours.get(node)!)
-        if (!met.has(next)) {
-          met.add(next)
+      for (const next of neighbors.get(node)!)
+        if (!visited.has(next)) {
+          visited.add(next)
           group.push(next)
         }
     if (group.length === nodes.length) return [[...nodes]]

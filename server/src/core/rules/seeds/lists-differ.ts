@@ -1,37 +1,42 @@
-/** All nodes of a cluster should ask the same seeds. */
+/** Reports nodes of one cluster that have different seed lists. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { commonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
-import { rewriteLists, seedMap, seedNodes, seedSpelling } from '../../model/cluster/seed-map.ts'
-import { groupByValue, placeOf, type ValueGroup } from '../../model/node/agreement.ts'
+import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
+import { getResolvedSeedMap, getSeedNodes, normalizeSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
-import { type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { findFactSpan, groupNodesByValue, type NodeValueGroup } from '../../model/node/value-groups.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/lists-differ',
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one cluster with different seed lists',
-  why: sentences(
-    'A new node learns of the cluster from its seeds, and every node gossips with its seeds more often than with others.',
-    'With one list everywhere both work the same on all nodes. Nodes that have joined remember the others.',
-    'A node that stands in its own list copies no data when it joins.',
+  description: joinSentences(
+    'Reports a node whose seed list differs from the most common list in the cluster.',
+    'Also reports a node that is a seed only in its own seed list.',
   ),
-  remedy: 'Use one list everywhere: two nodes of each datacenter, in different racks.',
+  rationale: joinSentences(
+    'If seed lists differ, discovery and gossip do not work the same way on every node.',
+    'A new node discovers the cluster through its seeds, while nodes that have already joined remember their peers.',
+    'Every node also gossips with its seeds more often than with other nodes.',
+    'A node that is in its own seed list does not bootstrap, so it joins without data.',
+  ),
+  remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',
+  errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.'],
   sources: [
     'Apache Cassandra documentation, FAQ, What are seeds?: "sync the seed list to all your nodes"',
     'Apache Cassandra documentation, FAQ, What are seeds?: "Seeds do not auto bootstrap"',
     'Cassandra: StorageService.shouldBootstrap',
   ],
-  yieldsTo: [
-    unlessLoopback,
+  supersededBy: [
+    supersededByLoopback,
     { rule: 'seeds/port-mismatch', sharing: 'node' },
     { rule: 'seeds/empty-entry', sharing: 'node' },
     { rule: 'seeds/seed-is-no-node', sharing: 'node' },
@@ -42,94 +47,119 @@ export default rule({
     { rule: 'identity/partitioner-differs', sharing: 'node' },
     { rule: 'identity/duplicate-address', sharing: 'node' },
   ],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds: '"10.20.1.11"\n#              ^^^^^^^^^^^^ 💡 info[seeds/lists-differ]: 10.20.1.12 is missing',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds:
-          '"10.20.1.11,10.20.1.12,10.20.1.13"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/lists-differ]: lists itself',
-      },
-    }),
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11"
+#              ^^^^^^^^^^^^ 💡 info[seeds/lists-differ]: 10.20.1.12 is missing
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.1.13"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/lists-differ]: lists itself
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const settled = cluster.nodes.filter(node => node.declared.state !== 'joining' && node.declared.state !== 'new')
-    const alone = settled.filter(node => isSeedForItselfOnly(cluster, node))
-    if (alone.length > 0 && settled.length > 1) yield ownSeeds(cluster, alone)
-    const [most, ...others] = groupByValue(settled, node => spelling(cluster, node))
-    for (const other of others) yield otherList(cluster, other, most!)
+    const joinedNodes = cluster.nodes.filter(node => node.config.state !== 'joining' && node.config.state !== 'new')
+    const selfSeeded = joinedNodes.filter(node => isSeedForItselfOnly(cluster, node))
+    if (selfSeeded.length > 0 && joinedNodes.length > 1) yield reportSelfSeeded(cluster, selfSeeded)
+    const [majority, ...minorities] = groupNodesByValue(joinedNodes, node => normalizeSeedList(cluster, node))
+    for (const minority of minorities) yield reportDifferentList(cluster, minority, majority!)
   },
 })
 
-/** A list in one spelling; what a node adds for itself alone is another matter. */
-function spelling(cluster: Cluster, node: Node): Fact<string> {
-  const list = seedMap(cluster).listOf.get(node)
+/**
+ * Returns a node's seed list in a canonical form. Omits the node itself if no other node lists it, which is reported
+ * separately.
+ */
+function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
+  const list = getResolvedSeedMap(cluster).editableLists.get(node)
   if (node.seeds.kind !== 'known') return node.seeds
-  if (!list) return unknown('a program keeps the list')
-  const alone = isSeedForItselfOnly(cluster, node)
-  const kept = list.filter(({ entry, target }) => entry.value.text !== '' && !(alone && target === node))
-  return known([...new Set(kept.map(({ entry }) => seedSpelling(entry)))].sort().join(','), node.seeds.span)
+  if (!list) return unknown('a program manages the seed list')
+  const isSelfSeeded = isSeedForItselfOnly(cluster, node)
+  const kept = list.filter(({ entry, target }) => entry.value.text !== '' && !(isSelfSeeded && target === node))
+  return known([...new Set(kept.map(({ entry }) => normalizeSeed(entry)))].sort().join(','), node.seeds.span)
 }
 
-function ownSeeds(cluster: Cluster, nodes: readonly Node[]): Report {
+function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
   const [first, ...rest] = nodes
   return {
-    at: placeOf(first!.seeds) ?? first!.span,
+    span: findFactSpan(first!.seeds) ?? first!.span,
     effect: 'breaks-later',
     certainty: 'proven',
-    message: sentences(
-      say`${nodes} [lists itself|list themselves] as a seed, and no other list does.`,
-      'A node that is its own seed copies no data when it joins: it answers reads with nothing until it is repaired.',
-      'Use one seed list on all nodes.',
+    message: joinSentences(
+      msg`[Node|Nodes] ${nodes} [lists itself|list themselves] as a seed, but no other node lists [it|them].`,
+      'A seed joins without bootstrapping, so it will return empty results for reads until it is repaired.',
+      'Use the same seed list on all nodes.',
     ),
-    see: rest.slice(0, 20).map(node => ({ at: placeOf(node.seeds) ?? node.span, message: say`${node} lists itself` })),
-    about: [cluster],
-    concerns: nodes.flatMap(node => [node, settingOf(node, 'seed_provider')]),
+    related: rest.slice(0, 20).map(node => ({
+      span: findFactSpan(node.seeds) ?? node.span,
+      message: msg`node ${node} also lists itself as a seed`,
+    })),
+    entities: [cluster],
+    relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'seed_provider')]),
     fixes: () => {
-      const seeds = commonSeeds(cluster)
-      const edits = seeds.length === 0 ? [] : rewriteLists(cluster.nodes, () => seeds)
-      return edits.length > 0 ? [{ title: say`Use ${seeds} as seeds on all nodes`, safe: false, edits }] : []
+      const seeds = chooseCommonSeeds(cluster)
+      const edits = seeds.length === 0 ? [] : rewriteSeedLists(cluster.nodes, () => seeds)
+      return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on all nodes`, safe: false, edits }] : []
     },
   }
 }
 
-function otherList(cluster: Cluster, other: ValueGroup<string>, most: ValueGroup<string>): Report {
-  const [odd, pattern] = [other.nodes[0]!, most.nodes[0]!]
-  const [own, usual] = [other.value.split(','), most.value.split(',')]
-  const added = own.filter(seed => !usual.includes(seed))
-  const missing = usual.filter(seed => !own.includes(seed))
-  const nodes = other.nodes.map(({ node }) => node)
+function reportDifferentList(
+  cluster: Cluster,
+  minority: NodeValueGroup<string>,
+  majority: NodeValueGroup<string>,
+): Violation {
+  const [outlier, reference] = [minority.nodes[0]!, majority.nodes[0]!]
+  const [actual, expected] = [minority.value.split(','), majority.value.split(',')]
+  const added = actual.filter(seed => !expected.includes(seed))
+  const missing = expected.filter(seed => !actual.includes(seed))
+  const nodes = minority.nodes.map(({ node }) => node)
   return {
-    at: odd.span ?? odd.node.span,
-    message: sentences(
-      say`${nodes} [has|have] another seed list than ${pattern.node}.`,
-      missing.length > 0 && say`${missing} [is|are] missing.`,
-      added.length > 0 && say`${added} [is|are] added.`,
-      'Use one list on all nodes.',
+    span: outlier.span ?? outlier.node.span,
+    message: joinSentences(
+      msg`The seed list of [node|nodes] ${nodes} differs from the seed list of node ${reference.node}.`,
+      missing.length > 0 && msg`[Seed|Seeds] ${missing} [is|are] missing.`,
+      added.length > 0 && msg`[Seed|Seeds] ${added} [is|are] extra.`,
+      'Use the same seed list on all nodes.',
     ),
-    see: pattern.span ? [{ at: pattern.span, message: say`the list of ${pattern.node}` }] : [],
-    about: [settingOf(odd.node, 'seed_provider')],
-    concerns: [cluster, ...nodes],
-    fixes: () => agreeing(cluster, nodes, pattern.node),
+    related: reference.span ? [{ span: reference.span, message: msg`seed list of node ${reference.node}` }] : [],
+    entities: [nodeSettingEntity(outlier.node, 'seed_provider')],
+    relatedEntities: [cluster, ...nodes],
+    fixes: () => buildAlignmentFix(cluster, nodes, reference.node),
   }
 }
 
-/** The usual list for the odd nodes, if it is a good one; else a better one for all. */
-function agreeing(cluster: Cluster, odd: readonly Node[], pattern: Node): readonly Fix[] {
-  const seeds = seedMap(cluster).listOf.get(pattern) ?? []
-  const usual = seedNodes(seeds)
-  const texts = knownValue(pattern.seeds)?.map(({ value }) => value.text) ?? []
-  const isGood =
-    usual.size > 1 &&
+/**
+ * Builds a fix that gives the outliers the majority's seed list if that list is sound, or else gives every node a
+ * better list.
+ */
+function buildAlignmentFix(cluster: Cluster, outliers: readonly Node[], reference: Node): readonly Fix[] {
+  const seeds = getResolvedSeedMap(cluster).editableLists.get(reference) ?? []
+  const referenceSeeds = getSeedNodes(seeds)
+  const texts = knownValue(reference.seeds)?.map(({ value }) => value.text) ?? []
+  const isSound =
+    referenceSeeds.size > 1 &&
     seeds.every(({ target }) => target !== 'stranger') &&
-    cluster.datacenters.every(({ nodes }) => nodes.some(node => usual.has(node)))
-  const wanted = isGood ? texts.filter(text => text !== '') : commonSeeds(cluster)
-  const edits = wanted.length === 0 ? [] : rewriteLists(isGood ? odd : cluster.nodes, () => wanted)
+    cluster.datacenters.every(({ nodes }) => nodes.some(node => referenceSeeds.has(node)))
+  const newSeeds = isSound ? texts.filter(text => text !== '') : chooseCommonSeeds(cluster)
+  const edits = newSeeds.length === 0 ? [] : rewriteSeedLists(isSound ? outliers : cluster.nodes, () => newSeeds)
   if (edits.length === 0) return []
-  return [{ title: isGood ? say`Use the list of ${pattern}` : 'Use one list on all nodes', safe: false, edits }]
+  return [
+    {
+      title: isSound ? msg`Use the seed list of node ${reference}` : 'Use the same seed list on all nodes',
+      safe: false,
+      edits,
+    },
+  ]
 }

@@ -1,42 +1,49 @@
-/** A seed is known by its broadcast address; its listen address is another thing. */
+/**
+ * Reports a seed that is listed by its listen address, although Cassandra identifies seeds by their broadcast address.
+ */
 
-import { seedMap } from '../../model/cluster/seed-map.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/not-the-broadcast-address',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'seed list that names the listen address of a node with a broadcast address',
-  why: sentences(
-    'A node knows that it is a seed when its broadcast address is on the list.',
-    'Under its listen address it does not find itself: when all nodes start at once, it waits for another seed.',
+  versions: 'all',
+  title: 'seed listed by its listen address instead of its broadcast address',
+  description:
+    'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',
+  rationale: joinSentences(
+    'A node recognizes itself as a seed only if its broadcast address is in the seed list.',
+    'If the list has its listen address instead, the node behaves like a non-seed.',
+    'When all nodes start at the same time, this node has to wait until another seed is up.',
   ),
-  remedy: 'List the broadcast address.',
+  remedy: 'Replace the listen address in the seed list with the broadcast address.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: StorageService.isSeed', 'Cassandra: FBUtilities.getBroadcastAddressAndPort'],
-  yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        listen_address: '10.20.1.11',
-        broadcast_address: '10.30.1.11',
-        seeds:
-          '"10.20.1.11,10.20.1.12"\n#               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 10.20.1.11
+broadcast_address: 10.30.1.11
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const found = new Map<string, { readonly target: Node; readonly places: Span[] }>()
-    for (const seeds of seedMap(cluster).listOf.values())
+    const seedsByAddress = new Map<string, { readonly target: Node; readonly spans: Span[] }>()
+    for (const seeds of getResolvedSeedMap(cluster).editableLists.values())
       for (const { entry, target } of seeds) {
         if (typeof target === 'string') continue
         const { listen, broadcast } = target.addresses
@@ -48,29 +55,30 @@ export default rule({
           address !== knownValue(listen)
         )
           continue
-        const there = found.get(address)
-        if (!there) found.set(address, { target, places: [entry.span] })
-        else if (!there.places.some(span => span.file === entry.span.file)) there.places.push(entry.span)
+        const existing = seedsByAddress.get(address)
+        if (!existing) seedsByAddress.set(address, { target, spans: [entry.span] })
+        else if (!existing.spans.some(span => span.file === entry.span.file)) existing.spans.push(entry.span)
       }
-    for (const [address, { target, places }] of found) {
-      const right = knownValue(target.addresses.broadcast)!
+    for (const [address, { target, spans }] of seedsByAddress) {
+      const replacement = knownValue(target.addresses.broadcast)!
       yield {
-        at: places[0]!,
-        message: sentences(
-          say`${address} is the listen address of ${target}, which announces ${right}.`,
-          say`So ${target} does not know that it is a seed: when all nodes start at once, it waits for another one.`,
-          say`Write ${right}.`,
+        span: spans[0]!,
+        message: joinSentences(
+          msg`Seed ${address} is the listen address of node ${target}, not its broadcast address ${replacement}.`,
+          msg`Node ${target} will not recognize itself as a seed.`,
+          'When all nodes start at once, this node will wait until another seed is up.',
+          msg`Replace the seed with ${code(replacement)}.`,
         ),
-        see: places.slice(1, 20).map(at => ({ at, message: 'and here' })),
-        about: [target],
-        concerns: [settingOf(target, 'seed_provider')],
+        related: spans.slice(1, 20).map(span => ({ span, message: 'same seed in another list' })),
+        entities: [target],
+        relatedEntities: [nodeSettingEntity(target, 'seed_provider')],
         fixes: () => [
           {
-            title: `Write ${right}`,
+            title: `Replace with ${replacement}`,
             safe: true,
-            edits: places.map(at => ({
-              at,
-              newText: right.includes(':') && /:\d+$/.test(address) ? `[${right}]` : right,
+            edits: spans.map(span => ({
+              span,
+              newText: replacement.includes(':') && /:\d+$/.test(address) ? `[${replacement}]` : replacement,
             })),
           },
         ],

@@ -1,83 +1,99 @@
-/** A seed entry must name the port on which that node listens. */
+/**
+ * Reports a seed entry whose port is not the one that the seed listens on, or that has a port at all before Cassandra
+ * 4.0.
+ */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { type ResolvedSeed, seedMap } from '../../model/cluster/seed-map.ts'
-import { placeOf } from '../../model/node/agreement.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/port-mismatch',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'seed entry with a port on which that node does not listen',
-  why: sentences(
-    'From 4.0 an entry without a port means this node’s own storage_port.',
-    'Before 4.0 an entry with a port is looked up as a host name and skipped.',
+  versions: 'all',
+  title: 'seed entry with the wrong port',
+  description: joinSentences(
+    'Reports a seed entry whose port is not the storage_port of that seed. Before Cassandra 4.0, it reports every',
+    'seed entry that has a port.',
   ),
-  remedy: 'Write the storage_port of the seed; before 4.0 leave the port out.',
+  rationale: joinSentences(
+    'A node cannot contact a seed on the wrong port.',
+    'Since Cassandra 4.0, if an entry has no port, a node assumes that the seed uses the same storage_port as itself.',
+    'Before Cassandra 4.0, a node looks up the whole entry as a host name, including the port.',
+    'The node skips the entry when the lookup fails.',
+  ),
+  remedy: 'Use the storage_port of the seed in the entry. Before Cassandra 4.0, remove the port.',
+  errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
-  yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db3': {
-          seeds: '"10.20.1.11:7001,10.20.1.12"\n#               ^^^^^^^^^^^^^^^ 💡 error[seeds/port-mismatch]: 7000',
-        },
-      },
-      '#- foretell.yaml\ncassandra: "5.0"\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  supersededBy: [supersededByLoopback],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11:7001,10.20.1.12"
+#               ^^^^^^^^^^^^^^^ 💡 error[seeds/port-mismatch]: 7000
+#- foretell.yaml
+cassandra: "5.0"
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    for (const [node, seeds] of seedMap(cluster).listOf) {
-      const isOld = isCertainlyBefore(node.release, '4.0')
-      if (!isOld && !isCertainlySince(node.release, '4.0')) continue
+    for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
+      const isBefore40 = isCertainlyBefore(node.version, '4.0')
+      if (!isBefore40 && !isVersionCertainlySince(node.version, '4.0')) continue
       for (const seed of seeds) {
-        const report = isOld ? portInOldRelease(node, seed) : otherPort(node, seed)
-        if (report) yield report
+        const violation = isBefore40 ? checkUnsupportedPort(node, seed) : checkPortMismatch(node, seed)
+        if (violation) yield violation
       }
     }
   },
 })
 
-function portInOldRelease(node: Node, { entry }: ResolvedSeed): Report | undefined {
+function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | undefined {
   const { host, port, text } = entry.value
   if (port === undefined) return undefined
   return {
-    at: entry.span,
-    message: say`Cassandra 3.x looks up "${text}" as a host name and skips this seed. Leave the port out.`,
-    about: [settingOf(node, 'seed_provider')],
-    concerns: [node],
-    fixes: () => [{ title: say`Write ${host}`, safe: true, edits: [replace(entry.span, host)] }],
+    span: entry.span,
+    message: joinSentences(
+      msg`Cassandra 3.x will skip the seed ${code(text)}, because it looks up the whole entry as a host name.`,
+      'Remove the port.',
+    ),
+    entities: [nodeSettingEntity(node, 'seed_provider')],
+    relatedEntities: [node],
+    fixes: () => [{ title: msg`Replace with ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
   }
 }
 
-function otherPort(node: Node, { entry, target }: ResolvedSeed): Report | undefined {
+function checkPortMismatch(node: Node, { entry, target }: ResolvedSeed): Violation | undefined {
   if (typeof target === 'string') return undefined
   const { host, port, text } = entry.value
-  const listens = knownValue(target.storagePort)
-  const asked = port ?? knownValue(node.storagePort)
-  if (listens === undefined || asked === undefined || listens === asked) return undefined
-  const right = `${host.includes(':') ? `[${host}]` : host}:${listens}`
-  const place = placeOf(target.storagePort)
+  const seedPort = knownValue(target.storagePort)
+  const entryPort = port ?? knownValue(node.storagePort)
+  if (seedPort === undefined || entryPort === undefined || seedPort === entryPort) return undefined
+  const replacement = `${host.includes(':') ? `[${host}]` : host}:${seedPort}`
+  const portSpan = findFactSpan(target.storagePort)
   return {
-    at: entry.span,
-    message: sentences(
-      say`${node} asks seed ${text} on port ${String(asked)}, but ${target} listens on ${String(listens)}.`,
-      say`Write ${right}.`,
+    span: entry.span,
+    message: joinSentences(
+      msg`Node ${node} will not reach seed ${text}.`,
+      msg`It will try port ${String(entryPort)},`,
+      msg`but node ${target} listens on port ${String(seedPort)}. Replace the seed with ${code(replacement)}.`,
     ),
-    see: place ? [{ at: place, message: say`the storage_port of ${target}` }] : [],
-    about: [settingOf(node, 'seed_provider')],
-    concerns: [node, target],
-    fixes: () => [{ title: say`Write ${right}`, safe: true, edits: [replace(entry.span, right)] }],
+    related: portSpan ? [{ span: portSpan, message: msg`storage_port of node ${target}` }] : [],
+    entities: [nodeSettingEntity(node, 'seed_provider')],
+    relatedEntities: [node, target],
+    fixes: () => [
+      { title: msg`Replace with ${replacement}`, safe: true, edits: [replaceSpan(entry.span, replacement)] },
+    ],
   }
 }

@@ -1,96 +1,122 @@
-/** A seed address that nobody carries, in a list whose other entries are known. */
+/** Reports a seed address that belongs to no node, in a list that also names known nodes. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { seedMap } from '../../model/cluster/seed-map.ts'
+import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
-import { knownValue } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { supersededByLoopback } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/seed-is-no-node',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'seed address that belongs to no node',
-  why: 'A new node asks its seeds first. While the other seeds are down, a list with a wrong address leads nowhere.',
-  remedy: sentences(
-    'Write the address of an existing node, or remove the entry.',
-    'If the node lives in another repository, declare it in foretell.yaml.',
+  description: joinSentences(
+    'Reports a seed address that matches no node of the cluster.',
+    'Applies only when Foretell knows the addresses of all nodes. Skips seed lists that name no known node at all.',
   ),
+  rationale: joinSentences(
+    'A new node contacts its seeds first, and gets no answer from a wrong address. While the other seeds are down,',
+    'the node cannot find the cluster.',
+  ),
+  remedy: joinSentences(
+    'Replace the entry with the address of an existing node, or remove it.',
+    'If the node is configured in another repository, add it with its address under `nodes` in foretell.yaml.',
+  ),
+  errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
-  // The address is often that which one of the two should have.
-  yieldsTo: [unlessLoopback, { rule: 'identity/duplicate-address', sharing: 'node' }],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        seeds:
-          '"10.20.1.11,10.20.1.22"\n#                          ^^^^^^^^^^ 💡 warning[seeds/seed-is-no-node]: 10.20.1.22',
-      },
-      'dc1/db2': { seeds: '"10.20.1.11,10.20.1.22"' },
-      'dc1/db3': { seeds: '"10.20.1.11,10.20.1.22"' },
-    }),
-  good: () => '#- cluster: 1x3',
+  // When two nodes share an address, the unknown seed is often the address that one of them should have.
+  supersededBy: [supersededByLoopback, { rule: 'identity/duplicate-address', sharing: 'node' }],
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.22"
+#                          ^^^^^^^^^^ 💡 warning[seeds/seed-is-no-node]: 10.20.1.22
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    // Of a lone node nobody knows where the others are.
+    // With only one node in the workspace, the addresses of the other nodes are unknown.
     if (cluster.nodes.length < 2 || cluster.templates.length > 0) return
     if (cluster.nodes.some(node => node.addresses.effectiveBroadcast.kind !== 'known')) return
-    const strangers = strangersIn(cluster)
-    const addresses = [...strangers.keys()]
-    const places = [...strangers.values()].flat()
-    if (!places[0]) return
+    const unknownSeeds = findUnknownSeeds(cluster)
+    const addresses = [...unknownSeeds.keys()]
+    const locations = [...unknownSeeds.values()].flat()
+    if (!locations[0]) return
     yield {
-      at: places[0].at,
-      message: sentences(
-        say`No node here has the seed [address|addresses] ${addresses}.`,
-        'New nodes ask there in vain. Write the address of a node, or remove it from the lists.',
+      span: locations[0].span,
+      message: joinSentences(
+        msg`No node in the checked files has the seed [address|addresses] ${addresses}.`,
+        'New nodes will get no answer from such a seed.',
+        'Use the address of an existing node, or remove the entry from the seed lists.',
       ),
-      see: places.slice(1, 20).map(place => ({ at: place.at, message: 'and here' })),
-      about: [cluster],
-      concerns: [...new Set(places.map(place => place.node))],
-      fixes: () => fixesOf(cluster, addresses, places),
+      related: locations
+        .slice(1, 20)
+        .map(location => ({ span: location.span, message: 'another seed entry that matches no node' })),
+      entities: [cluster],
+      relatedEntities: [...new Set(locations.map(location => location.node))],
+      fixes: () => buildFixes(cluster, addresses, locations),
     }
   },
 })
 
-interface Place {
-  readonly at: Span
+interface SeedLocation {
+  readonly span: Span
   readonly node: Node
 }
 
-/** By address, each file once. Lists without any known node are for a cluster that lives elsewhere. */
-function strangersIn(cluster: Cluster): ReadonlyMap<string, readonly Place[]> {
-  const declared = new Set([...cluster.declared.nodes.values()].flatMap(node => node.address?.value ?? []))
-  const strangers = new Map<string, Place[]>()
-  for (const [node, seeds] of seedMap(cluster).listOf) {
+/**
+ * Groups the seed entries that match no node by address, with one location per file. Skips lists without any known
+ * node, which belong to a cluster outside the workspace.
+ */
+function findUnknownSeeds(cluster: Cluster): ReadonlyMap<string, readonly SeedLocation[]> {
+  const configuredAddresses = new Set([...cluster.config.nodes.values()].flatMap(node => node.address?.value ?? []))
+  const unknownSeeds = new Map<string, SeedLocation[]>()
+  for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
     if (!seeds.some(seed => typeof seed.target !== 'string' && !isLoopback(seed.entry.value.address ?? '127.0.0.1')))
       continue
     for (const { entry, target } of seeds) {
-      if (target !== 'stranger' || declared.has(entry.value.address!)) continue
-      const places = strangers.get(entry.value.address!) ?? []
-      if (!places.some(place => place.at.file === entry.span.file)) places.push({ at: entry.span, node })
-      strangers.set(entry.value.address!, places)
+      if (target !== 'stranger' || configuredAddresses.has(entry.value.address!)) continue
+      const locations = unknownSeeds.get(entry.value.address!) ?? []
+      if (!locations.some(location => location.span.file === entry.span.file))
+        locations.push({ span: entry.span, node })
+      unknownSeeds.set(entry.value.address!, locations)
     }
   }
-  return strangers
+  return unknownSeeds
 }
 
-/** The most similar address of a node that the lists do not name yet. */
-function fixesOf(cluster: Cluster, addresses: readonly string[], places: readonly Place[]): readonly Fix[] {
+/** Suggests the most similar node address that no seed list contains yet. */
+function buildFixes(
+  cluster: Cluster,
+  addresses: readonly string[],
+  locations: readonly SeedLocation[],
+): readonly Fix[] {
   const listed = new Set(
-    [...seedMap(cluster).listOf.values()].flatMap(seeds => seeds.map(({ entry }) => entry.value.address)),
+    [...getResolvedSeedMap(cluster).editableLists.values()].flatMap(seeds =>
+      seeds.map(({ entry }) => entry.value.address),
+    ),
   )
-  const free = cluster.nodes
+  const unlisted = cluster.nodes
     .flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? [])
     .filter(address => !listed.has(address))
-  const nearest = addresses.length === 1 ? nearestName(addresses[0]!, free) : undefined
-  if (nearest === undefined) return []
-  return [{ title: say`Write ${nearest}`, safe: false, edits: places.map(({ at }) => replace(at, nearest)) }]
+  const suggestion = addresses.length === 1 ? findClosestName(addresses[0]!, unlisted) : undefined
+  if (suggestion === undefined) return []
+  return [
+    {
+      title: msg`Replace with ${suggestion}`,
+      safe: false,
+      edits: locations.map(({ span }) => replaceSpan(span, suggestion)),
+    },
+  ]
 }

@@ -1,81 +1,97 @@
-/** One seed is a single point of failure for every start. */
+/** Reports a datacenter that has only one seed, which is a single point of failure for joining nodes. */
 
-import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback, untilNamesAreRight } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import {
+  collectSeedNodes,
+  formatSeedAddress,
+  listSeedCandidates,
+  rewriteSeedLists,
+} from '../../model/cluster/seed-map.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName, supersededByLoopback } from '../shared-supersessions.ts'
 
-const one = '"10.20.1.11"'
-
-export default rule({
+export default defineRule({
   id: 'seeds/too-few',
   scope: 'datacenter',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'datacenter with a single seed',
-  why: sentences(
-    'A new node, or one whose data is gone, needs a live seed to join. While the only one is down,',
-    'no node can join.',
+  description: 'Reports a cluster or a datacenter that has three or more nodes but only one seed.',
+  rationale: joinSentences(
+    'A new node, or a node that has lost its data, needs a live seed to join. While the only seed of the cluster is',
+    'down, no node can join. While the only seed of a datacenter is down, its new nodes depend on the seeds in other',
+    'datacenters.',
   ),
-  remedy: 'List a second node of the datacenter, from another rack, on all nodes.',
+  remedy: 'Add a second node of the datacenter, from another rack, to the seed list of every node.',
+  errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
     'Apache Cassandra documentation, FAQ, Does single seed mean single point of failure?',
     'Apache Cassandra documentation, FAQ, What are seeds?: "pick two (or more) nodes per data center as seed nodes"',
   ],
-  yieldsTo: [
-    ...untilNamesAreRight,
-    unlessLoopback,
+  supersededBy: [
+    ...supersededByLocationName,
+    supersededByLoopback,
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
     { rule: 'seeds/lists-differ', sharing: 'node' },
     { rule: 'seeds/datacenter-without-seed', sharing: 'datacenter' },
   ],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { seeds: `${one}\n#              ^^^^^^^^^^^^ 💡 warning[seeds/too-few]: db1` },
-      'dc1/db2': { seeds: one },
-      'dc1/db3': { seeds: one },
-    }),
-  alsoBad: () => [
-    exampleCluster(
-      '2x4',
-      {
-        'dc1/db1': {
-          seeds:
-            '"10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[seeds/too-few]: only seed of dc1',
-        },
-      },
-      '#- dc1/db2/cassandra-rackdc.properties\ndc=dc2\nrack=r2\n',
-    ),
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11"
+#              ^^^^^^^^^^^^ 💡 warning[seeds/too-few]: db1
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x4
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[seeds/too-few]: only seed of datacenter dc1
+#- dc1/db2/cassandra-rackdc.properties
+dc=dc2
+rack=r2
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
-    const seeds = seedsOfNodes(cluster, nodes)
+    const seeds = collectSeedNodes(cluster, nodes)
     if (!seeds) return
-    const own = [...seeds].filter(seed => nodes.includes(seed))
-    const seed = own[0]
-    if (!seed || own.length > 1) return
-    const isOnlyOne = cluster.nodes.length >= 3 && seedsOfNodes(cluster, cluster.nodes)?.size === 1
-    if (!isOnlyOne && nodes.length < 3) return
+    const localSeeds = [...seeds].filter(seed => nodes.includes(seed))
+    const seed = localSeeds[0]
+    if (!seed || localSeeds.length > 1) return
+    const isOnlyClusterSeed = cluster.nodes.length >= 3 && collectSeedNodes(cluster, cluster.nodes)?.size === 1
+    if (!isOnlyClusterSeed && nodes.length < 3) return
     const first = nodes[0]!
     yield {
-      at: placeOf(first.seeds) ?? first.span,
-      effect: isOnlyOne ? 'breaks-later' : 'costs',
-      message: isOnlyOne
-        ? say`${seed} is the only seed: while it is down, no node can join the cluster. Add a second one to every list.`
-        : say`${seed} is the only seed of ${name}: while it is down, new nodes there depend on other datacenters.`,
-      about: [datacenter],
-      concerns: [first],
+      span: findFactSpan(first.seeds) ?? first.span,
+      effect: isOnlyClusterSeed ? 'breaks-later' : 'costs',
+      message: isOnlyClusterSeed
+        ? joinSentences(
+            msg`Node ${seed} is the only seed. While it is down, no node can join the cluster.`,
+            'Add a second seed to every seed list.',
+          )
+        : joinSentences(
+            msg`Node ${seed} is the only seed of datacenter ${name}.`,
+            'While it is down, new nodes in this datacenter will depend on seeds in other datacenters.',
+          ),
+      entities: [datacenter],
+      relatedEntities: [first],
       fixes: () => {
-        const added = seedCandidates(datacenter, seeds).map(node => seedTextOf(node)!)[0]
+        const added = listSeedCandidates(datacenter, seeds).map(node => formatSeedAddress(node)!)[0]
         if (added === undefined) return []
-        const edits = rewriteLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
-        return [{ title: say`Add ${added} to every list`, safe: false, edits }]
+        const edits = rewriteSeedLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
+        return [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
       },
     }
   },

@@ -1,26 +1,31 @@
-/** A setting that the release marks for removal. */
+/** Reports a setting that is deprecated in the node's Cassandra version. */
 
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
-import { judgementOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
-import { sentences } from '../../text/say.ts'
-import { deleteEntry } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { createYamlEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { deleteYamlEntry } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/deprecated-key',
   scope: 'node',
   effects: ['tidies'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'setting that is marked for removal',
-  why: 'The release marks the setting as deprecated: it does nothing any more, or a later release will refuse it.',
-  remedy: 'Take the line out.',
+  versions: 'all',
+  title: 'deprecated setting',
+  description: 'Reports a setting in cassandra.yaml that is deprecated in the Cassandra version of the node.',
+  rationale: joinSentences(
+    'Cassandra marks the setting as deprecated. Either it no longer has any effect, or a later version will reject',
+    'it.',
+  ),
+  remedy: 'Remove the line.',
   sources: ['Cassandra: Config (@Deprecated)'],
-  bad: () => `#- cassandra: 5.0
+  invalid: `
+#- cassandra: 5.0
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -28,34 +33,34 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period: 10s
 otc_coalescing_strategy: DISABLED
-#^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[settings/deprecated-key]: removal
+#^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[settings/deprecated-key]: deprecated
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const { yaml, release } = node
-    if (!yaml?.root || !judgementOf(node)) return
-    for (const entry of markedEntries(yaml.root, release.line)) {
-      if (!release.candidates.every(line => isMarked(entry, line))) continue
+    const { yaml, version } = node
+    if (!yaml?.root || !validateNodeSettings(node)) return
+    for (const entry of findDeprecatedEntries(yaml.root, version.series)) {
+      if (!version.candidates.every(series => isDeprecated(entry, series))) continue
       yield {
-        at: entry.key.span,
-        message: sentences(
-          `\`${entry.key.text}\` is marked for removal:`,
-          `Cassandra ${release.line} ignores it or a later release will refuse it.`,
+        span: entry.key.span,
+        message: joinSentences(
+          `The setting ${entry.key.text} is deprecated, but it does not stop the node from starting.`,
+          `Either Cassandra ${version.series} ignores it, or a later version will reject it.`,
         ),
-        about: [settingOf(node, entry.key.text)],
-        fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteEntry(entry)] }],
+        entities: [nodeSettingEntity(node, entry.key.text)],
+        fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteYamlEntry(entry)] }],
       }
     }
   },
 })
 
-function isMarked({ key }: YamlEntry, line: ReleaseLine): boolean {
-  const found = key.placeholder ? undefined : findProperty(line, topClass, key.text)
-  return found !== undefined && found.renamed === undefined && found.property.deprecated !== undefined
+function isDeprecated({ key }: YamlEntry, series: VersionSeries): boolean {
+  const resolved = key.placeholder ? undefined : findConfigClassProperty(series, rootConfigClass, key.text)
+  return resolved !== undefined && resolved.renamed === undefined && resolved.property.deprecated !== undefined
 }
 
-const markedEntries = entrySearch(isMarked)
+const findDeprecatedEntries = createYamlEntrySearch(isDeprecated)

@@ -1,50 +1,67 @@
-/** What every cassandra.yaml must say. */
-import { isSince } from '../../catalog/release.ts'
-import { namesOf } from '../../catalog/settings-catalogue.ts'
+/** Reports a cassandra.yaml that lacks a setting required for startup. */
+import { isSince } from '../../catalog/cassandra-version.ts'
+import { listSettingAliases } from '../../catalog/settings-catalog.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { type Reported, startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { fileThing, settingOf } from '../../model/thing.ts'
+import { getNodeStartupErrors, type WithVersionMessageSuffix } from '../../model/node/settings-validation.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
-import { knownValue } from '../../text/fact.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { list } from '../../text/words.ts'
-import type { StartRefusal } from '../../verdicts/cassandra-yaml/start/start-refusal.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { appendLines } from '../line-edits.ts'
-import { linesOfNeighbours } from '../neighbour-values.ts'
-import { type Fix, type Neighbourhood, type Report, rule } from '../rule.ts'
-import { misspeltSettings } from './meant-key-words.ts'
+import { findMostCommonSettingLines } from '../neighbor-values.ts'
+import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
+import { getMisspelledSettings } from './key-suggestions.ts'
 
-function setsNothing({ root, keysMayBeElsewhere, problems }: ParsedCassandraYaml): boolean {
+function isEmptyConfig({ root, keysMayBeElsewhere, problems }: ParsedCassandraYaml): boolean {
   return !root && !keysMayBeElsewhere && problems.length === 0
 }
 
-/** A file of nothing but comments, or of nothing at all. */
-function nothingSet(file: SourceFile): Report {
-  const first = /\S[^\n]{0,200}/.exec(file.text.slice(0, 10_000))
-  const start = first?.index ?? 0
+/** Reports a file that is empty or contains only comments. */
+function reportEmptyFile(file: SourceFile): Violation {
+  const firstLine = /\S[^\n]{0,200}/.exec(file.text.slice(0, 10_000))
+  const start = firstLine?.index ?? 0
   return {
-    at: { file, start, end: start + (first?.[0].trimEnd().length ?? 0) },
-    message:
-      'This file sets nothing: Cassandra does not start without `partitioner`, `commitlog_sync`, a snitch and seeds. Fill it, or take it away.',
-    about: [fileThing(file)],
+    span: { file, start, end: start + (firstLine?.[0].trimEnd().length ?? 0) },
+    message: joinSentences(
+      'Cassandra will not start because this file has no settings.',
+      'It needs at least partitioner, commitlog_sync, a snitch and seeds. Add these settings, or remove the file.',
+    ),
+    entities: [fileEntity(file)],
   }
 }
 
-export default rule({
+export default defineRule({
   id: 'settings/missing-key',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'setting that every start needs and the file does not have',
-  why: 'These settings have no default: without a partitioner, a commit log mode, a snitch and a seed Cassandra does not start.',
-  remedy: 'Add the lines that the message names, as the other nodes of the cluster have them.',
+  versions: 'all',
+  title: 'missing required setting',
+  description: joinSentences(
+    'Reports a cassandra.yaml that lacks a setting required for startup.',
+    'Also reports an empty cassandra.yaml, and a seed list with no usable seed.',
+  ),
+  rationale: joinSentences(
+    'These settings have no default. Cassandra will not start without a partitioner, a commit log sync mode, a snitch',
+    'and at least one seed.',
+  ),
+  remedy: 'Add the settings that the message names, with the values that the other nodes of the cluster use.',
+  errorMessages: [
+    'Missing required directive CommitLogSync',
+    'Missing directive: partitioner',
+    'Missing endpoint_snitch directive',
+    'The seed provider lists no seeds.',
+  ],
   sources: [
     'Cassandra: DatabaseDescriptor, SimpleSeedProvider',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  yieldsTo: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
-  bad: () => `#- cassandra: 4.1
+  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 #^^^^^^^^^^^ 💡 error[settings/missing-key]: partitioner
@@ -56,64 +73,66 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.template) return
-    if (node.yaml && setsNothing(node.yaml)) yield nothingSet(node.yaml.file)
-    const missing = startRefusalsOf(node).filter(({ kind }) => kind === 'missing')
-    const misspelt = misspeltSettings(node)
-    const lines = missing.filter(({ check, settings }) => Object.hasOwn(shipped, check) && !misspelt.has(settings[0]!))
-    if (lines.length > 0) yield missingLines(node, lines)
-    for (const refusal of missing) {
-      if (Object.hasOwn(shipped, refusal.check)) continue
-      const name = refusal.settings[0]!
-      const what =
-        refusal.check === 'no-seed'
-          ? `No seed of \`${refusal.found}\` can be an address: Cassandra does not start without a seed.`
-          : `Cassandra does not start without \`${name}\`.`
-      yield { at: refusal.at, message: `${what}${refusal.suffix}`, about: [settingOf(node, name)] }
+    if (node.yaml && isEmptyConfig(node.yaml)) yield reportEmptyFile(node.yaml.file)
+    const missing = getNodeStartupErrors(node).filter(({ kind }) => kind === 'missing')
+    const misspelled = getMisspelledSettings(node)
+    const fixable = missing.filter(
+      ({ check, settings }) => Object.hasOwn(defaultLines, check) && !misspelled.has(settings[0]!),
+    )
+    if (fixable.length > 0) yield reportMissingSettings(node, fixable)
+    for (const error of missing) {
+      if (Object.hasOwn(defaultLines, error.check)) continue
+      const name = error.settings[0]!
+      const problem =
+        error.check === 'no-seed'
+          ? `Cassandra will not start because the seed list \`${error.actual}\` has no valid address or host name.`
+          : `Cassandra will not start without the setting ${name}.`
+      yield { span: error.span, message: `${problem}${error.suffix}`, entities: [nodeSettingEntity(node, name)] }
     }
   },
 })
 
-/** All that is missing at the top of one file, in one finding. */
-function missingLines(node: Node, missing: readonly Reported<StartRefusal>[]): Report {
+/** Reports all missing top-level settings of a file in one finding. */
+function reportMissingSettings(node: Node, missing: readonly WithVersionMessageSuffix<StartupError>[]): Violation {
   const names = missing.map(({ check, settings }) => (check === 'locator' ? 'endpoint_snitch' : settings[0]!))
-  const { at, suffix } = missing[0]!
+  const { span, suffix } = missing[0]!
   return {
-    at,
-    message: `Cassandra does not start without ${list(
-      names.map(name => `\`${name}\``),
-      5,
-    )}: add what is missing.${suffix}`,
-    about: names.map(name => settingOf(node, name)),
-    fixes: around => [insertion(node, names, around)],
+    span,
+    message: joinSentences(
+      `Cassandra will not start without the ${names.length === 1 ? 'setting' : 'settings'} ${formatList(names, 5)}.`,
+      `Add ${names.length === 1 ? 'it' : 'them'}.${suffix}`,
+    ),
+    entities: names.map(name => nodeSettingEntity(node, name)),
+    fixes: context => [buildInsertFix(node, names, context)],
   }
 }
 
-/** Lines for what is missing: those of the other nodes, else the shipped ones. */
-function insertion(node: Node, names: readonly string[], { nodesAround }: Neighbourhood): Fix {
-  const neighbours = nodesAround(node)
-  const own = knownValue(node.addresses.effectiveBroadcast)
+/** Builds a fix that adds the missing settings, copied from the other nodes or else from the default file. */
+function buildInsertFix(node: Node, names: readonly string[], { getClusterNodes }: FixContext): Fix {
+  const neighbors = getClusterNodes(node)
+  const ownAddress = knownValue(node.addresses.effectiveBroadcast)
   const isSet = (name: string) => node.yaml?.root?.entries.some(({ key }) => key.text === name) === true
   const lines = names.flatMap(name => {
-    const theirs = linesOfNeighbours(neighbours, name)
-    const line = theirs ?? shipped[name]!(own)
+    const neighborLines = findMostCommonSettingLines(neighbors, name)
+    const line = neighborLines ?? defaultLines[name]!(ownAddress)
     if (name !== 'commitlog_sync' || !/periodic/.test(line)) return line
-    const period = isSince(node.release.line, '4.1')
+    const period = isSince(node.version.series, '4.1')
       ? 'commitlog_sync_period: 10s'
       : 'commitlog_sync_period_in_ms: 10000'
-    return namesOf('commitlog_sync_period').some(isSet) ? line : [line, period]
+    return listSettingAliases('commitlog_sync_period').some(isSet) ? line : [line, period]
   })
   return {
-    title: names.length === 1 ? `Add ${lines[0]!.split('\n')[0]}` : `Add ${list(names, 5)}`,
+    title: names.length === 1 ? `Add ${lines[0]!.split('\n')[0]}` : `Add ${formatList(names, 5)}`,
     safe: false,
     edits: [appendLines(node.yaml!.root!.span, ...lines)],
   }
 }
 
-/** Lines of the shipped file; a first node is its own seed. */
-const shipped: { readonly [name: string]: (ownAddress: string | undefined) => string } = {
+/** Lines from the default cassandra.yaml. A first node is its own seed. */
+const defaultLines: { readonly [name: string]: (ownAddress: string | undefined) => string } = {
   commitlog_sync: () => 'commitlog_sync: periodic',
   partitioner: () => 'partitioner: org.apache.cassandra.dht.Murmur3Partitioner',
   endpoint_snitch: () => 'endpoint_snitch: GossipingPropertyFileSnitch',

@@ -1,30 +1,39 @@
-/** A key without a value where a value must be. */
+/** Reports a key that has no value although the setting requires one. */
 
-import { findPath } from '../../catalog/settings-catalogue.ts'
-import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { defaultSetting } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
-import { beginsItsLine, deleteEntry } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { entryAt } from './entry-words.ts'
-import { quoted } from './setting-words.ts'
+import { findSettingSchemaPath } from '../../catalog/settings-catalog.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
+import type { Span } from '../../source/span.ts'
+import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import { deleteYamlEntry, isFirstOnLine } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { findYamlEntryByPath } from './entry-lookup.ts'
+import { quoteSettingValue } from './setting-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/null-value',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'key without a value',
-  why: 'An empty value sets the setting to nothing. Where the release has a default, Cassandra takes that for a mistake and does not start.',
-  remedy: 'Take the line out, so that the default counts, or write a value.',
+  versions: 'all',
+  title: 'setting without a value',
+  description: joinSentences(
+    'Reports a key in cassandra.yaml with an empty or null value.',
+    'Applies only if the Cassandra version of the node rejects null for that key.',
+  ),
+  rationale: joinSentences(
+    'An empty value sets the setting to null. If the setting has a default, Cassandra treats null as a mistake and',
+    'will not start.',
+  ),
+  remedy: 'Remove the line to use the default, or set a value.',
+  errorMessages: ['Invalid yaml. Those properties […] are not valid'],
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- cassandra: 4.1
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -38,38 +47,43 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'null-value') continue
-      if (isQuoted(refusal.keySpan) && !entryAt(node.yaml?.root, refusal.path, refusal.keySpan)?.entry.value) continue
-      const known = findPath(node.release.line, refusal.path)
-        ? defaultSetting(node.release.line, refusal.path)
+    for (const error of getNodeSettingLoadErrors(node)) {
+      if (error.kind !== 'null-value') continue
+      if (
+        isFollowedByQuote(error.keySpan) &&
+        !findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)?.entry.value
+      )
+        continue
+      const defaultValue = findSettingSchemaPath(node.version.series, error.path)
+        ? getDefaultSetting(node.version.series, error.path)
         : undefined
-      const text =
-        known?.kind === 'known' && typeof known.value !== 'object' && !Number.isNaN(known.value)
-          ? ` (its default is ${quoted(refusal.path, String(known.value))})`
+      const defaultNote =
+        defaultValue?.kind === 'known' && typeof defaultValue.value !== 'object' && !Number.isNaN(defaultValue.value)
+          ? ` (the default is ${quoteSettingValue(error.path, String(defaultValue.value))})`
           : ''
       yield {
-        at: refusal.keySpan,
-        message: sentences(
-          `\`${refusal.path}:\` has no value; Cassandra refuses to start.`,
-          `Remove the line or write a value${text}.${refusal.suffix}`,
+        span: error.keySpan,
+        message: joinSentences(
+          `Cassandra will not start because the setting ${error.path} has no value.`,
+          `Remove the line or set a value${defaultNote}.${error.suffix}`,
         ),
-        about: [settingOf(node, refusal.path)],
+        entities: [nodeSettingEntity(node, error.path)],
         fixes: () => {
-          const written = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
-          // Behind a dash it may be all that the list holds, which would be left without a value.
-          if (!written || !beginsItsLine(written.entry.key.span)) return []
-          const { entry, siblings } = written
-          // Without it an earlier line of the same key would count.
+          const match = findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)
+          // After a dash, the entry may be the list's only content, and removing it would leave the list without a
+          // value.
+          if (!match || !isFirstOnLine(match.entry.key.span)) return []
+          const { entry, siblings } = match
+          // With a duplicate key, removing this entry would make the earlier one take effect.
           const safe = siblings.indexOf(entry.key.text) === siblings.lastIndexOf(entry.key.text)
-          return [{ title: `Remove ${refusal.path}`, safe, edits: [deleteEntry(entry)] }]
+          return [{ title: `Remove ${error.path}`, safe, edits: [deleteYamlEntry(entry)] }]
         },
       }
     }
   },
 })
 
-/** A quote follows the key: a value whose end is not found is not missing. */
-const isQuoted = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))
+/** Checks whether a quote follows the key. An unterminated quoted value is not a missing value. */
+const isFollowedByQuote = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))

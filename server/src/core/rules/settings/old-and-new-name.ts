@@ -1,29 +1,35 @@
-/** Both names of one setting. */
+/** Reports a setting that is present under both its legacy name and its new name. */
 
-import { parseQuantity, quantityType } from '../../catalog/quantity.ts'
-import { isBetween, linesSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
+import { isSeriesBetween, listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
+import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { judgementOf, loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { deleteEntry, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { entriesWithOldNames, entryAt } from './entry-words.ts'
-import { meantAmount } from './meant-amount-words.ts'
+import { getNodeSettingLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { findLegacyNameEntries, findYamlEntryByPath } from './entry-lookup.ts'
+import { suggestQuantityCorrection } from './quantity-suggestions.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/old-and-new-name',
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: linesSince('4.0'),
-  title: 'old and new name of one setting together',
-  why: 'From 4.1 on Cassandra does not start when one setting stands under both names. In 4.0 the later line counts.',
-  remedy: 'Keep the new name only.',
+  versions: listSeriesSince('4.0'),
+  title: 'setting under both its old and its new name',
+  description: 'Reports a cassandra.yaml that has the same setting under both its old name and its new name.',
+  rationale: joinSentences(
+    'Cassandra 4.1 and later will not start if a setting appears under both names. In Cassandra 4.0, the later line',
+    'takes effect.',
+  ),
+  remedy: 'Keep only the new name.',
+  errorMessages: ['Config contains both old and new keys for the same configuration parameters, migrate old -> new: …'],
   sources: ['Cassandra: YamlConfigurationLoader.verifyReplacements'],
-  bad: () => `#- cassandra: 4.1
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -31,15 +37,16 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period: 10s
 read_request_timeout_in_ms: 5000
-#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/old-and-new-name]: one setting
+#^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/old-and-new-name]: the same setting
 read_request_timeout: 5s
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    `#- cassandra: 4.0
+  moreInvalid: [
+    `
+#- cassandra: 4.0
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -47,7 +54,7 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period_in_ms: 10000
 internode_send_buff_size_in_bytes: 65536
-#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[settings/old-and-new-name]: the later line counts
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[settings/old-and-new-name]: later line takes effect
 internode_socket_send_buffer_size_in_bytes: 65536
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
@@ -55,58 +62,63 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   ],
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'old-and-new-name' || !refusal.other) continue
-      const { name, span } = refusal.other
+    for (const error of getNodeSettingLoadErrors(node)) {
+      if (error.kind !== 'old-and-new-name' || !error.newKey) continue
+      const { name, span } = error.newKey
       yield {
-        at: refusal.at,
+        span: error.span,
         effect: 'refuses',
-        message: sentences(
-          `\`${refusal.path}\` and \`${name}\` are one setting; Cassandra refuses to start with both.`,
-          `Keep \`${name}\`.${refusal.suffix}`,
+        message: joinSentences(
+          `Cassandra will not start because ${error.path} and ${name} are two names for the same setting.`,
+          `Keep only ${name}.${error.suffix}`,
         ),
-        see: [{ at: span, message: `the new name: ${name}` }],
-        about: [settingOf(node, refusal.path), settingOf(node, name)],
-        fixes: () => withoutOldName(node, refusal.path, name),
+        related: [{ span, message: `the new name ${name} is set here` }],
+        entities: [nodeSettingEntity(node, error.path), nodeSettingEntity(node, name)],
+        fixes: () => buildRemoveLegacyFix(node, error.path, name),
       }
     }
-    if (!node.release.candidates.every(keepsBothNames) || !judgementOf(node)) return
-    for (const entry of entriesWithOldNames(node.yaml?.root, node.release.line)) {
-      const found = findProperty(node.release.line, topClass, entry.key.text)
-      const other = found?.renamed ? node.yaml?.root?.entries.find(one => one.key.text === found.name) : undefined
-      if (!found || !other) continue
+    if (!node.version.candidates.every(acceptsBothNames) || !validateNodeSettings(node)) return
+    for (const entry of findLegacyNameEntries(node.yaml?.root, node.version.series)) {
+      const resolved = findConfigClassProperty(node.version.series, rootConfigClass, entry.key.text)
+      const newEntry = resolved?.renamed
+        ? node.yaml?.root?.entries.find(sibling => sibling.key.text === resolved.name)
+        : undefined
+      if (!resolved || !newEntry) continue
       yield {
-        at: entry.key.span,
+        span: entry.key.span,
         effect: 'breaks-later',
-        message: sentences(
-          `\`${entry.key.text}\` and \`${found.name}\` are one setting: the later line counts,`,
-          'and Cassandra 4.1 refuses both together.',
+        message: joinSentences(
+          `${entry.key.text} and ${resolved.name} are two names for the same setting.`,
+          'In Cassandra 4.0, the later line takes effect. Cassandra 4.1 will not start with both names.',
         ),
-        see: [{ at: other.key.span, message: `the new name: ${found.name}` }],
-        about: [settingOf(node, entry.key.text), settingOf(node, found.name)],
-        fixes: () => withoutOldName(node, entry.key.text, found.name),
+        related: [{ span: newEntry.key.span, message: `the new name ${resolved.name} is set here` }],
+        entities: [nodeSettingEntity(node, entry.key.text), nodeSettingEntity(node, resolved.name)],
+        fixes: () => buildRemoveLegacyFix(node, entry.key.text, resolved.name),
       }
     }
   },
 })
 
-/** Both names may stand together: the last one counts. From 4.1 on they are refused. */
-const keepsBothNames = (line: ReleaseLine): boolean => isBetween(line, '4.0', '4.1')
+/**
+ * Checks whether a series accepts both names together, in which case the last one wins. Cassandra 4.1 and later reject
+ * them.
+ */
+const acceptsBothNames = (series: VersionSeries): boolean => isSeriesBetween(series, '4.0', '4.1')
 
-/** The old line goes. A value that the new name does not take either is written as it does. */
-function withoutOldName({ yaml, release }: Node, old: string, name: string): readonly Fix[] {
-  const entry = entryAt(yaml?.root, old)?.entry
-  const value = entryAt(yaml?.root, name)?.entry.value
+/** Builds a fix that removes the legacy entry, and corrects the value of the new entry if that is invalid too. */
+function buildRemoveLegacyFix({ yaml, version }: Node, legacyName: string, name: string): readonly Fix[] {
+  const entry = findYamlEntryByPath(yaml?.root, legacyName)?.entry
+  const value = findYamlEntryByPath(yaml?.root, name)?.entry.value
   if (!entry) return []
-  const type = quantityType(findProperty(release.line, topClass, name)?.type ?? '')
-  const problem = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
-  const edits = [deleteEntry(entry)]
-  if (type && value?.kind === 'scalar' && typeof problem === 'string') {
-    const amount = meantAmount(value.text, type, name, problem)
+  const type = findQuantityType(findConfigClassProperty(version.series, rootConfigClass, name)?.type ?? '')
+  const parsed = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
+  const edits = [deleteYamlEntry(entry)]
+  if (type && value?.kind === 'scalar' && parsed?.ok === false) {
+    const amount = suggestQuantityCorrection(value.text, type, name, parsed.error)
     if (amount === undefined) return []
-    edits.push(replace(value.span, amount))
+    edits.push(replaceSpan(value.span, amount))
   }
-  return [{ title: `Keep ${name}`, safe: false, edits }]
+  return [{ title: `Keep only ${name}`, safe: false, edits }]
 }

@@ -1,27 +1,35 @@
-/** A number beyond what the release takes. */
+/** Reports a number outside the range that the node's Cassandra version accepts. */
 
-import { loadRefusalsOf, startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { wantedWords } from '../../verdicts/cassandra-yaml/start/start-words.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { quoted, wantedType } from './setting-words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/out-of-range',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'number beyond the bounds of its setting',
-  why: 'Cassandra checks the bounds before it opens a port, and does not start with a value outside of them.',
-  remedy: 'Write a value inside of the bounds that the message names.',
+  versions: 'all',
+  title: 'setting value out of range',
+  description:
+    'Reports a number in cassandra.yaml that is too small or too large for the Cassandra version of the node.',
+  rationale: 'Cassandra checks these ranges before it opens any port, and will not start if a value is out of range.',
+  remedy: 'Set a value within the range that the message gives.',
+  errorMessages: [
+    'phi_convict_threshold must be between 5 and 16, but was …',
+    'concurrent_reads must be at least 2, but was …',
+    'concurrent_writes must be at least 2, but was …',
+  ],
   sources: [
     'Cassandra: DatabaseDescriptor.applySimpleConfig, GuardrailsOptions',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- cassandra: 4.1
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -35,34 +43,34 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'too-large') continue
+    for (const error of getNodeSettingLoadErrors(node)) {
+      if (error.kind !== 'too-large') continue
       yield {
-        at: refusal.at,
-        message: sentences(
-          say`\`${refusal.path}\` must be ${wantedType(node.release.line, refusal.type)} within its bounds,`,
-          say`found ${quoted(refusal.path, refusal.text ?? '')}. Cassandra refuses to start.${refusal.suffix}`,
+        span: error.span,
+        message: joinSentences(
+          `Cassandra will not start because ${quoteSettingValue(error.path, error.text ?? '')} is out of range`,
+          `for ${error.path}. Expected ${describeExpectedType(node.version.series, error.type)}.${error.suffix}`,
         ),
-        about: [settingOf(node, refusal.path)],
+        entities: [nodeSettingEntity(node, error.path)],
       }
     }
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'out-of-range') continue
-      const name = refusal.settings[0]!
-      const found = refusal.found === undefined ? '' : `, found ${quoted(name, refusal.found)}`
-      const { nearest } = refusal
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'out-of-range') continue
+      const name = error.settings[0]!
+      const actualText = error.actual === undefined ? '' : `, but it is ${quoteSettingValue(name, error.actual)}`
+      const { nearest } = error
       yield {
-        at: refusal.at,
-        message: sentences(
-          say`\`${name}\` must be ${refusal.wanted && wantedWords(refusal.wanted)}${found}.`,
-          say`Cassandra refuses to start.${refusal.suffix}`,
+        span: error.span,
+        message: joinSentences(
+          msg`Cassandra will not start because ${name} must be`,
+          msg`${error.expected && describeExpectedSetting(error.expected)}${actualText}.${error.suffix}`,
         ),
-        about: [settingOf(node, name)],
+        entities: [nodeSettingEntity(node, name)],
         fixes: () =>
-          nearest !== undefined && refusal.found !== undefined
-            ? [{ title: `Write ${nearest}`, safe: false, edits: [replace(refusal.at, nearest)] }]
+          nearest !== undefined && error.actual !== undefined
+            ? [{ title: `Replace with ${nearest}`, safe: false, edits: [replaceSpan(error.span, nearest)] }]
             : [],
       }
     }

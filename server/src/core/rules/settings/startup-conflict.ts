@@ -1,28 +1,41 @@
-/** Settings that the start-up validation refuses together. */
-import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { repairsOf } from './conflict-repairs-table.ts'
-import { conflictWords } from './conflict-words.ts'
+/** Reports a combination of settings that Cassandra rejects at startup. */
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { defineRule } from '../rule.ts'
+import { buildSettingConflictFixes } from './conflict-fixes-table.ts'
+import { describeStartupConflict } from './conflict-messages.ts'
+
+export default defineRule({
   id: 'settings/startup-conflict',
   scope: 'node',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'settings that cannot stand together',
-  why: 'Each value is accepted by itself. At the start Cassandra compares them, and does not start.',
-  remedy: 'Add what the message misses, or take one of the settings out.',
+  versions: 'all',
+  title: 'conflicting settings',
+  description: 'Reports a combination of settings in cassandra.yaml that Cassandra rejects at startup.',
+  rationale: 'Each value is valid on its own, but Cassandra checks the combination at startup and will not start.',
+  remedy: 'Add the setting that the message asks for, or change or remove one of the conflicting settings.',
+  errorMessages: [
+    'Batch sync specified, but commitlog_sync_period found.',
+    'Missing value for commitlog_sync_period.',
+    'Set listen_address OR listen_interface, not both',
+    'listen_address cannot be a wildcard address (…)!',
+    'If rpc_address is set to a wildcard address (…), then you must set broadcast_rpc_address to a value other than …',
+    'initial_token was set but num_tokens is not!',
+    'The number of initial tokens (by initial_token) specified (…) is different from num_tokens value (…)',
+    'commitlog_directory must not be the same as any data_file_directories',
+    "Selected sstable format '…' is not available when in storage compatibility mode '…'.",
+  ],
   sources: [
     'Cassandra: DatabaseDescriptor, AuthConfig, EncryptionOptions, GuardrailsOptions',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  // The container stops before Cassandra does.
-  yieldsTo: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
-  bad: () => `#- cassandra: 4.1
+  // With a read-only mount, the container fails before Cassandra validates its settings.
+  supersededBy: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -31,33 +44,39 @@ commitlog_sync: batch
 commitlog_sync_period: 10s
 #                      ^^^ 💡 error[settings/startup-conflict]: periodic mode
 listen_address: 0.0.0.0
-#               ^^^^^^^ error[settings/startup-conflict]: dial
+#               ^^^^^^^ error[settings/startup-conflict]: connect to
 authorizer: CassandraAuthorizer
-#           ^^^^^^^^^^^^^^^^^^^ 💡 error[settings/startup-conflict]: login
+#           ^^^^^^^^^^^^^^^^^^^ 💡 error[settings/startup-conflict]: requires authentication
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    `#- cassandra: 5.0
-${exampleCluster('1x1', { 'dc1/db1': { sstable: '\n  selected_format: bti\n#                  ^^^ 💡 error[settings/startup-conflict]: does not come up' } })}`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+sstable:
+  selected_format: bti
+#                  ^^^ 💡 error[settings/startup-conflict]: fail during startup
+`,
   ],
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'conflict') continue
-      const verdict = refusal.later ? 'The node does not come up.' : 'Cassandra refuses to start.'
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'conflict') continue
+      const outcome = error.isLateCheck ? 'The node will fail during startup.' : 'Cassandra will not start.'
       yield {
-        at: refusal.at,
-        effect: refusal.later ? 'never-works' : 'refuses',
-        message: sentences(conflictWords(refusal), verdict + refusal.suffix),
-        see: (refusal.others ?? [])
-          .filter(other => other.at.start !== refusal.at.start)
-          .map(other => ({ at: other.at, message: other.name })),
-        about: refusal.settings.map(name => settingOf(node, name)),
-        concerns: [node],
-        fixes: around => repairsOf(node, refusal, around),
+        span: error.span,
+        effect: error.isLateCheck ? 'never-works' : 'refuses',
+        message: joinSentences(outcome, describeStartupConflict(error) + error.suffix),
+        related: (error.otherSettings ?? [])
+          .filter(other => other.at.start !== error.span.start)
+          .map(other => ({ span: other.at, message: `${other.name} is set here` })),
+        entities: error.settings.map(name => nodeSettingEntity(node, name)),
+        relatedEntities: [node],
+        fixes: context => buildSettingConflictFixes(node, error, context),
       }
     }
   },

@@ -1,36 +1,53 @@
-/** What a start only remarks on, and what is worth knowing before it does. */
+/** Reports settings that Cassandra adjusts, ignores or only warns about at startup. */
 
-import { isBetween, isCertainlySince, isSince } from '../../catalog/release.ts'
+import { isSeriesBetween, isSince, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { startConfigOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
+import { findStartupConfig } from '../../model/node/settings-validation.ts'
+import { knownValue } from '../../source/fact.ts'
 import {
-  amountOf,
-  flagOf,
-  isSet,
-  loadedValueOf,
-  nameOf,
-  placeOf,
-  type StartConfig,
-  textOf,
-} from '../../verdicts/cassandra-yaml/start/start-config.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import type { Effect, Report } from '../rule.ts'
-import { rule } from '../rule.ts'
+  getStartupSettingAmount,
+  getStartupSettingFlag,
+  getStartupSettingName,
+  getStartupSettingSpan,
+  getStartupSettingText,
+  getStartupSettingValue,
+  isSettingSetInFile,
+  type StartupConfig,
+} from '../../validation/cassandra-yaml/startup/startup-config.ts'
+import type { FindingEffect, Violation } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/startup-notice',
   scope: 'node',
   effects: ['informs', 'breaks-later', 'exposes'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'setting that Cassandra changes, ignores or warns about at its start',
-  why: 'The node starts, with a line in its log that nobody reads: a value was raised, an option has no effect, or a protection can be walked around.',
-  remedy: 'Write what will be used, or take the line out.',
+  versions: 'all',
+  title: 'setting that Cassandra adjusts, ignores or warns about at startup',
+  description: 'Reports a value that Cassandra adjusts, ignores or warns about at startup. The node still starts.',
+  rationale: joinSentences(
+    'The node starts, so the problem is easy to miss. At most, Cassandra logs one line about it.',
+    'Cassandra may raise the value or ignore the setting. Some settings also let users bypass a protection.',
+  ),
+  remedy: joinSentences(
+    'If Cassandra adjusts or ignores the value, set the value that it will use, or remove the line.',
+    'If the setting turns off a protection, keep it only if you need it.',
+  ),
+  errorMessages: [
+    'found …::… less than lowest acceptable value …, continuing with …',
+    'Setting server_encryption_options.enabled has no effect, use internode_encryption',
+    'Allowing java.lang.System.* access in UDFs is dangerous and not recommended.',
+    'JavaScript user-defined functions have been deprecated.',
+    'repair_session_max_tree_depth of … > 20 could lead to excessive memory usage',
+    'memtable_cleanup_threshold is set very low […], which may cause performance degradation',
+    'max_concurrent_automatic_sstable_upgrades (…) is larger than concurrent_compactors (…)',
+  ],
   sources: ['Cassandra: DatabaseDescriptor, EncryptionOptions'],
-  yieldsTo: [{ rule: 'migration/refused-after-upgrade', sharing: 'setting', ifAtLeast: 'warning' }],
-  bad: () => `#- cassandra: 4.1
+  supersededBy: [{ rule: 'migration/refused-after-upgrade', sharing: 'setting', minSeverity: 'warning' }],
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -44,25 +61,26 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        allow_extra_insecure_udfs:
-          'true\n#                          ^^^^ warning[settings/startup-notice]: java.lang.System',
-        memtable_cleanup_threshold: '0.05\n#                           ^^^^ warning[settings/startup-notice]: flushed',
-      },
-    }),
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+allow_extra_insecure_udfs: true
+#                          ^^^^ warning[settings/startup-notice]: java.lang.System
+memtable_cleanup_threshold: 0.05
+#                           ^^^^ warning[settings/startup-notice]: flushed
+`,
   ],
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const config = startConfigOf(node)
+    const config = findStartupConfig(node)
     if (!config) return
-    if (!isCertainlySince(node.release, '4.0') && isSince(node.release.line, '4.0')) return
-    yield* notices({ node, config })
+    if (!isVersionCertainlySince(node.version, '4.0') && isSince(node.version.series, '4.0')) return
+    yield* checkNotices({ node, config })
   },
 })
 
-const timeouts = [
+const timeoutSettings = [
   'read_request_timeout',
   'range_request_timeout',
   'request_timeout',
@@ -72,122 +90,158 @@ const timeouts = [
   'truncate_request_timeout',
 ]
 
-/** A node and the configuration that its shown release judges. */
-interface JudgedNode {
+/** A node with its startup configuration, as validated for the node's displayed version. */
+interface NoticeContext {
   readonly node: Node
-  readonly config: StartConfig
+  readonly config: StartupConfig
 }
 
-function* notices(judged: JudgedNode): Iterable<Report> {
-  yield* raisedTimeouts(judged)
-  yield* encryptionNotices(judged)
-  yield* functionNotices(judged)
-  yield* compactionNotices(judged)
-  yield* replacedSettings(judged)
+function* checkNotices(context: NoticeContext): Iterable<Violation> {
+  yield* checkRaisedTimeouts(context)
+  yield* checkEncryption(context)
+  yield* checkUserFunctions(context)
+  yield* checkCompaction(context)
+  yield* checkRedundantSettings(context)
 }
 
-function report({ node, config }: JudgedNode, name: string, effect: Effect, message: string): Report {
-  return { at: placeOf(config, name), effect, message, about: [settingOf(node, nameOf(config, name))] }
-}
-
-function* raisedTimeouts(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  if (!isSince(config.line, '4.0')) return
-  for (const name of timeouts) {
-    const amount = knownValue(amountOf(config, name))
-    if (amount === undefined || amount >= 10 || !isSet(config, name)) continue
-    const message = `\`${nameOf(config, name)}\` is raised to 10 ms, the least that Cassandra waits.`
-    yield report(judged, name, 'informs', message)
+function createNotice(
+  { node, config }: NoticeContext,
+  name: string,
+  effect: FindingEffect,
+  message: string,
+): Violation {
+  return {
+    span: getStartupSettingSpan(config, name),
+    effect,
+    message,
+    entities: [nodeSettingEntity(node, getStartupSettingName(config, name))],
   }
 }
 
-const server = 'server_encryption_options'
+function* checkRaisedTimeouts(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  if (!isSince(config.series, '4.0')) return
+  for (const name of timeoutSettings) {
+    const amount = knownValue(getStartupSettingAmount(config, name))
+    if (amount === undefined || amount >= 10 || !isSettingSetInFile(config, name)) continue
+    const message = joinSentences(
+      `The value of ${getStartupSettingName(config, name)} is below the minimum timeout.`,
+      'Cassandra will use the minimum of 10 ms instead.',
+    )
+    yield createNotice(context, name, 'informs', message)
+  }
+}
 
-function* encryptionNotices(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  const mode = knownValue(textOf(config, `${server}.internode_encryption`))
-  const enabled = `${server}.enabled`
+const serverOptionsKey = 'server_encryption_options'
+
+function* checkEncryption(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  const mode = knownValue(getStartupSettingText(config, `${serverOptionsKey}.internode_encryption`))
+  const enabledKey = `${serverOptionsKey}.enabled`
   if (
-    isSince(config.line, '4.0') &&
-    isSet(config, enabled) &&
-    knownValue(flagOf(config, enabled)) === true &&
+    isSince(config.series, '4.0') &&
+    isSettingSetInFile(config, enabledKey) &&
+    knownValue(getStartupSettingFlag(config, enabledKey)) === true &&
     mode === 'none'
   )
-    yield report(
-      judged,
-      enabled,
+    yield createNotice(
+      context,
+      enabledKey,
       'breaks-later',
-      '`enabled` has no effect here: TLS between nodes is off until `internode_encryption` says all, dc or rack.',
+      joinSentences(
+        'Internode TLS stays disabled, because `enabled` has no effect in server_encryption_options.',
+        'To enable TLS, set internode_encryption to `all`, `dc` or `rack`.',
+      ),
     )
 }
 
-function* functionNotices(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  if (knownValue(flagOf(config, 'allow_extra_insecure_udfs')) === true)
-    yield report(
-      judged,
+function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  if (knownValue(getStartupSettingFlag(config, 'allow_extra_insecure_udfs')) === true)
+    yield createNotice(
+      context,
       'allow_extra_insecure_udfs',
       'exposes',
-      'Functions may call java.lang.System: whoever may create a function may stop or spy on the node.',
+      joinSentences(
+        'With allow_extra_insecure_udfs enabled, user-defined functions can call java.lang.System.',
+        'Anyone who can create a function can stop the node or spy on it.',
+      ),
     )
-  const scripted = 'scripted_user_defined_functions_enabled'
-  if (isBetween(config.line, '4.0', '5.0') && knownValue(flagOf(config, scripted)) === true)
-    yield report(
-      judged,
-      scripted,
+  const scriptedKey = 'scripted_user_defined_functions_enabled'
+  if (isSeriesBetween(config.series, '4.0', '5.0') && knownValue(getStartupSettingFlag(config, scriptedKey)) === true)
+    yield createNotice(
+      context,
+      scriptedKey,
       'breaks-later',
-      'Functions in JavaScript are deprecated, and Cassandra 5.0 refuses to start with them.',
+      'JavaScript user-defined functions are deprecated, and Cassandra 5.0 will not start while they are enabled.',
     )
 }
 
-function* compactionNotices(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  const depth = knownValue(amountOf(config, 'repair_session_max_tree_depth'))
+function* checkCompaction(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  const depth = knownValue(getStartupSettingAmount(config, 'repair_session_max_tree_depth'))
   if (depth !== undefined && depth > 20)
-    yield report(
-      judged,
+    yield createNotice(
+      context,
       'repair_session_max_tree_depth',
       'breaks-later',
-      `A Merkle tree ${depth} levels deep can take the heap of a node during repair; 20 is the most that is advised.`,
+      `A Merkle tree of depth ${depth} can exhaust the heap during repair. The recommended maximum is 20.`,
     )
-  const cleanup = knownValue(amountOf(config, 'memtable_cleanup_threshold'))
-  if (cleanup !== undefined && cleanup >= 0.01 && cleanup < 0.1 && isSet(config, 'memtable_cleanup_threshold'))
-    yield report(
-      judged,
+  const cleanup = knownValue(getStartupSettingAmount(config, 'memtable_cleanup_threshold'))
+  if (
+    cleanup !== undefined &&
+    cleanup >= 0.01 &&
+    cleanup < 0.1 &&
+    isSettingSetInFile(config, 'memtable_cleanup_threshold')
+  )
+    yield createNotice(
+      context,
       'memtable_cleanup_threshold',
       'breaks-later',
-      `At ${cleanup} memtables are flushed all the time in small pieces, which slows writes and compaction.`,
+      joinSentences(
+        `With a cleanup threshold of ${cleanup}, memtables will be flushed constantly into small SSTables.`,
+        'This slows down writes and compaction.',
+      ),
     )
-  const upgrades = knownValue(amountOf(config, 'max_concurrent_automatic_sstable_upgrades'))
-  const compactors = knownValue(amountOf(config, 'concurrent_compactors'))
+  const upgrades = knownValue(getStartupSettingAmount(config, 'max_concurrent_automatic_sstable_upgrades'))
+  const compactors = knownValue(getStartupSettingAmount(config, 'concurrent_compactors'))
   if (upgrades !== undefined && compactors !== undefined && upgrades > compactors)
-    yield report(
-      judged,
+    yield createNotice(
+      context,
       'max_concurrent_automatic_sstable_upgrades',
       'breaks-later',
-      `More upgrades at once (${upgrades}) than compactors (${compactors}): compaction waits until they are done.`,
+      joinSentences(
+        `There can be more automatic SSTable upgrades at once (${upgrades}) than compactors (${compactors}).`,
+        'Regular compaction will wait until the upgrades finish.',
+      ),
     )
 }
 
-/** Settings that something else makes needless. */
-function* replacedSettings(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  if (isBetween(config.line, '5.0', '6.0') && isSet(config, 'native_transport_port_ssl'))
-    yield report(
-      judged,
+/** Reports settings that a replacement or another setting makes unnecessary. */
+function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  if (isSeriesBetween(config.series, '5.0', '6.0') && isSettingSetInFile(config, 'native_transport_port_ssl'))
+    yield createNotice(
+      context,
       'native_transport_port_ssl',
       'informs',
-      'One port is enough: `native_transport_port` takes both, and 6.0 refuses this key.',
+      joinSentences(
+        'Cassandra 6.0 will reject native_transport_port_ssl.',
+        'One port is enough, because native_transport_port accepts both encrypted and unencrypted connections.',
+      ),
     )
-  if (isSince(config.line, '5.0') && knownValue(textOf(config, 'endpoint_snitch')) === 'CloudstackSnitch')
-    yield report(
-      judged,
+  if (
+    isSince(config.series, '5.0') &&
+    knownValue(getStartupSettingText(config, 'endpoint_snitch')) === 'CloudstackSnitch'
+  )
+    yield createNotice(
+      context,
       'endpoint_snitch',
       'informs',
-      'CloudstackSnitch is deprecated; GossipingPropertyFileSnitch does the same with a file.',
+      'CloudstackSnitch is deprecated. GossipingPropertyFileSnitch does the same job with a properties file.',
     )
-  if (textOf(config, 'initial_token').kind !== 'known') return
+  if (getStartupSettingText(config, 'initial_token').kind !== 'known') return
   for (const name of ['allocate_tokens_for_keyspace', 'allocate_tokens_for_local_replication_factor'])
-    if (isSet(config, name) && loadedValueOf(config, name).kind === 'known')
-      yield report(judged, name, 'informs', `\`initial_token\` decides the tokens; \`${name}\` has no effect.`)
+    if (isSettingSetInFile(config, name) && getStartupSettingValue(config, name).kind === 'known')
+      yield createNotice(context, name, 'informs', `${name} has no effect because initial_token sets the tokens.`)
 }

@@ -1,38 +1,50 @@
-/** A key that no release has: Cassandra refuses the whole file. */
+/** Reports a key that no Cassandra version has, which makes Cassandra reject the whole file. */
 
-import { parseQuantity, quantityType } from '../../catalog/quantity.ts'
-import { isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { acceptsKey, findProperty, topClass } from '../../catalog/settings-catalogue.ts'
+import { isSince } from '../../catalog/cassandra-version.ts'
+import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
+import { acceptsSetting, findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { sentences } from '../../text/say.ts'
-import type { TextEdit } from '../../text/text-edit.ts'
-import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
-import { productOfKey } from '../../verdicts/cassandra-yaml/other-products.ts'
-import { deleteEntry, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { entryAt } from './entry-words.ts'
-import { type Impostor, impostorOf } from './impostors-table.ts'
-import { meantAmount } from './meant-amount-words.ts'
-import { isKeyOfSomeRelease, type MeantKeys, meantKeys, refusedKey } from './meant-key-words.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { findOtherProductBySetting } from '../../validation/cassandra-yaml/other-products.ts'
+import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { findYamlEntryByPath } from './entry-lookup.ts'
+import {
+  getRejectedSettingKey,
+  isSettingInAnyVersion,
+  type SettingNameSuggestions,
+  suggestSettingKeys,
+} from './key-suggestions.ts'
+import { findUnknownSettingAdvice, type UnknownSettingAdvice } from './mistaken-keys-table.ts'
+import { suggestQuantityCorrection } from './quantity-suggestions.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/unknown-key',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'key that no release of Cassandra knows',
-  why: 'Cassandra does not start when cassandra.yaml has a key that it does not know. One misspelt letter keeps a node down.',
-  remedy: 'Write the key as the release has it, or take the line out.',
+  versions: 'all',
+  title: 'unknown setting',
+  description: joinSentences(
+    'Reports a key in cassandra.yaml that does not exist in any supported Cassandra version.',
+    'For example, the key may be a typo or a setting of another product.',
+  ),
+  rationale:
+    'Cassandra will not start if cassandra.yaml has a key that it does not know. A single typo keeps the node down.',
+  remedy: 'Correct the spelling of the key, or remove the line.',
+  errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- cassandra: 4.1
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -55,59 +67,75 @@ server_encryption_options:
   internode_encription: none
 # ^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/unknown-key]: internode_encryption
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.isFragment) return
-    const { line } = node.release
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'unknown-key' || isKeyOfSomeRelease(refusal)) continue
-      const impostor = refusal.owner === topClass ? impostorOf(refusedKey(refusal)) : undefined
-      const meant = meantKeys(refusal, line)
+    const { series } = node.version
+    for (const error of getNodeSettingLoadErrors(node)) {
+      if (error.kind !== 'unknown-key' || isSettingInAnyVersion(error)) continue
+      const mistakenKey =
+        error.owner === rootConfigClass ? findUnknownSettingAdvice(getRejectedSettingKey(error)) : undefined
+      const suggestions = suggestSettingKeys(error, series)
       yield {
-        at: refusal.at,
-        message: sentences(
-          `Cassandra refuses to start: there is no setting \`${refusal.path}\`.`,
-          impostor?.advice ?? adviceOf(refusal, meant, line),
+        span: error.span,
+        message: joinSentences(
+          `Cassandra will not start because there is no setting \`${error.path}\`.`,
+          mistakenKey?.advice ?? formatAdvice(error, suggestions, series),
         ),
-        about: [settingOf(node, refusal.path)],
-        concerns: meant.names.map(name => settingOf(node, name)),
-        fixes: () => fixesOf(node, refusal, meant, impostor),
+        entities: [nodeSettingEntity(node, error.path)],
+        relatedEntities: suggestions.names.map(name => nodeSettingEntity(node, name)),
+        fixes: () => buildFixes(node, error, suggestions, mistakenKey),
       }
     }
   },
 })
 
-function adviceOf(refusal: LoadRefusal, { names }: MeantKeys, line: ReleaseLine): string {
+function formatAdvice(error: SettingLoadError, { names }: SettingNameSuggestions, series: VersionSeries): string {
   if (names.length > 0) return `Did you mean \`${names.join('` or `')}\`?`
-  const product = refusal.owner === topClass ? productOfKey(refusal.path) : undefined
+  const product = error.owner === rootConfigClass ? findOtherProductBySetting(error.path) : undefined
   if (product) return `It is a setting of ${product}. Remove it.`
-  const isDotted = refusal.owner === topClass && refusal.path.includes('.') && !isSince(line, '4.1')
-  return isDotted ? 'Remove it, or write it as a block: dotted keys are read from 4.1 on.' : 'Remove it.'
+  const isDotted = error.owner === rootConfigClass && error.path.includes('.') && !isSince(series, '4.1')
+  return isDotted
+    ? 'Dotted keys require Cassandra 4.1 or later. Use nested keys, or remove the line.'
+    : 'Remove the line.'
 }
 
-function fixesOf(node: Node, refusal: LoadRefusal, meant: MeantKeys, impostor?: Impostor): readonly Fix[] {
-  const found = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
-  if (!found) return []
-  const { line } = node.release
-  const names = impostor?.setting === undefined ? meant.names : [impostor.setting]
-  const free = names.filter(name => !found.siblings.includes(name))
-  const fixes = free.flatMap((name): Fix[] => {
-    const edits = refusal.owner === topClass ? renamed(found.entry, name, line) : [replace(refusal.keySpan, name)]
-    return edits ? [{ title: `Write ${name}`, safe: meant.isCertain && edits.length === 1, edits }] : []
+function buildFixes(
+  node: Node,
+  error: SettingLoadError,
+  suggestions: SettingNameSuggestions,
+  mistakenKey?: UnknownSettingAdvice,
+): readonly Fix[] {
+  const match = findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)
+  if (!match) return []
+  const { series } = node.version
+  const names = mistakenKey?.setting === undefined ? suggestions.names : [mistakenKey.setting]
+  const unusedNames = names.filter(name => !match.siblings.includes(name))
+  const fixes = unusedNames.flatMap((name): Fix[] => {
+    const edits =
+      error.owner === rootConfigClass ? buildRenameEdits(match.entry, name, series) : [replaceSpan(error.keySpan, name)]
+    return edits ? [{ title: `Rename to ${name}`, safe: suggestions.isCertain && edits.length === 1, edits }] : []
   })
-  const isWanted = free.length > 0 || (impostor !== undefined && !impostor.remove)
-  if (!isWanted) fixes.push({ title: `Remove ${refusal.path}`, safe: false, edits: [deleteEntry(found.entry)] })
+  const shouldKeep = unusedNames.length > 0 || (mistakenKey !== undefined && !mistakenKey.remove)
+  if (!shouldKeep) fixes.push({ title: `Remove ${error.path}`, safe: false, edits: [deleteYamlEntry(match.entry)] })
   return fixes
 }
 
-/** The entry under another name, with a value that this one takes; undefined where there is none. */
-function renamed({ key, value }: YamlEntry, name: string, line: ReleaseLine): readonly TextEdit[] | undefined {
-  if (!acceptsKey(line, name)) return undefined
-  const edit = replace(key.span, name)
-  const type = quantityType(findProperty(line, topClass, name)?.type ?? '')
+/**
+ * Builds edits that rename an entry and give it a value that the new key accepts. Returns undefined if that is not
+ * possible.
+ */
+function buildRenameEdits(
+  { key, value }: YamlEntry,
+  name: string,
+  series: VersionSeries,
+): readonly TextEdit[] | undefined {
+  if (!acceptsSetting(series, name)) return undefined
+  const edit = replaceSpan(key.span, name)
+  const type = findQuantityType(findConfigClassProperty(series, rootConfigClass, name)?.type ?? '')
   if (!type || value?.kind !== 'scalar' || value.placeholder) return [edit]
-  const problem = parseQuantity(value.text, type)
-  if (typeof problem !== 'string') return [edit]
-  const amount = meantAmount(value.text, type, name, problem)
-  return amount === undefined ? undefined : [edit, replace(value.span, amount)]
+  const parsed = parseQuantity(value.text, type)
+  if (parsed.ok) return [edit]
+  const amount = suggestQuantityCorrection(value.text, type, name, parsed.error)
+  return amount === undefined ? undefined : [edit, replaceSpan(value.span, amount)]
 }

@@ -1,34 +1,43 @@
-/** A value that is not of the setting's type. */
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { enumOf } from '../../catalog/settings-catalogue.ts'
-import { loadRefusalsOf, startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { editDistance } from '../../text/nearest-name.ts'
-import { sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
-import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
-import type { StartRefusal } from '../../verdicts/cassandra-yaml/start/start-refusal.ts'
-import { wantedWords } from '../../verdicts/cassandra-yaml/start/start-words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { quoted, wantedType } from './setting-words.ts'
+/** Reports a value that does not have the type of its setting. */
 
-export default rule({
+import { findEnumConstants } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { getSpanText } from '../../source/span.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-messages.ts'
+
+export default defineRule({
   id: 'settings/wrong-type',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'value that is not of the type of its setting',
-  why: 'Cassandra reads every value into a typed field: a word where a number must be, an unknown word of a fixed list or a class that it does not have keeps the node down.',
-  remedy: 'Write a value of the type that the message names.',
+  versions: 'all',
+  title: 'setting value of the wrong type',
+  description: joinSentences(
+    'Reports a value in cassandra.yaml that has the wrong type or is not one of the allowed values.',
+    'Also reports the name of a class that Cassandra does not include.',
+  ),
+  rationale: joinSentences(
+    'Cassandra reads every value into a typed field. It will not start if it finds text where it expects a number, a',
+    'value that is not in a fixed list, or a class that it cannot load.',
+  ),
+  remedy: 'Set a value of the type that the message gives.',
+  errorMessages: ['Invalid yaml: …', "Unable to find … class '…'"],
   sources: [
     'Cassandra: Config, YamlConfigurationLoader, FBUtilities',
-    'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  yieldsTo: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
-  bad: () => `#- cassandra: 4.1
+  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: GossipingPropertyFilesnitch
@@ -46,92 +55,111 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    `#- cassandra: 5.0
-${exampleCluster('1x1', { 'dc1/db1': { sstable: '\n  selected_format: btree\n#                  ^^^^^ error[settings/wrong-type]: refuses to start' } })}`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+sstable:
+  selected_format: btree
+#                  ^^^^^ error[settings/wrong-type]: will not start
+`,
   ],
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      const message = sayLoadRefusal(refusal, node.release.line)
+    for (const error of getNodeSettingLoadErrors(node)) {
+      const message = describeLoadError(error, node.version.series)
       if (message !== undefined)
         yield {
-          at: refusal.at,
-          message: message + refusal.suffix,
-          about: [settingOf(node, refusal.path)],
-          fixes: () => fixesOf(refusal, node.release.line),
+          span: error.span,
+          message: message + error.suffix,
+          entities: [nodeSettingEntity(node, error.path)],
+          fixes: () => buildFixes(error, node.version.series),
         }
     }
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'unknown-class' && refusal.kind !== 'bad-value') continue
-      const near = nearestTaken(refusal)
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'unknown-class' && error.kind !== 'bad-value') continue
+      const suggestion = suggestAcceptedValue(error)
       yield {
-        at: refusal.at,
-        message: sayStartRefusal(refusal) + refusal.suffix,
-        about: [settingOf(node, refusal.settings[0]!)],
+        span: error.span,
+        message: describeStartupError(error) + error.suffix,
+        entities: [nodeSettingEntity(node, error.settings[0]!)],
         fixes: () =>
-          near && textAt(refusal.at) === refusal.found
-            ? [{ title: `Write ${near}`, safe: false, edits: [replace(refusal.at, near)] }]
+          suggestion && getSpanText(error.span) === error.actual
+            ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(error.span, suggestion)] }]
             : [],
       }
     }
   },
 })
 
-function sayLoadRefusal(refusal: LoadRefusal, line: ReleaseLine): string | undefined {
-  const { kind, path, type, of } = refusal
+function describeLoadError(error: SettingLoadError, series: VersionSeries): string | undefined {
+  const { kind, path, type, typeArguments } = error
   if (kind === 'never-converted')
-    return sentences(
-      `Cassandra ${line} fails on \`${path}\` whatever its value, since it cannot convert the old name.`,
-      'Use the new guardrail instead.',
+    return joinSentences(
+      `Cassandra ${series} will not start with ${path} set to any value, because it cannot convert this old setting.`,
+      'Use the guardrail that replaces it.',
     )
   if (kind !== 'wrong-type' && kind !== 'wrong-word') return undefined
-  return `\`${path}\` must be ${wantedType(line, type, of)}, ${sayFound(refusal)}; Cassandra refuses to start.`
-}
-
-function sayFound({ path, text, node }: LoadRefusal): string {
-  if (text !== undefined) return `found ${quoted(path, text)}`
-  if (node?.kind === 'sequence') return 'found a list'
-  return node?.kind === 'mapping' ? 'found a block' : 'found nothing that it can read'
-}
-
-function sayStartRefusal({ kind, settings: [name = ''], found, wanted }: StartRefusal): string {
-  return sentences(
-    `\`${name}\` ${kind === 'unknown-class' ? 'must name a class that the release has' : 'cannot have this value'}` +
-      (wanted === undefined ? '' : `: ${wantedWords(wanted)}`) +
-      (found === undefined ? '.' : `, found ${quoted(name, found)}.`),
-    'Cassandra refuses to start.',
+  return joinSentences(
+    `Cassandra will not start because ${path} must be ${describeExpectedType(series, type, typeArguments)},`,
+    `but ${describeActualValue(error)}.`,
   )
 }
 
-function nearestTaken({ nearest, found = '', wanted }: StartRefusal): string | undefined {
-  return nearest ?? nearestOf(found, wanted?.kind === 'names' ? wanted.names : [])
+function describeActualValue({ path, text, node }: SettingLoadError): string {
+  if (text !== undefined) return `it is ${quoteSettingValue(path, text)}`
+  if (node?.kind === 'sequence') return 'it is a list'
+  return node?.kind === 'mapping' ? 'it is a mapping' : 'its value cannot be read'
 }
 
-function fixesOf(refusal: LoadRefusal, line: ReleaseLine): readonly Fix[] {
-  const { text, type, at, kind } = refusal
+function describeStartupError({ kind, settings: [name = ''], actual, expected }: StartupError): string {
+  const problem = kind === 'unknown-class' ? 'names a class that this version does not have' : 'has an invalid value'
+  const actualText = actual === undefined ? '' : ` (${quoteSettingValue(name, actual)})`
+  return joinSentences(
+    `Cassandra will not start because ${name} ${problem}${actualText}.`,
+    expected && `Expected ${describeExpectedSetting(expected)}.`,
+  )
+}
+
+function suggestAcceptedValue({ nearest, actual = '', expected }: StartupError): string | undefined {
+  return nearest ?? findSimilarValue(actual, expected?.kind === 'names' ? expected.names : [])
+}
+
+function buildFixes(error: SettingLoadError, series: VersionSeries): readonly Fix[] {
+  const { text, type, span, kind } = error
   if (kind === 'never-converted') return []
   if (text === undefined || type === undefined)
-    return type === 'String' && refusal.node?.kind === 'sequence' ? joined(refusal) : []
+    return type === 'String' && error.node?.kind === 'sequence' ? buildJoinFix(error) : []
   if (type === 'String[]' || type === 'List' || type === 'Set')
-    return [{ title: 'Write it as a list', safe: false, edits: [replace(at, `[${textAt(at)}]`)] }]
-  const words = enumOf(line, type) ?? []
-  const same = words.find(word => word.toLowerCase() === text.toLowerCase())
-  if (same) return [{ title: `Write ${same}`, safe: true, edits: [replace(at, same)] }]
-  const near = nearestOf(text, words)
-  return near ? [{ title: `Write ${near}`, safe: false, edits: [replace(at, near)] }] : []
+    return [{ title: 'Convert to a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
+  const constants = findEnumConstants(series, type) ?? []
+  const caseMatch = constants.find(constant => constant.toLowerCase() === text.toLowerCase())
+  if (caseMatch) return [{ title: `Replace with ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
+  const suggestion = findSimilarValue(text, constants)
+  return suggestion
+    ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }]
+    : []
 }
 
-/** A list of texts where one text is wanted: joined by commas, as seeds are. */
-function joined(refusal: LoadRefusal): readonly Fix[] {
-  if (refusal.node?.kind !== 'sequence') return []
-  const texts = refusal.node.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))
-  if (texts.length !== refusal.node.items.length || texts.length === 0 || !refusal.node.flow) return []
-  return [{ title: 'Write it as one text', safe: true, edits: [replace(refusal.at, JSON.stringify(texts.join(',')))] }]
+/** Builds a fix for a list where a string is expected. Joins the items with commas, as in a seed list. */
+function buildJoinFix(error: SettingLoadError): readonly Fix[] {
+  if (error.node?.kind !== 'sequence') return []
+  const texts = error.node.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))
+  if (texts.length !== error.node.items.length || texts.length === 0 || !error.node.flow) return []
+  return [
+    {
+      title: 'Convert to a comma-separated string',
+      safe: true,
+      edits: [replaceSpan(error.span, JSON.stringify(texts.join(',')))],
+    },
+  ]
 }
 
-function nearestOf(text: string, words: readonly string[]): string | undefined {
+function findSimilarValue(text: string, candidates: readonly string[]): string | undefined {
   if (text.length > 100) return undefined
-  const simple = text.slice(text.lastIndexOf('.') + 1).toLowerCase()
-  return words.find(word => editDistance(simple, word.slice(word.lastIndexOf('.') + 1).toLowerCase(), 3) <= 2)
+  const simpleName = text.slice(text.lastIndexOf('.') + 1).toLowerCase()
+  return candidates.find(
+    candidate => computeEditDistance(simpleName, candidate.slice(candidate.lastIndexOf('.') + 1).toLowerCase(), 3) <= 2,
+  )
 }

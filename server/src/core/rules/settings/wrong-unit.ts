@@ -1,30 +1,44 @@
-/** A quantity without its unit, or with one that Cassandra does not read. */
+/** Reports a duration, size or rate that has no unit, or a unit that Cassandra does not accept. */
 
-import { type QuantityProblem, quantityType } from '../../catalog/quantity.ts'
-import { linesSince } from '../../catalog/release.ts'
-import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { meantAmount } from './meant-amount-words.ts'
-import { quoted, wantedType } from './setting-words.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { suggestQuantityCorrection } from './quantity-suggestions.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-messages.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/wrong-unit',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: linesSince('4.1'),
-  title: 'duration, size or rate in a unit that Cassandra does not read',
-  why: 'From 4.1 on durations, sizes and rates carry their unit. Cassandra does not start with a bare number, a blank before the unit, KB for KiB, megabits, or a unit below the least one.',
-  remedy: 'Write a whole number and one of the units, without a blank, in their exact case.',
+  versions: listSeriesSince('4.1'),
+  title: 'duration, size or rate with a missing or invalid unit',
+  description: joinSentences(
+    'Reports a duration, size or rate in cassandra.yaml that Cassandra 4.1 and later cannot parse, usually because of',
+    'its unit.',
+  ),
+  rationale: joinSentences(
+    'Since Cassandra 4.1, durations, sizes and rates include their unit. Cassandra will not start if a value has no',
+    'unit, a space before the unit, KB instead of KiB, a rate in megabits, or a unit that is smaller than the setting',
+    'allows.',
+  ),
+  remedy: 'Use an integer followed by an accepted unit, without a space. Match the case of the unit exactly.',
+  errorMessages: [
+    'Invalid duration: … Accepted units:…',
+    'Invalid data storage: … Accepted units:…',
+    'Invalid data rate: … Accepted units: MiB/s, KiB/s, B/s',
+  ],
   sources: [
     'Cassandra: DurationSpec, DataStorageSpec, DataRateSpec',
-    'asked of the jars of 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured with the JAR files of Cassandra 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- cassandra: 4.1
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -43,34 +57,37 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'wrong-unit') continue
-      const { text = '', path, at, suffix, quantityProblem: problem = 'grammar' } = refusal
-      const better = meantBy(refusal, problem)
+    for (const error of getNodeSettingLoadErrors(node)) {
+      if (error.kind !== 'wrong-unit') continue
+      const { text = '', path, span, suffix, quantityProblem: problem = 'grammar' } = error
+      const suggestion = suggestValue(error, problem)
       yield {
-        at,
-        message: sentences(
-          `Cassandra refuses ${quoted(path, text)} for \`${path}\`: ${problemWords[problem]}.`,
-          `Write ${better ?? wantedType(node.release.line, refusal.type)}.${suffix}`,
+        span,
+        message: joinSentences(
+          `Cassandra will not start because the value ${quoteSettingValue(path, text)} of ${path}`,
+          `${quantityErrorMessages[problem]}.`,
+          `Use ${suggestion ? code(suggestion) : describeExpectedType(node.version.series, error.type)}.${suffix}`,
         ),
-        about: [settingOf(node, path)],
+        entities: [nodeSettingEntity(node, path)],
         fixes: () =>
-          better === undefined ? [] : [{ title: `Write ${better}`, safe: false, edits: [replace(at, better)] }],
+          suggestion === undefined
+            ? []
+            : [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }],
       }
     }
   },
 })
 
-const problemWords: { readonly [P in QuantityProblem]: string } = {
-  grammar: 'it is not a whole number with a unit that Cassandra reads',
-  'unit-too-small': 'its unit is too small',
-  'too-large': 'it is too large',
-  negative: 'it is negative',
+const quantityErrorMessages: { readonly [P in QuantityError]: string } = {
+  grammar: 'is not an integer followed by an accepted unit',
+  'unit-too-small': 'has a unit that is too small',
+  'too-large': 'is too large',
+  negative: 'is negative',
 }
 
-function meantBy({ text, type, path }: LoadRefusal, problem: QuantityProblem): string | undefined {
-  const wanted = quantityType(type ?? '')
-  return wanted && meantAmount(text ?? '', wanted, path, problem)
+function suggestValue({ text, type, path }: SettingLoadError, problem: QuantityError): string | undefined {
+  const expectedType = findQuantityType(type ?? '')
+  return expectedType && suggestQuantityCorrection(text ?? '', expectedType, path, problem)
 }

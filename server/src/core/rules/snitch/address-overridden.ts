@@ -1,49 +1,54 @@
-/** Ec2MultiRegionSnitch announces the public address, whatever cassandra.yaml says. */
+/** Reports a broadcast or tunnel address that Ec2MultiRegionSnitch overrides with the node's public address. */
 
-import { placeOf } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/address-overridden',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'broadcast address that the snitch replaces',
-  why: sentences(
-    'Ec2MultiRegionSnitch asks EC2 for the public address and announces that to all nodes.',
-    'A broadcast_address in the file is overwritten, and traffic does not go through a WireGuard tunnel.',
+  versions: 'all',
+  title: 'broadcast address that the snitch overrides',
+  description: 'Reports Ec2MultiRegionSnitch on a node that sets broadcast_address or has a WireGuard interface.',
+  rationale: joinSentences(
+    'Ec2MultiRegionSnitch gets the public address of the node from EC2 and broadcasts it to all nodes.',
+    'The snitch overrides broadcast_address, so traffic to the node does not go through a WireGuard tunnel.',
   ),
-  remedy: 'On a mesh use GossipingPropertyFileSnitch and announce the address in the mesh.',
+  remedy: 'In a WireGuard mesh, use GossipingPropertyFileSnitch and broadcast the mesh address of the node.',
+  errorMessages: ['EC2Snitch using publicIP as identifier: …'],
   sources: ['Cassandra: Ec2MultiRegionSnitch'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        endpoint_snitch: 'Ec2MultiRegionSnitch',
-        broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ warning[snitch/address-overridden]: public',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: Ec2MultiRegionSnitch
+broadcast_address: 10.20.1.11
+#                  ^^^^^^^^^^ warning[snitch/address-overridden]: public
+`,
+  valid: '#- cluster: 1x3',
   *check(node) {
     if (knownValue(node.snitch) !== 'Ec2MultiRegionSnitch') return
     const { broadcast } = node.addresses
     const tunnel = node.wireguard[0]
     if (broadcast.kind !== 'known' && !tunnel) return
     yield {
-      at: (broadcast.kind === 'known' && broadcast.span) || placeOf(node.snitch) || node.span,
-      message: sentences(
-        say`Ec2MultiRegionSnitch announces the public address of ${node},`,
-        broadcast.kind === 'known' ? say`not ${broadcast.value}.` : 'not its address in the mesh.',
-        tunnel && 'Traffic to it does not go through its tunnel.',
+      span: (broadcast.kind === 'known' && broadcast.span) || findFactSpan(node.snitch) || node.span,
+      message: joinSentences(
+        msg`Ec2MultiRegionSnitch will broadcast the public address of node ${node}`,
+        broadcast.kind === 'known'
+          ? msg`instead of its broadcast_address ${broadcast.value}.`
+          : 'instead of its mesh address.',
+        tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
         'Use GossipingPropertyFileSnitch.',
       ),
-      see: tunnel ? [{ at: { file: tunnel.file, start: 0, end: 0 }, message: 'its tunnel' }] : [],
-      about: [settingOf(node, 'broadcast_address')],
-      concerns: [node],
+      related: tunnel
+        ? [{ span: { file: tunnel.file, start: 0, end: 0 }, message: 'WireGuard interface of the node' }]
+        : [],
+      entities: [nodeSettingEntity(node, 'broadcast_address')],
+      relatedEntities: [node],
     }
   },
 })

@@ -1,54 +1,56 @@
-/** One cluster, one snitch. */
-import { groupByValue } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+/** Reports nodes of one cluster that use different snitches. */
 
-export default rule({
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByEntrypointBypassed } from '../shared-supersessions.ts'
+
+export default defineRule({
   id: 'snitch/differs',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one cluster with different snitches',
-  why: sentences(
-    'The snitch tells a node in which datacenter and rack every other node is.',
-    'Nodes with different snitches may place the same node differently, and then look for its data elsewhere.',
+  description: 'Reports nodes whose snitch differs from the most common snitch in the cluster.',
+  rationale: joinSentences(
+    'The snitch tells a node the datacenter and rack of every other node. Nodes with different snitches may disagree',
+    'about the location of a node, and then look for the same data on different replicas.',
   ),
-  remedy: 'Use one snitch on all nodes, usually GossipingPropertyFileSnitch.',
+  remedy: 'Use the same snitch on all nodes, usually GossipingPropertyFileSnitch.',
   sources: [
     'Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
-  yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, unlessEntryPointBypassed],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        endpoint_snitch:
-          'RackInferringSnitch\n#                ^^^^^^^^^^^^^^^^^^^ warning[snitch/differs]: GossipingPropertyFileSnitch',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  supersededBy: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, supersededByEntrypointBypassed],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+endpoint_snitch: RackInferringSnitch
+#                ^^^^^^^^^^^^^^^^^^^ warning[snitch/differs]: GossipingPropertyFileSnitch
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [most, ...others] = groupByValue(cluster.nodes, node => node.snitch)
-    const pattern = most?.nodes[0]
-    for (const other of others) {
-      const [odd, ...rest] = other.nodes
-      const nodes = other.nodes.map(({ node }) => node)
+    const [majority, ...minorities] = groupNodesByValue(cluster.nodes, node => node.snitch)
+    const reference = majority?.nodes[0]
+    for (const minority of minorities) {
+      const [outlier, ...rest] = minority.nodes
+      const nodes = minority.nodes.map(({ node }) => node)
       yield {
-        at: odd!.span ?? odd!.node.span,
-        message: sentences(
-          say`${nodes} [uses|use] ${other.value}, the other nodes ${most!.value}.`,
-          'They may look for the same data in different places. Use one snitch on all nodes.',
+        span: outlier!.span ?? outlier!.node.span,
+        message: joinSentences(
+          msg`[Node|Nodes] ${nodes} [uses|use] ${minority.value}, but the other nodes use ${majority!.value}.`,
+          'The nodes may disagree about which replicas hold the data. Use the same snitch on all nodes.',
         ),
-        see: [
-          ...(pattern?.span ? [{ at: pattern.span, message: say`${most!.value} here` }] : []),
-          ...rest.slice(0, 20).map(({ node, span }) => ({ at: span ?? node.span, message: say`${node} too` })),
+        related: [
+          ...(reference?.span ? [{ span: reference.span, message: msg`${majority!.value} is set here` }] : []),
+          ...rest
+            .slice(0, 20)
+            .map(({ node, span }) => ({ span: span ?? node.span, message: msg`same snitch on node ${node}` })),
         ],
-        about: [settingOf(odd!.node, 'endpoint_snitch')],
-        concerns: [cluster, ...nodes],
+        entities: [nodeSettingEntity(outlier!.node, 'endpoint_snitch')],
+        relatedEntities: [cluster, ...nodes],
       }
     }
   },

@@ -1,57 +1,66 @@
-/** A place that is written down and not used: the snitch reads another file, or none. */
+/** Reports a configured datacenter and rack that have no effect, because the snitch reads another file or none. */
 
-import { isCertainlyBefore } from '../../catalog/release.ts'
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { locationSources, topologyPlace, topologyTable } from '../../model/node/location.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
-import { fileThing } from '../../model/thing.ts'
-import { entryFor, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { say, sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
-import { isVariable } from './variable-words.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { baseName } from '../../source/source-file.ts'
+import {
+  findPropertyEntry,
+  type ParsedSnitchProperties,
+  type PropertiesFileEntry,
+} from '../../syntax/properties/properties.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { isFromContainerVariable } from './container-variables.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/file-ignored',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'datacenter and rack that the snitch does not use',
-  why: sentences(
-    'Only GossipingPropertyFileSnitch takes dc and rack from cassandra-rackdc.properties.',
-    'SimpleSnitch, which is also what a container image starts with, puts every node in datacenter1, rack1.',
-    'Before 6.0 GossipingPropertyFileSnitch also believes cassandra-topology.properties about a node that has not',
-    'gossiped yet, so that a stale entry places it wrongly after a restart.',
+  versions: 'all',
+  title: 'datacenter and rack that the snitch ignores',
+  description: joinSentences(
+    'Reports datacenter and rack names that the snitch does not read.',
+    'The names can be in cassandra-rackdc.properties or in the environment variables of a container.',
+    'Before Cassandra 6.0, also reports a wrong datacenter or rack in cassandra-topology.properties.',
+    'An entry is wrong if it differs from the cassandra-rackdc.properties of the node that it describes.',
   ),
-  remedy: sentences(
-    'Nodes without data: set endpoint_snitch to GossipingPropertyFileSnitch.',
-    'Nodes with data refuse to start in another datacenter or rack than before:',
-    'write their present names into cassandra-rackdc.properties first.',
+  rationale: joinSentences(
+    'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties.',
+    'SimpleSnitch puts every node in datacenter datacenter1, rack rack1. It is the default in container images.',
+    'Before Cassandra 6.0, GossipingPropertyFileSnitch looks up other nodes in cassandra-topology.properties',
+    'until they gossip. After a restart, an outdated entry in that file puts a node in the wrong datacenter or rack.',
   ),
+  remedy: joinSentences(
+    'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch.',
+    'A node with data will not start if its datacenter or rack changes.',
+    'Before you change the snitch of such a node, put its current datacenter and rack in cassandra-rackdc.properties.',
+  ),
+  errorMessages: [
+    "Cannot start node if snitch's data center (…) differs from previous data center (…).",
+    "Cannot start node if snitch's rack (…) differs from previous rack (…).",
+  ],
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
     'Cassandra: SimpleSnitch',
     'Cassandra: StartupChecks.checkDatacenter',
     'docker-library/cassandra: docker-entrypoint.sh',
   ],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'snitch/simple-in-multi-datacenter', sharing: 'node' },
     { rule: 'snitch/address-overridden', sharing: 'node' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': { endpoint_snitch: 'SimpleSnitch' },
-        'dc1/db2': { endpoint_snitch: 'SimpleSnitch' },
-        'dc1/db3': { endpoint_snitch: 'SimpleSnitch' },
-      },
-      `#- dc1/db1/cassandra-rackdc.properties
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+endpoint_snitch: SimpleSnitch
+#- dc1/db1/cassandra-rackdc.properties
 dc=dc1
 rack=rack1
 #- dc1/db2/cassandra-rackdc.properties
@@ -62,114 +71,132 @@ dc=dc1
 #  ^^^ warning[snitch/file-ignored]: SimpleSnitch
 rack=rack7
 `,
-    ),
-  good: () => '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    yield* ignoredRackdc(cluster)
-    yield* contradictedTopology(cluster)
+    yield* checkIgnoredRackdc(cluster)
+    yield* checkTopologyConflicts(cluster)
   },
 })
 
-/** Nodes whose rackdc file says something that their snitch does not read: one finding for each snitch. */
-function* ignoredRackdc(cluster: Cluster): Generator<Report> {
-  const bySnitch = new Map<string, { readonly node: Node; readonly entry: PropertyEntry }[]>()
+/** Reports nodes whose snitch ignores the location in their rackdc file, with one finding per snitch. */
+function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
+  const bySnitch = new Map<string, { readonly node: Node; readonly entry: PropertiesFileEntry }[]>()
   for (const node of cluster.nodes) {
     const snitch = knownValue(node.snitch)
-    const entry = ignoredEntry(node)
-    if (snitch !== undefined && entry) addTo(bySnitch, snitch, { node, entry })
+    const entry = findIgnoredEntry(node)
+    if (snitch !== undefined && entry) addToGroup(bySnitch, snitch, { node, entry })
   }
-  for (const [snitch, places] of bySnitch) {
-    const [first, ...rest] = places
-    const nodes = places.map(({ node }) => node)
-    const place = placeOf(first!.node.snitch)
+  for (const [snitch, ignored] of bySnitch) {
+    const [first, ...rest] = ignored
+    const nodes = ignored.map(({ node }) => node)
+    const snitchSpan = findFactSpan(first!.node.snitch)
     yield {
-      at: first!.entry.valueSpan,
-      message: isVariable(first!.entry.valueSpan)
-        ? ofVariables(nodes, snitch)
-        : sentences(
-            say`${snitch} does not read the cassandra-rackdc.properties of ${nodes}.`,
-            whereTheyAre(nodes),
-            'New nodes: use GossipingPropertyFileSnitch.',
-            'Nodes that hold data refuse to start in another place: write the present names into the file first.',
+      span: first!.entry.valueSpan,
+      message: isFromContainerVariable(first!.entry.valueSpan)
+        ? describeIgnoredVariables(nodes, snitch)
+        : joinSentences(
+            msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
+            describeEffectiveLocation(nodes),
+            'On new nodes, use GossipingPropertyFileSnitch.',
+            'A node with data will not start if its datacenter or rack changes.',
+            'Before you change the snitch of such a node,',
+            'put its current datacenter and rack in cassandra-rackdc.properties.',
           ),
-      see: [
-        ...(place ? [{ at: place, message: 'the snitch' }] : []),
-        ...rest.slice(0, 20).map(({ node, entry }) => ({ at: entry.valueSpan, message: say`${node} too` })),
+      related: [
+        ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),
+        ...rest
+          .slice(0, 20)
+          .map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
       ],
-      about: [cluster],
-      concerns: places.flatMap(({ node }) => [node, fileThing(node.rackdc!.file)]),
+      entities: [cluster],
+      relatedEntities: ignored.flatMap(({ node }) => [node, fileEntity(node.rackdc!.file)]),
     }
   }
 }
 
-/** The entry point writes them into a file that the shipped snitch does not read. */
-function ofVariables(nodes: readonly Node[], snitch: string): string {
-  return sentences(
-    say`The datacenter and rack that ${nodes} [is|are] given have no effect: ${snitch} does not read them.`,
-    whereTheyAre(nodes),
-    'Add CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch; nodes that hold data refuse to start with it.',
+/**
+ * Describes ignored container variables. The entry point writes them to a file that the default snitch does not read.
+ */
+function describeIgnoredVariables(nodes: readonly Node[], snitch: string): string {
+  return joinSentences(
+    msg`The datacenter and rack variables of [node|nodes] ${nodes} have no effect, because ${snitch} ignores them.`,
+    describeEffectiveLocation(nodes),
+    'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.',
+    'A node that already has data will not start after this change.',
   )
 }
 
-/** Its `dc`, where the file says more than the shipped one and something else than what counts. */
-function ignoredEntry(node: Node): PropertyEntry | undefined {
+/**
+ * Returns the `dc` entry of an ignored rackdc file, if its location is neither the default nor the node's effective
+ * one.
+ */
+function findIgnoredEntry(node: Node): PropertiesFileEntry | undefined {
   const snitch = knownValue(node.snitch)
-  const source = snitch === undefined ? undefined : locationSources[snitch]
+  const source = snitch === undefined ? undefined : locationSourceBySnitch[snitch]
   if (!node.rackdc || !source || source === 'rackdc') return undefined
-  const dc = entryFor(node.rackdc, 'dc')
-  const rack = entryFor(node.rackdc, 'rack')
+  const dc = findPropertyEntry(node.rackdc, 'dc')
+  const rack = findPropertyEntry(node.rackdc, 'rack')
   if (!dc || !rack || dc.placeholder || rack.placeholder) return undefined
-  const [datacenter, inRack] = [dc.value.trim(), rack.value.trim()]
-  if (/^dc1\/(?:rack1|rac1|r1)$/i.test(`${datacenter}/${inRack}`)) return undefined
-  const isSame = knownValue(node.location.datacenter) === datacenter && knownValue(node.location.rack) === inRack
+  const [datacenter, rackName] = [dc.value.trim(), rack.value.trim()]
+  if (/^dc1\/(?:rack1|rac1|r1)$/i.test(`${datacenter}/${rackName}`)) return undefined
+  const isSame = knownValue(node.location.datacenter) === datacenter && knownValue(node.location.rack) === rackName
   return isSame ? undefined : dc
 }
 
-function whereTheyAre(nodes: readonly Node[]): string | undefined {
-  const places = new Set(nodes.map(({ location }) => placeName(location)))
-  const [place] = places
-  return places.size === 1 && place !== undefined ? say`To Cassandra ${nodes} [is|are] in ${place}.` : undefined
+function describeEffectiveLocation(nodes: readonly Node[]): string | undefined {
+  const labels = new Set(nodes.map(({ location }) => formatLocation(location)))
+  const [label] = labels
+  return labels.size === 1 && label !== undefined ? msg`Cassandra puts ${nodes} in ${label}.` : undefined
 }
 
-function placeName({ datacenter, rack }: Node['location']): string | undefined {
-  return datacenter.kind === 'known' && rack.kind === 'known' ? `${datacenter.value}, ${rack.value}` : undefined
+function describeLocation(datacenter: string, rack: string): string {
+  return `datacenter ${datacenter}, rack ${rack}`
 }
 
-/** Before 6.0 GossipingPropertyFileSnitch asks a topology file beside it about peers that have not gossiped yet. */
-function* contradictedTopology(cluster: Cluster): Generator<Report> {
+function formatLocation({ datacenter, rack }: Node['location']): string | undefined {
+  return datacenter.kind === 'known' && rack.kind === 'known'
+    ? describeLocation(datacenter.value, rack.value)
+    : undefined
+}
+
+/**
+ * Reports topology entries that contradict a node's own location. Before 6.0, GossipingPropertyFileSnitch falls back to
+ * a topology file for peers that have not gossiped yet.
+ */
+function* checkTopologyConflicts(cluster: Cluster): Generator<Violation> {
   const byAddress = new Map<string, Node>()
   for (const node of cluster.nodes) {
     const address = knownValue(node.addresses.effectiveBroadcast)
-    if (address !== undefined && node.location.from === 'rackdc') byAddress.set(address, node)
+    if (address !== undefined && node.location.source === 'rackdc') byAddress.set(address, node)
   }
-  const seen = new Set<ParsedProperties>()
+  const seen = new Set<ParsedSnitchProperties>()
   for (const reader of cluster.nodes) {
     const { topology } = reader
-    if (!topology || seen.has(topology) || reader.location.from !== 'rackdc') continue
-    if (!isCertainlyBefore(reader.release, '6.0')) continue
+    if (!topology || seen.has(topology) || reader.location.source !== 'rackdc') continue
+    if (!isCertainlyBefore(reader.version, '6.0')) continue
     seen.add(topology)
-    for (const [address, entry] of topologyTable(topology).byAddress) {
+    for (const [address, entry] of indexTopologyFile(topology).byAddress) {
       const node = byAddress.get(address)
-      const report = node && !entry.placeholder && staleEntry(reader, node, entry)
-      if (report) yield report
+      const violation = node && !entry.placeholder && checkStaleEntry(reader, node, entry)
+      if (violation) yield violation
     }
   }
 }
 
-function staleEntry(reader: Node, node: Node, entry: PropertyEntry): Report | undefined {
-  const there = topologyPlace(entry)
-  const own = placeName(node.location)
-  if (own === undefined || own === `${there.datacenter}, ${there.rack}`) return undefined
+function checkStaleEntry(reader: Node, node: Node, entry: PropertiesFileEntry): Violation | undefined {
+  const listed = parseTopologyLocation(entry)
+  const actual = formatLocation(node.location)
+  if (actual === undefined || actual === describeLocation(listed.datacenter, listed.rack)) return undefined
   const { file } = reader.topology!
-  const place = placeOf(node.location.datacenter)
+  const datacenterSpan = findFactSpan(node.location.datacenter)
   return {
-    at: entry.valueSpan,
-    message: sentences(
-      say`${node} is in ${own}, but ${baseName(file.path)} says ${there.datacenter}, ${there.rack}.`,
-      say`${reader} believes that until ${node} gossips. Delete the file.`,
+    span: entry.valueSpan,
+    message: joinSentences(
+      msg`Node ${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}.`,
+      msg`Node ${reader} will use the wrong location until ${node} gossips. Delete the file.`,
     ),
-    see: place ? [{ at: place, message: say`what ${node} says` }] : [],
-    about: [fileThing(file)],
-    concerns: [reader, node],
+    related: datacenterSpan ? [{ span: datacenterSpan, message: msg`actual datacenter of node ${node}` }] : [],
+    entities: [fileEntity(file)],
+    relatedEntities: [reader, node],
   }
 }

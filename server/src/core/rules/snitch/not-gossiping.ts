@@ -1,42 +1,48 @@
-/** Several datacenters are easier to keep right with a file per node than with one file about all. */
+/**
+ * Reports a multi-datacenter cluster that uses PropertyFileSnitch or RackInferringSnitch.
+ *
+ * One file per node is easier to keep correct than one file that describes every node.
+ */
 
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const topology = '10.20.1.11=dc1:r1\n10.20.2.11=dc2:r1\n'
-
-export default rule({
+export default defineRule({
   id: 'snitch/not-gossiping',
   scope: 'cluster',
   effects: ['costs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'several datacenters under a snitch that does not gossip',
-  why: sentences(
-    'With PropertyFileSnitch every node needs a file that places all the others;',
-    'with RackInferringSnitch the addresses must spell the places.',
-    'A node that is added or moved has to be told to all.',
+  versions: 'all',
+  title: 'multi-datacenter cluster with a snitch that does not gossip',
+  description: 'Reports PropertyFileSnitch or RackInferringSnitch in a cluster with several datacenters.',
+  rationale: joinSentences(
+    'With PropertyFileSnitch, every node needs a file with the datacenter and rack of all other nodes, so adding or',
+    'moving a node means updating every node. With RackInferringSnitch, the IP addresses must encode the datacenter',
+    'and rack.',
   ),
-  remedy: 'Use GossipingPropertyFileSnitch: each node says its own place. Keep the same names when changing over.',
+  remedy: joinSentences(
+    'Use GossipingPropertyFileSnitch. Each node then tells the other nodes its own datacenter and rack.',
+    'Keep the same datacenter and rack names when you switch.',
+  ),
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
-  yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {
-        'dc1/db1': {
-          endpoint_snitch: 'PropertyFileSnitch\n#                ^^^^^^^^^^^^^^^^^^ info[snitch/not-gossiping]',
-        },
-        'dc2/db2': { endpoint_snitch: 'PropertyFileSnitch' },
-      },
-      `#- dc1/db1/cassandra-topology.properties\n${topology}#- dc2/db2/cassandra-topology.properties\n${topology}`,
-    ),
-  good: () => '#- cluster: 2x1',
+  supersededBy: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }],
+  invalid: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#                ^^^^^^^^^^^^^^^^^^ info[snitch/not-gossiping]
+#- dc1/db1/cassandra-topology.properties
+10.20.1.11=dc1:r1
+10.20.2.11=dc2:r1
+#- dc2/db2/cassandra-topology.properties
+10.20.1.11=dc1:r1
+10.20.2.11=dc2:r1
+`,
+  valid: '#- cluster: 2x1',
   *check(cluster) {
     if (cluster.datacenters.length < 2) return
     const nodes = cluster.nodes.filter(node =>
@@ -45,18 +51,15 @@ export default rule({
     const first = nodes[0]
     if (!first) return
     yield {
-      at: (first.snitch.kind === 'known' ? first.snitch.span : undefined) ?? first.span,
-      message:
+      span: (first.snitch.kind === 'known' ? first.snitch.span : undefined) ?? first.span,
+      message: joinSentences(
         knownValue(first.snitch) === 'PropertyFileSnitch'
-          ? sentences(
-              say`With PropertyFileSnitch every node needs a file about all ${cluster.nodes.length} nodes.`,
-              'With GossipingPropertyFileSnitch each node says its own. Keep the same names when you change.',
-            )
-          : sentences(
-              'RackInferringSnitch takes datacenter and rack from the second and third number of the address.',
-              'With GossipingPropertyFileSnitch each node says its own. Keep the same names when you change.',
-            ),
-      about: [cluster],
+          ? msg`With PropertyFileSnitch, every node needs a topology file that lists all ${cluster.nodes.length} nodes.`
+          : 'RackInferringSnitch takes the datacenter and rack from the second and third octets of the IP address.',
+        'GossipingPropertyFileSnitch is easier to maintain, because each node sets only its own datacenter and rack.',
+        'If you switch, keep the same datacenter and rack names.',
+      ),
+      entities: [cluster],
     }
   },
 })

@@ -1,79 +1,105 @@
-/** prefer_local takes the nodes of a datacenter out of their tunnels. */
+/** Reports `prefer_local=true` where it moves the traffic within a datacenter out of the WireGuard tunnels. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
-import { locationSources } from '../../model/node/location.ts'
+import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
-import { entryFor } from '../../syntax/properties/properties.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { knownValue } from '../../source/fact.ts'
+import { findPropertyEntry } from '../../syntax/properties/properties.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-/** Two nodes that listen on their LAN and announce their address in the tunnel. */
-const example = (preferLocal: string) => {
-  const settings = (n: number) => ({
-    listen_address: `172.16.1.1${n}`,
-    broadcast_address: `10.20.1.1${n}`,
-    listen_on_broadcast_address: 'true',
-  })
-  const files = [1, 2].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 2)}`).join('')
-  return exampleCluster(
-    '1x2',
-    { 'dc1/db1': settings(1), 'dc1/db2': settings(2) },
-    `${files}#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n${preferLocal}\n`,
-  )
-}
-
-export default rule({
+export default defineRule({
   id: 'snitch/prefer-local-leaves-mesh',
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'prefer_local on nodes that announce their address in the tunnel',
-  why: sentences(
-    'With prefer_local=true a node closes its connection to another node of its datacenter,',
-    'and dials that node’s listen_address instead of its broadcast_address.',
-    'Where only the broadcast address is in the WireGuard mesh, that traffic leaves the tunnel:',
-    'unencrypted, or cut off where the local network does not connect the hosts.',
+  versions: 'all',
+  title: 'prefer_local that bypasses the WireGuard tunnel',
+  description: joinSentences(
+    'Reports `prefer_local=true` when it makes traffic bypass the WireGuard tunnel.',
+    'This happens when another node in the same datacenter has its broadcast address inside the tunnel',
+    'and its listen_address outside the tunnel.',
   ),
-  remedy: 'Write prefer_local=false, or turn on internode encryption where the way beside the tunnel is meant.',
+  rationale: joinSentences(
+    'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',
+    'of their broadcast_address. If only the broadcast address is in the WireGuard mesh, that traffic bypasses the',
+    'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
+  ),
+  remedy: 'Set `prefer_local=false`. If the traffic is meant to bypass the tunnel, enable internode encryption.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
-  bad: () => example('prefer_local=true\n#            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel'),
-  good: () => example('prefer_local=false'),
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+listen_on_broadcast_address: true
+#- dc1/db2/cassandra.yaml (patch)
+listen_address: 172.16.1.12
+broadcast_address: 10.20.1.12
+listen_on_broadcast_address: true
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+prefer_local=true
+#            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+listen_on_broadcast_address: true
+#- dc1/db2/cassandra.yaml (patch)
+listen_address: 172.16.1.12
+broadcast_address: 10.20.1.12
+listen_on_broadcast_address: true
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+prefer_local=false
+`,
   *check(datacenter) {
-    const besides = datacenter.nodes.filter(listensBesideTunnel)
-    const places = datacenter.nodes.flatMap(node => {
-      const entry = prefersLocal(node)
-      return entry && besides.some(other => other !== node) ? [{ node, at: entry.valueSpan }] : []
+    const nodesOutsideTunnel = datacenter.nodes.filter(listensOutsideTunnel)
+    const locations = datacenter.nodes.flatMap(node => {
+      const entry = findPreferLocalEntry(node)
+      return entry && nodesOutsideTunnel.some(other => other !== node) ? [{ node, span: entry.valueSpan }] : []
     })
-    const [first, ...rest] = places
+    const [first, ...rest] = locations
     if (!first) return
     yield {
-      at: first.at,
-      message: sentences(
-        say`With prefer_local=true ${places.map(({ node }) => node)} [dials|dial] the nodes of ${datacenter}`,
-        'at their listen_address, which is outside of the WireGuard tunnel. Write prefer_local=false.',
+      span: first.span,
+      message: joinSentences(
+        msg`With prefer_local enabled, [node|nodes] ${locations.map(({ node }) => node)}`,
+        'will bypass the WireGuard tunnel',
+        msg`and connect to the other nodes of datacenter ${datacenter} at their listen_address.`,
+        'Set `prefer_local=false`.',
       ),
-      see: rest.slice(0, 20).map(({ node, at }) => ({ at, message: say`${node} too` })),
-      about: [datacenter],
-      concerns: places.map(({ node }) => node),
-      fixes: () => [{ title: 'Write false', safe: false, edits: places.map(({ at }) => replace(at, 'false')) }],
+      related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),
+      entities: [datacenter],
+      relatedEntities: locations.map(({ node }) => node),
+      fixes: () => [
+        {
+          title: 'Set prefer_local to false',
+          safe: false,
+          edits: locations.map(({ span }) => replaceSpan(span, 'false')),
+        },
+      ],
     }
   },
 })
 
-function prefersLocal(node: Node) {
+function findPreferLocalEntry(node: Node) {
   const snitch = knownValue(node.snitch)
-  if (snitch === undefined || locationSources[snitch] !== 'rackdc') return undefined
-  const entry = entryFor(node.rackdc, 'prefer_local')
+  if (snitch === undefined || locationSourceBySnitch[snitch] !== 'rackdc') return undefined
+  const entry = findPropertyEntry(node.rackdc, 'prefer_local')
   return entry && !entry.placeholder && /^true$/i.test(entry.value) ? entry : undefined
 }
 
-function listensBesideTunnel(node: Node): boolean {
-  const [listen, announced] = [knownValue(node.addresses.listen), knownValue(node.addresses.effectiveBroadcast)]
-  if (listen === undefined || announced === undefined || listen === announced) return false
-  return isTunnelAddress(node, announced) && !isTunnelAddress(node, listen)
+function listensOutsideTunnel(node: Node): boolean {
+  const [listen, broadcast] = [knownValue(node.addresses.listen), knownValue(node.addresses.effectiveBroadcast)]
+  if (listen === undefined || broadcast === undefined || listen === broadcast) return false
+  return isTunnelAddress(node, broadcast) && !isTunnelAddress(node, listen)
 }

@@ -1,67 +1,91 @@
-/** Lines of cassandra-rackdc.properties that count for nothing. */
+/** Reports lines of cassandra-rackdc.properties that have no effect. */
 
-import { locationSources } from '../../model/node/location.ts'
-import { fileThing, settingIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
+import { locationSourceBySnitch } from '../../model/node/location.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/rackdc-value-ignored',
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'line of the rackdc file that has no effect',
-  why: sentences(
-    'prefer_local counts as true only when it is exactly the word true: yes, 1 or a trailing blank mean false.',
-    'Keys that the snitch does not know are skipped without a word.',
+  versions: 'all',
+  title: 'line in cassandra-rackdc.properties that has no effect',
+  description: joinSentences(
+    'Reports a key in cassandra-rackdc.properties that the snitch does not read.',
+    'Also reports a prefer_local value that is neither `true` nor `false`.',
   ),
-  remedy: 'Write prefer_local=true or prefer_local=false without blanks, and remove keys of other snitches.',
+  rationale: joinSentences(
+    'Only the value `true` enables prefer_local. Values such as `yes`, `1`, or `true` with a trailing space mean',
+    'false. The snitch silently ignores keys that it does not know.',
+  ),
+  remedy: joinSentences(
+    'Set `prefer_local=true` or `prefer_local=false`, without trailing spaces. Remove keys that belong to other',
+    'snitches.',
+  ),
   sources: ['Cassandra: SnitchProperties', 'Java: Boolean.parseBoolean'],
-  yieldsTo: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=yes\n#            ^^^ 💡 warning[snitch/rackdc-value-ignored]: false\n',
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nzone=a\n#^^^ hint[snitch/rackdc-value-ignored]: does not read\n',
-    ),
+  supersededBy: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+prefer_local=yes
+#            ^^^ 💡 warning[snitch/rackdc-value-ignored]: false
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+zone=a
+#^^^ hint[snitch/rackdc-value-ignored]: does not read
+`,
   ],
-  good: () => exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=true\n'),
+  valid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+prefer_local=true
+`,
   *check(node) {
     const { rackdc } = node
     const snitch = knownValue(node.snitch)
-    if (!rackdc || snitch === undefined || locationSources[snitch] !== 'rackdc') return
+    if (!rackdc || snitch === undefined || locationSourceBySnitch[snitch] !== 'rackdc') return
     for (const entry of rackdc.entries) {
       if (entry.placeholder || entry.key === 'dc' || entry.key === 'rack') continue
       if (entry.key !== 'prefer_local') {
         if (/^(?:dc|rack)$/i.test(entry.key.replace(/^ï»¿/, '').trim())) continue
         yield {
-          at: entry.keySpan,
+          span: entry.keySpan,
           effect: 'tidies',
-          message: say`${snitch} does not read \`${entry.key}\`. Delete the line.`,
-          about: [settingIn(rackdc, entry.key)],
-          concerns: [node, fileThing(rackdc.file)],
+          message: msg`${snitch} does not read the key ${code(entry.key)}. Remove the line.`,
+          entities: [settingEntity(rackdc, entry.key)],
+          relatedEntities: [node, fileEntity(rackdc.file)],
         }
       } else if (!/^(?:true|false)$/i.test(entry.value)) {
-        const meant = /^(?:true|yes|on|1)$/i.test(entry.value.trim()) ? 'true' : 'false'
+        const intended = /^(?:true|yes|on|1)$/i.test(entry.value.trim()) ? 'true' : 'false'
         yield {
-          at: entry.valueSpan,
+          span: entry.valueSpan,
           effect: 'breaks-later',
-          message: sentences(
-            say`\`prefer_local=${entry.value}\` counts as false: only the word true means true.`,
-            /\s$/.test(entry.value) && 'There is a blank behind it.',
+          message: joinSentences(
+            msg`Cassandra reads ${code(`prefer_local=${entry.value}`)} as false,`,
+            'because only `true` enables the setting.',
+            /\s$/.test(entry.value) && 'The value has trailing whitespace.',
           ),
-          about: [settingIn(rackdc, entry.key)],
-          concerns: [node, fileThing(rackdc.file)],
-          fixes: () => [{ title: `Write ${meant}`, safe: false, edits: [{ at: entry.valueSpan, newText: meant }] }],
+          entities: [settingEntity(rackdc, entry.key)],
+          relatedEntities: [node, fileEntity(rackdc.file)],
+          fixes: () => [
+            {
+              title: `Set prefer_local to ${intended}`,
+              safe: false,
+              edits: [{ span: entry.valueSpan, newText: intended }],
+            },
+          ],
         }
       }
     }

@@ -1,125 +1,158 @@
-/** PropertyFileSnitch finds every node, itself first, in cassandra-topology.properties. */
+/**
+ * Reports a cassandra-topology.properties that lacks an entry for the node itself or has invalid entries.
+ *
+ * PropertyFileSnitch looks up every node in this file, starting with its own.
+ */
 
-import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { locationSources, topologyEntry, topologyPlace } from '../../model/node/location.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
+import { findTopologyEntry, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
-import { hostOfKey } from '../../model/node/topology-hosts.ts'
-import { fileThing, settingIn } from '../../model/thing.ts'
-import type { ParsedProperties, PropertyEntry } from '../../syntax/properties/properties.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
+import { parseTopologyKey } from '../../model/node/topology-hosts.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { ParsedSnitchProperties, PropertiesFileEntry } from '../../syntax/properties/properties.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/topology-entry',
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'topology file without a usable entry',
-  why: sentences(
-    'PropertyFileSnitch (6.0:',
-    'TopologyFileLocationProvider) does not start when the file has neither an entry for this node’s broadcast address nor a default.',
-    'A value that is not DC:RACK silently becomes default:default.',
+  versions: 'all',
+  title: 'missing or invalid entry in cassandra-topology.properties',
+  description: joinSentences(
+    'Reports a cassandra-topology.properties that has no entry for the node and no `default` entry.',
+    'Also reports an invalid host, location or escape sequence in the file.',
+    'Applies only when the snitch reads that file.',
   ),
-  remedy: 'Write one line per node, address=DC:RACK, the same file on all nodes.',
-  sources: ['Cassandra: PropertyFileSnitch'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-      '#- dc1/db1/cassandra-topology.properties\n10.20.1.99=dc1:r1\n#^^^^^^^^^^^^^^^^ error[snitch/topology-entry]: 10.20.1.11\n10.20.1.98=dc1\n#          ^^^ warning[snitch/topology-entry]: default:default\n',
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-      '#- dc1/db1/cassandra-topology.properties\n10.20.1.12=dc1:r1\nDefault=dc1:r1\n#^^^^^^ 💡 error[snitch/topology-entry]: no host is called\n',
-    ),
+  rationale: joinSentences(
+    'PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0) reads cassandra-topology.properties.',
+    'A node will not start if that file has no entry for its broadcast address and no `default` entry.',
+    'If a value is not in the form `DC:RACK`, Cassandra silently uses `default` as the datacenter and rack name.',
+  ),
+  remedy: 'Add one line per node in the form `ADDRESS=DC:RACK`, and use the same file on all nodes.',
+  errorMessages: [
+    "Snitch definitions at … do not define a location for this node's broadcast address …",
+    'Unknown host …',
   ],
-  good: () =>
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-      '#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc1:r1\n',
-    ),
+  sources: ['Cassandra: PropertyFileSnitch'],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#- dc1/db1/cassandra-topology.properties
+10.20.1.99=dc1:r1
+#^^^^^^^^^^^^^^^^ error[snitch/topology-entry]: 10.20.1.11
+10.20.1.98=dc1
+#          ^^^ warning[snitch/topology-entry]: default:default
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#- dc1/db1/cassandra-topology.properties
+10.20.1.12=dc1:r1
+Default=dc1:r1
+#^^^^^^ 💡 error[snitch/topology-entry]: cannot resolve
+`,
+  ],
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#- dc1/db1/cassandra-topology.properties
+10.20.1.11=dc1:r1
+`,
   *check(node) {
     const { topology } = node
     const snitch = knownValue(node.snitch)
-    if (!topology || snitch === undefined || locationSources[snitch] !== 'topology') return
-    const own = knownValue(node.addresses.effectiveBroadcast)
+    if (!topology || snitch === undefined || locationSourceBySnitch[snitch] !== 'topology') return
+    const ownAddress = knownValue(node.addresses.effectiveBroadcast)
     const { file } = topology
-    const unreadable = [...unreadableLines(node, topology)]
-    yield* unreadable
+    const invalidLines = [...checkInvalidLines(node, topology)]
+    yield* invalidLines
     if (
-      unreadable.length === 0 &&
-      own !== undefined &&
+      invalidLines.length === 0 &&
+      ownAddress !== undefined &&
       topology.problems.length === 0 &&
-      isMissing(node, topologyEntry(topology, own))
+      isMissing(node, findTopologyEntry(topology, ownAddress))
     )
       yield {
-        at: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
+        span: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
         effect: 'refuses',
-        message: say`${node} refuses to start: the file has no line for ${own} and no default. Write ${own}=DC:RACK.`,
-        about: [fileThing(file)],
-        concerns: [node],
+        message: joinSentences(
+          msg`Node ${node} will not start because this file has no entry for its address ${ownAddress}`,
+          'and no `default` entry.',
+          msg`Add ${code(`${ownAddress}=DC:RACK`)}, where DC and RACK are the datacenter and rack of the node.`,
+        ),
+        entities: [fileEntity(file)],
+        relatedEntities: [node],
       }
     for (const entry of topology.entries) {
-      if (entry.placeholder || topologyPlace(entry).wholeParts) continue
+      if (entry.placeholder || parseTopologyLocation(entry).isWellFormed) continue
       yield {
-        at: entry.valueSpan,
+        span: entry.valueSpan,
         effect: 'breaks-later',
-        message: sentences(
-          say`\`${entry.value.trim()}\` is not DC:RACK: Cassandra puts ${entry.key} in default:default.`,
-          'Write both parts.',
+        message: joinSentences(
+          msg`The value ${code(entry.value.trim())} is not in the form \`DC:RACK\`,`,
+          msg`so Cassandra will use \`default:default\` as the datacenter and rack of ${entry.key}.`,
+          'Set both the datacenter and the rack.',
         ),
-        about: [settingIn(topology, entry.key)],
+        entities: [settingEntity(topology, entry.key)],
       }
     }
   },
 })
 
-/** From 6.0 on an empty default is none. */
-function isMissing({ release }: Node, entry: PropertyEntry | 'unknown' | undefined): boolean {
+/** Checks whether the node has no usable entry. Since 6.0, an empty default counts as missing. */
+function isMissing({ version }: Node, entry: PropertiesFileEntry | 'unknown' | undefined): boolean {
   if (entry === undefined) return true
-  return entry !== 'unknown' && entry.key === 'default' && entry.value === '' && isCertainlySince(release, '6.0')
+  return entry !== 'unknown' && entry.key === 'default' && entry.value === '' && isVersionCertainlySince(version, '6.0')
 }
 
-/** Lines for which the whole file is refused. */
-function* unreadableLines(node: Node, topology: ParsedProperties): Generator<Report> {
-  const shared = { effect: 'refuses', about: [fileThing(topology.file)], concerns: [node] } as const
+/** Reports the lines that make Cassandra reject the whole file. */
+function* checkInvalidLines(node: Node, topology: ParsedSnitchProperties): Generator<Violation> {
+  const common = { effect: 'refuses', entities: [fileEntity(topology.file)], relatedEntities: [node] } as const
   for (const problem of topology.problems)
     if (problem.kind === 'properties-escape')
       yield {
-        ...shared,
-        at: problem.span,
-        message: say`${node} refuses to start: Java reads no file with \`\\u\` but four hexadecimal digits behind it. Write \`\\\\u\`.`,
+        ...common,
+        span: problem.span,
+        message: joinSentences(
+          msg`Node ${node} will not start because Java cannot read this file.`,
+          'The escape `\\u` must be followed by four hexadecimal digits. For a literal backslash, use `\\\\u`.',
+        ),
       }
-  // A later release stops reading at the node's own line, wherever that comes.
-  if (!isCertainlyBefore(node.release, '6.0') && isFound(node, topology)) return
+  // Since 6.0, Cassandra stops reading at the node's own entry, wherever that comes in the iteration.
+  if (!isCertainlyBefore(node.version, '6.0') && mayHaveOwnEntry(node, topology)) return
   for (const entry of topology.entries) {
-    const host = hostOfKey(entry.key)
-    const isRefused =
-      host.kind === 'address' ? host.hasPort && isCertainlyBefore(node.release, '4.0') : host.kind === 'nobody'
-    if (entry.key === 'default' || entry.placeholder || !isRefused) continue
+    const host = parseTopologyKey(entry.key)
+    const isRejected =
+      host.kind === 'address' ? host.hasPort && isCertainlyBefore(node.version, '4.0') : host.kind === 'nobody'
+    if (entry.key === 'default' || entry.placeholder || !isRejected) continue
     const isDefault = entry.key.toLowerCase() === 'default'
     yield {
-      ...shared,
-      at: entry.keySpan,
-      message: sentences(
-        say`${node} refuses to start: no host is called \`${entry.key}\`.`,
-        isDefault ? 'Write `default` in small letters.' : 'Write the address alone, or delete the line.',
+      ...common,
+      span: entry.keySpan,
+      message: joinSentences(
+        msg`Node ${node} will not start because Cassandra cannot resolve ${code(entry.key)} as a host.`,
+        isDefault ? 'Change the key to lowercase `default`.' : 'Use only the address as the key, or remove the line.',
       ),
       ...(isDefault
-        ? { fixes: () => [{ title: 'Write default', safe: true, edits: [{ at: entry.keySpan, newText: 'default' }] }] }
+        ? {
+            fixes: () => [
+              { title: 'Rename the key to default', safe: true, edits: [{ span: entry.keySpan, newText: 'default' }] },
+            ],
+          }
         : {}),
     }
   }
 }
 
-function isFound({ addresses }: Node, topology: ParsedProperties): boolean {
-  const own = knownValue(addresses.effectiveBroadcast)
-  const entry = own === undefined ? 'unknown' : topologyEntry(topology, own)
+function mayHaveOwnEntry({ addresses }: Node, topology: ParsedSnitchProperties): boolean {
+  const ownAddress = knownValue(addresses.effectiveBroadcast)
+  const entry = ownAddress === undefined ? 'unknown' : findTopologyEntry(topology, ownAddress)
   return entry === 'unknown' || (entry !== undefined && entry.key !== 'default')
 }

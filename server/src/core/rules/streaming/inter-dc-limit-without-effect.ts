@@ -1,45 +1,66 @@
-/** The overall limit comes first. */
+/**
+ * Reports a cross-datacenter streaming limit that has no effect because it is not below the overall limit, which
+ * applies first.
+ */
 
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { sayBytes } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'streaming/inter-dc-limit-without-effect',
   scope: 'node',
   effects: ['tidies'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
-  title: 'limit for streams between datacenters above the overall limit',
-  why: 'Streams to another datacenter pass both limits, the overall one first. A larger limit between datacenters never acts.',
-  remedy: 'Set the limit between datacenters below the overall one, or leave it out.',
+  title: 'cross-datacenter streaming limit that has no effect',
+  description: joinSentences(
+    'Reports that inter_dc_stream_throughput_outbound has no effect because it is at least as high as',
+    'stream_throughput_outbound.',
+    'The rule applies only when both are set.',
+  ),
+  rationale: joinSentences(
+    'Streams to another datacenter are throttled by both limits, and the overall limit applies first.',
+    'A cross-datacenter limit that is not lower than the overall limit has no effect.',
+  ),
+  remedy: joinSentences(
+    'To throttle cross-datacenter streams further, set inter_dc_stream_throughput_outbound below',
+    'stream_throughput_outbound.',
+    'If you remove inter_dc_stream_throughput_outbound, its default of about 24 MiB/s applies.',
+    'That default can slow down rebuilds and repairs.',
+  ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        stream_throughput_outbound: '24MiB/s',
-        inter_dc_stream_throughput_outbound:
-          '48MiB/s\n#                                    ^^^^^^^ hint[streaming/inter-dc-limit-without-effect]',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': { stream_throughput_outbound: '48MiB/s', inter_dc_stream_throughput_outbound: '24MiB/s' },
-    }),
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+stream_throughput_outbound: 24MiB/s
+inter_dc_stream_throughput_outbound: 48MiB/s
+#                                    ^^^^^^^ hint[streaming/inter-dc-limit-without-effect]
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+stream_throughput_outbound: 48MiB/s
+inter_dc_stream_throughput_outbound: 24MiB/s
+`,
   *check(node) {
-    const overall = numberSetting(node, 'stream_throughput_outbound')
-    const between = numberSetting(node, 'inter_dc_stream_throughput_outbound')
-    if (overall.kind !== 'known' || between.kind !== 'known' || !overall.span || !between.span) return
-    if (overall.value <= 0 || between.value < overall.value) return
+    const overall = getNumberSetting(node, 'stream_throughput_outbound')
+    const interDc = getNumberSetting(node, 'inter_dc_stream_throughput_outbound')
+    if (overall.kind !== 'known' || interDc.kind !== 'known' || !overall.span || !interDc.span) return
+    if (overall.value <= 0 || interDc.value < overall.value) return
     yield {
-      at: between.span,
-      message: `The overall limit of ${sayBytes(overall.value)}/s applies first: this one never acts.`,
-      see: [{ at: overall.span, message: 'the overall limit' }],
-      about: [settingOf(node, 'inter_dc_stream_throughput_outbound')],
-      concerns: [node],
+      span: interDc.span,
+      message: joinSentences(
+        'This cross-datacenter streaming limit has no effect.',
+        `The overall limit, stream_throughput_outbound, already holds streaming to ${formatBytes(overall.value)}/s,`,
+        'and this limit is not lower.',
+      ),
+      related: [{ span: overall.span, message: 'the overall streaming limit' }],
+      entities: [nodeSettingEntity(node, 'inter_dc_stream_throughput_outbound')],
+      relatedEntities: [node],
     }
   },
 })

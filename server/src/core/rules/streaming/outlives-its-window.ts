@@ -1,89 +1,107 @@
-/** A rebuild or a replacement that cannot be through in the time that is given to it. */
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import { rebuildTime, replacementTime, type StreamingForecast } from '../../survival/time/streaming-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import type { Located } from '../../text/span.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { count, sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
+/** Reports a rebuild or node replacement that cannot finish within its planned time window. */
 
-export default rule({
+import { formatDuration } from '../../format/duration.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
+import {
+  forecastRebuild,
+  forecastReplacement,
+  type StreamingForecast,
+} from '../../simulation/estimates/streaming-forecast.ts'
+import type { Located } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
+
+export default defineRule({
   id: 'streaming/outlives-its-window',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'rebuild or replacement that does not fit into its window',
-  why: 'Each node sends streams with stream_throughput_outbound at the most, whatever the network carries, and only nodes that share data with the new one send. A replacement that lasts longer than hints are kept needs a repair, and a datacenter must not serve clients before its rebuild is over.',
-  remedy:
-    'Raise the limits of streams while the work lasts (nodetool setstreamthroughput, setinterdcstreamthroughput), or plan a longer window.',
+  versions: 'all',
+  title: 'rebuild or node replacement that takes longer than planned',
+  description: joinSentences(
+    'Reports a datacenter rebuild or a node replacement that cannot stream its data in the planned time.',
+    'The planned time is `windows.rebuild` or `windows.replace` of the datacenter in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'Streaming can take longer than planned, because only nodes that share data with the new node send data to it.',
+    'Each of them streams at no more than stream_throughput_outbound, however fast the network is.',
+    'If a node replacement takes longer than the hint window, the new node needs a repair afterward.',
+    'If a rebuild is late, the datacenter must not serve clients until the rebuild has finished.',
+  ),
+  remedy: joinSentences(
+    'Raise the streaming limits during the operation with `nodetool setstreamthroughput` and',
+    '`nodetool setinterdcstreamthroughput`, or plan a longer window.',
+  ),
   sources: [
     'Cassandra: StreamManager.StreamRateLimiter',
     'cassandra.yaml: stream_throughput_outbound, inter_dc_stream_throughput_outbound',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `#- foretell.yaml
+  invalid: `
+#- cluster: 2x3
+#- foretell.yaml
 cassandra: "5.0"
 datacenters:
   dc2: { load: 2TB, windows: { rebuild: 6h } }
 #                                       ^^ warning[streaming/outlives-its-window]: at least 11 h
 `,
-    ),
-  good: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `#- foretell.yaml
+  valid: `
+#- cluster: 2x3
+#- foretell.yaml
 cassandra: "5.0"
 datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }
 `,
-    ),
   *check(cluster) {
     for (const datacenter of cluster.datacenters) {
-      const { rebuildMillis, replaceMillis } = datacenter.declared ?? {}
-      const rebuild = rebuildMillis && rebuildTime(cluster, datacenter)
-      const replacement = replaceMillis && replacementTime(cluster, datacenter)
+      const { rebuildMillis, replaceMillis } = datacenter.config ?? {}
+      const rebuild = rebuildMillis && forecastRebuild(cluster, datacenter)
+      const replacement = replaceMillis && forecastReplacement(cluster, datacenter)
       if (rebuild)
-        yield* tooLong(datacenter, { what: `Rebuilding ${datacenter.name}`, window: rebuildMillis, time: rebuild })
+        yield* checkWindow(datacenter, {
+          description: `Rebuilding datacenter ${datacenter.name}`,
+          window: rebuildMillis,
+          forecast: rebuild,
+        })
       if (replacement)
-        yield* tooLong(datacenter, {
-          what: `Replacing a node of ${datacenter.name}`,
+        yield* checkWindow(datacenter, {
+          description: `Replacing a node in datacenter ${datacenter.name}`,
           window: replaceMillis,
-          time: replacement,
+          forecast: replacement,
         })
     }
   },
 })
 
 interface PlannedStreaming {
-  readonly what: string
+  readonly description: string
   readonly window: Located<number>
-  readonly time: StreamingForecast
+  readonly forecast: StreamingForecast
 }
 
-const limits = {
-  throttle: 'the limits of streams allow no more',
-  link: 'the link carries no more',
-  interface: 'its network carries no more',
+const bottleneckMessages = {
+  throttle:
+    'The streaming throughput limits are the bottleneck. Raise them during the operation, or plan a longer window.',
+  link: 'The link between the datacenters is the bottleneck. Plan a longer window.',
+  interface: 'The network interface of the receiving node is the bottleneck. Plan a longer window.',
   'nothing known': '',
 }
 
-function* tooLong(datacenter: Datacenter, { what, window, time }: PlannedStreaming): Generator<Report> {
-  if (time.atLeastSeconds * 1000 <= window.value) return
-  const told = sayTold({ value: time.atLeastSeconds, unit: 's', relation: 'atLeast' })
-  const data = sayTold({ value: time.bytes, unit: 'B', relation: 'about' })
+function* checkWindow(
+  datacenter: Datacenter,
+  { description, window, forecast }: PlannedStreaming,
+): Generator<Violation> {
+  if (forecast.minSeconds * 1000 <= window.value) return
+  const duration = formatEstimate({ value: forecast.minSeconds, unit: 's', relation: 'atLeast' })
+  const size = formatEstimate({ value: forecast.bytes, unit: 'B', relation: 'about' })
   yield {
-    at: window.span,
-    message: sentences(
-      `${what} takes ${told}, longer than the ${sayMillis(window.value)} that are planned:`,
-      `${data} come from ${count(time.senders, 'node')} of ${time.from} at the most,`,
-      `and ${limits[time.limitedBy]}.`,
-      'Raise the limits while it lasts, or plan for longer.',
+    span: window.span,
+    message: joinSentences(
+      `${description} will take ${duration}, but the planned window is ${formatDuration(window.value)}.`,
+      `The operation streams ${size}`,
+      `from at most ${pluralize(forecast.senders, 'node')} in datacenter ${forecast.from}.`,
+      bottleneckMessages[forecast.limitedBy],
     ),
-    about: [datacenter],
+    entities: [datacenter],
   }
 }

@@ -1,29 +1,38 @@
 /**
- * A suppression whose date is past. Judged where findings are hidden (workspace/suppressions.ts), with the date that
- * the host gives.
+ * Reports a suppression whose expiration date has passed.
+ *
+ * The check runs where suppressions are applied (findings/suppressions.ts), with the date that the host provides.
  */
-import type { Span } from '../../text/span.ts'
-import { type Report, rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'suppressions/expired',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'suppression whose date is past',
-  why: 'Somebody promised that the reason would be gone by then. What it hid shows again.',
-  remedy: 'Mend what it hid and delete the suppression, or agree on a new date.',
+  versions: 'all',
+  title: 'expired suppression',
+  description: joinSentences(
+    'Reports a suppression whose `until` date has passed.',
+    'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'The problem was expected to be resolved by the `until` date of the suppression.',
+    'The suppression no longer applies, so the findings that it hid are reported again.',
+  ),
+  remedy: 'Fix the findings and delete the suppression, or set a new date.',
   sources: ['Foretell: suppressions'],
-  bad: () => `
+  invalid: `
 #- today: 2027-02-01
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
-#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[suppressions/expired]: Expired on 2027-01-31
+#^^^^^^^^^^^^^^^^^... warning[suppressions/expired]: expired on 2027-01-31
 dc=dc1 # the first
 rack=r1
 `,
-  good: () => `
+  valid: `
 #- today: 2027-01-31
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
@@ -33,13 +42,10 @@ rack=r1
   check: () => [],
 })
 
-/** `shown`: how many findings show again. */
-export function expiredReport(at: Span, until: string, shown: number): Report {
-  const again =
-    shown === 0
-      ? 'and nothing is left to suppress: delete it'
-      : shown === 1
-        ? '1 finding shows again'
-        : `${shown} findings show again`
-  return { at, message: `Expired on ${until}; ${again}.` }
+/** Reports an expired suppression. `findingCount` is the number of findings that are no longer hidden. */
+export function reportExpiredSuppression(span: Span, until: string, findingCount: number): Violation {
+  if (findingCount === 0)
+    return { span, message: `This suppression expired on ${until} and matches no findings. Delete it.` }
+  const consequence = findingCount === 1 ? '1 finding is reported again' : `${findingCount} findings are reported again`
+  return { span, message: `This suppression expired on ${until}, so ${consequence}.` }
 }

@@ -1,29 +1,44 @@
 /**
- * A suppression that hides nothing: its finding is gone, or was never there. Judged where findings are hidden
- * (workspace/suppressions.ts).
+ * Reports a suppression that hides nothing, because its finding is gone or never existed.
+ *
+ * The check runs where suppressions are applied (findings/suppressions.ts).
  */
-import type { Span } from '../../text/span.ts'
-import { list } from '../../text/words.ts'
-import { type Report, rule } from '../rule.ts'
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
+
+export default defineRule({
   id: 'suppressions/needless',
   scope: 'file',
   effects: ['tidies'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'suppression that hides nothing',
-  why: 'What it hid is gone. Left behind, it will hide the next finding of the same rule here, which nobody has judged.',
-  remedy: 'Delete the suppression.',
+  versions: 'all',
+  title: 'unused suppression',
+  description: joinSentences(
+    'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
+    'Also reports an entry whose `entity` matches several objects.',
+    'The `entity` names the one node, keyspace or other object that the entry applies to.',
+  ),
+  rationale: joinSentences(
+    'The finding that the suppression was written for is gone.',
+    'If the suppression stays, it will hide the next finding of the same rule here before anyone has reviewed it.',
+  ),
+  remedy: joinSentences(
+    'Delete the suppression.',
+    'If the finding says that `entity` is ambiguous, keep the suppression and set `entity` to one of the names that',
+    'the finding lists.',
+  ),
   sources: ['Foretell: suppressions'],
-  bad: () => `
+  invalid: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[suppressions/needless]
 dc=dc1
 rack=r1
 `,
-  good: () => `
+  valid: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
 dc=dc1 # the first
@@ -32,18 +47,24 @@ rack=r1
   check: () => [],
 })
 
-/** The entity of a suppression is a name that several things have. */
-export function ambiguousReport(at: Span, names: readonly string[]): Report {
-  return { at, message: `Nothing is suppressed: the entity may be ${list(names, 4)}. Write one of them.` }
+/** Reports a suppression whose entity name matches several entities. */
+export function reportAmbiguousSuppression(span: Span, names: readonly string[]): Violation {
+  return {
+    span,
+    message: joinSentences(
+      'This suppression has no effect because the name in its `entity` key is ambiguous.',
+      `It matches ${formatList(names, 4)}. Use one of these names.`,
+    ),
+  }
 }
 
-/** `removal` is what must be deleted to be rid of it, where that is known. */
-export function needlessReport(at: Span, ruleId: string, removal: Span | undefined): Report {
+/** Reports an unused suppression. `removal` is the span to delete to remove it, if known. */
+export function reportUnusedSuppression(span: Span, ruleId: string, removal: Span | undefined): Violation {
   return {
-    at,
-    message: `Nothing to suppress: there is no finding of ${ruleId} here.`,
+    span,
+    message: `This suppression is unused because rule ${ruleId} reports nothing here. Delete the suppression.`,
     ...(removal
-      ? { fixes: () => [{ title: 'Delete the suppression', safe: true, edits: [{ at: removal, newText: '' }] }] }
+      ? { fixes: () => [{ title: 'Delete the suppression', safe: true, edits: [{ span: removal, newText: '' }] }] }
       : {}),
   }
 }

@@ -1,28 +1,39 @@
 /**
- * A suppression or a severity for a rule that does not exist. Judged where findings are hidden
- * (workspace/suppressions.ts).
+ * Reports a suppression or severity override for a rule that does not exist.
+ *
+ * The check runs where suppressions are applied (findings/suppressions.ts).
  */
-import type { Span } from '../../text/span.ts'
-import { type Report, rule } from '../rule.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Span } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'suppressions/unknown-rule',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'suppression of a rule that does not exist',
-  why: 'It hides nothing, so what was to be hidden shows. A pattern that hides errors of rules nobody named is not accepted either.',
-  remedy: 'Write the id of the rule as the finding shows it.',
+  versions: 'all',
+  title: 'suppression of an unknown rule',
+  description: joinSentences(
+    'Reports a rule id that does not exist, in a suppression or a severity override.',
+    'Also reports a pattern, such as `seeds/*`, that is used to hide an error.',
+    'Only the exact rule id can hide an error.',
+  ),
+  rationale: joinSentences(
+    'A suppression with an unknown rule id hides nothing, so the finding is still reported.',
+    'A pattern such as `seeds/*` is not allowed to hide errors, because it would hide the errors of every',
+    'matching rule.',
+  ),
+  remedy: 'Use the exact rule id that the finding shows.',
   sources: ['Foretell: suppressions'],
-  bad: () => `
+  invalid: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-coment the node is rebuilt in January
 #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[suppressions/unknown-rule]: properties-trailing-comment
 dc=dc1
 rack=r1
 `,
-  good: () => `
+  valid: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment the node is rebuilt in January
 dc=dc1 # the first
@@ -31,25 +42,36 @@ rack=r1
   check: () => [],
 })
 
-/** `idSpan` is where the id itself stands, if it may be replaced. */
-export function unknownRuleReport(
-  at: Span,
+/** Reports an unknown rule id. `idSpan` is the span of the id itself, if a fix may replace it. */
+export function reportUnknownRule(
+  span: Span,
   id: string,
   suggestion: string | undefined,
   idSpan: Span | undefined,
-): Report {
+): Violation {
   return {
-    at,
-    message: `${id} is no rule, so nothing is suppressed.${suggestion ? ` ${suggestion} is meant?` : ''}`,
+    span,
+    message: joinSentences(
+      `Unknown rule ${code(id)}, so this entry has no effect.`,
+      suggestion && `Did you mean ${code(suggestion)}?`,
+    ),
     ...(suggestion && idSpan
-      ? { fixes: () => [{ title: `Write ${suggestion}`, safe: false, edits: [{ at: idSpan, newText: suggestion }] }] }
+      ? {
+          fixes: () => [
+            { title: `Replace with ${suggestion}`, safe: false, edits: [{ span: idSpan, newText: suggestion }] },
+          ],
+        }
       : {}),
   }
 }
 
-export function patternOverErrorReport(at: Span, pattern: string, ruleId: string): Report {
+/** Reports a rule pattern that would suppress an error. An error can be suppressed only by its exact rule id. */
+export function reportWildcardErrorSuppression(span: Span, pattern: string, ruleId: string): Violation {
   return {
-    at,
-    message: `${pattern} does not hide errors: name the rule, ${ruleId}, so that no other error vanishes with it.`,
+    span,
+    message: joinSentences(
+      `The pattern ${code(pattern)} cannot suppress errors, because it could hide other errors too.`,
+      `Use the exact rule id ${code(ruleId)}.`,
+    ),
   }
 }

@@ -1,28 +1,36 @@
-/** A suppression without a reason is a question for whoever comes next. */
-import { declarationsOf } from '../../model/declared/foretell-yaml.ts'
-import { suppressionComments } from '../../model/declared/suppression-comment.ts'
-import { fileThing } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+/** Reports a suppression without a reason, which later readers need to decide whether it still applies. */
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
+import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'suppressions/without-reason',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'suppression without a reason',
-  why: 'A finding that is switched off without a word cannot be judged again: nobody knows whether the reason still holds.',
-  remedy: 'Write the reason after the rule, or after the date.',
+  description: joinSentences(
+    'Reports a suppression that gives no reason or names no rule.',
+    'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
+  ),
+  rationale: 'Without a reason, nobody can review the suppression later or tell whether it is still needed.',
+  remedy: joinSentences(
+    'In a `foretell: ignore` comment, add the reason after the rule id, or after the `until` date if there is one.',
+    'In a `suppress` entry in foretell.yaml, set `reason`.',
+  ),
   sources: ['Foretell: suppressions'],
-  bad: () =>
-    `
+  invalid: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment
-# ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[suppressions/without-reason]
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[suppressions/without-reason]
 dc=dc1 # the first
 rack=r1
-`.replace('# ^^^', '#^^^^'),
-  good: () => `
+`,
+  valid: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
 dc=dc1 # the first
@@ -30,22 +38,26 @@ rack=r1
 `,
   *check({ parsed }) {
     if (parsed.kind === 'unrecognised') return
-    for (const comment of suppressionComments(parsed.file))
+    for (const comment of getSuppressionComments(parsed.file))
       if (comment.reason === '')
         yield {
-          at: comment.span,
+          span: comment.span,
           message:
             comment.rule === ''
-              ? 'This names no rule: write the rule that is off here, and why.'
-              : `Say why ${comment.rule} is off here: without a reason nobody can tell when it may go.`,
-          about: [fileThing(parsed.file)],
+              ? 'This suppression names no rule. Add the id of the rule to suppress, and a reason.'
+              : describeMissingReason(comment.rule),
+          entities: [fileEntity(parsed.file)],
         }
     if (parsed.kind !== 'foretell-yaml') return
-    for (const declared of declarationsOf(parsed).suppress)
-      if (!declared.reason?.trim())
+    for (const suppression of getProjectConfig(parsed).suppress)
+      if (!suppression.reason?.trim())
         yield {
-          at: declared.span,
-          message: `Say why ${declared.rule} is off here: without a reason nobody can tell when it may go.`,
+          span: suppression.span,
+          message: describeMissingReason(suppression.rule),
         }
   },
 })
+
+function describeMissingReason(ruleId: string): string {
+  return `This suppression of rule ${ruleId} has no reason. Add one, so that others can tell when to remove it.`
+}

@@ -1,25 +1,33 @@
-/** A consistency level written into a statement. */
-import { consistencyClauses, mayHoldConsistencyClause } from '../../syntax/cql/consistency.ts'
-import { sentences } from '../../text/say.ts'
-import { spanOf } from '../../text/span.ts'
-import { rule } from '../rule.ts'
+/** Reports a consistency level inside a CQL statement, which CQL 3 does not allow. */
 
-export default rule({
+import { joinSentences } from '../../format/message-template.ts'
+import { createSpan } from '../../source/span.ts'
+import { findConsistencyClauses, mayContainConsistencyClause } from '../../syntax/cql/consistency-clauses.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'syntax/cql-consistency-clause',
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'consistency clause in a CQL statement',
-  why: 'CQL 3 has no consistency clause: USING takes TIMESTAMP and TTL only, and the server refuses the whole statement. The level belongs to the request, not to its text.',
-  remedy: 'Set the level in the driver, or with CONSISTENCY on a line of its own in cqlsh.',
-  sources: ['asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
-  bad: () => `#- schema.cql
+  description: 'Reports a CQL statement that sets a consistency level in a clause such as `USING CONSISTENCY`.',
+  rationale: joinSentences(
+    'CQL 3 has no consistency clause. USING accepts only TIMESTAMP and TTL, so Cassandra rejects the whole statement.',
+    'The consistency level is a property of the request, not part of the statement.',
+  ),
+  remedy: 'Set the consistency level in the driver. In cqlsh, use the `CONSISTENCY` command on its own line.',
+  errorMessages: ["no viable alternative at input 'CONSISTENCY'"],
+  sources: ['Measured with the CQL parsers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
+  invalid: `
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 INSERT INTO shop.carts (id) VALUES (1) USING CONSISTENCY QUORUM;
 --                                     ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[syntax/cql-consistency-clause]: CONSISTENCY
 `,
-  good: () => `#- schema.cql
+  valid: `
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CONSISTENCY QUORUM
 INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
@@ -35,21 +43,25 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
       const end = dataExtents[i + 2]!
       if (!endsWithValues(file.text, start, end)) extents.push([start, end])
     }
-    if (extents.length === 0 || !mayHoldClause(file.text, extents)) return
+    if (extents.length === 0 || !needsClauseSearch(file.text, extents)) return
     for (const [start, end] of extents.sort((a, b) => a[0] - b[0])) {
-      for (const clause of consistencyClauses(file.text, start, end)) {
-        const level = clause.level || 'the level'
+      for (const clause of findConsistencyClauses(file.text, start, end)) {
+        const level = clause.level || 'the consistency level'
         yield {
-          at: spanOf(file, clause.start, clause.end),
-          message: sentences(
-            'CQL has no consistency clause, and Cassandra refuses this statement.',
+          span: createSpan(file, clause.start, clause.end),
+          message: joinSentences(
+            'Cassandra will reject this statement because CQL has no consistency clause.',
             `Set ${level} in the driver, or with \`CONSISTENCY ${clause.level || 'LOCAL_QUORUM'}\` in cqlsh.`,
           ),
           fixes: () => {
-            let from = clause.start
-            while (from > start && /\s/.test(file.text[from - 1]!)) from--
+            let deleteStart = clause.start
+            while (deleteStart > start && /\s/.test(file.text[deleteStart - 1]!)) deleteStart--
             return [
-              { title: 'Delete the clause', safe: false, edits: [{ at: spanOf(file, from, clause.end), newText: '' }] },
+              {
+                title: 'Delete the clause',
+                safe: false,
+                edits: [{ span: createSpan(file, deleteStart, clause.end), newText: '' }],
+              },
             ]
           },
         }
@@ -58,7 +70,9 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
   },
 })
 
-/** An INSERT that ends with its values: nothing follows them. A dump is made of such. */
+/**
+ * Checks for an INSERT that ends with its VALUES list, so that no clause can follow. Dumps consist of such statements.
+ */
 function endsWithValues(text: string, start: number, end: number): boolean {
   if ((text.charCodeAt(start) | 32) !== 105) return false
   let last = end - 1
@@ -67,7 +81,7 @@ function endsWithValues(text: string, start: number, end: number): boolean {
   return text.charCodeAt(last) === 41
 }
 
-/** Few statements are searched one by one, many all at once. */
-function mayHoldClause(text: string, extents: readonly (readonly [number, number])[]): boolean {
-  return extents.length < 1000 || mayHoldConsistencyClause(text)
+/** With few statements, each is searched separately. With many, one scan of the whole text first rules out a clause. */
+function needsClauseSearch(text: string, extents: readonly (readonly [number, number])[]): boolean {
+  return extents.length < 1000 || mayContainConsistencyClause(text)
 }

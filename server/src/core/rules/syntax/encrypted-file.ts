@@ -1,55 +1,64 @@
-/** Files that nobody can read as they stand: encrypted, or a pointer to what is kept elsewhere. */
-import { fileThing } from '../../model/thing.ts'
-import type { Encryption } from '../../syntax/encrypted-file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { rule } from '../rule.ts'
+/** Reports a file that cannot be analyzed because it is encrypted or is a pointer to content stored elsewhere. */
 
-/** What keeps a file from being read, and how to read it. */
-const words: Readonly<Record<Encryption, readonly [is: string, toRead: string]>> = {
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import type { FileEncryption } from '../../syntax/encrypted-file.ts'
+import { defineRule } from '../rule.ts'
+
+/** For each format, a description of the file and instructions for making it readable. */
+const encryptionMessages: Readonly<Record<FileEncryption, readonly [description: string, instructions: string]>> = {
   'ansible-vault': ['encrypted with Ansible Vault', 'decrypt it with `ansible-vault decrypt`'],
   'git-crypt': ['encrypted with git-crypt', 'unlock the repository with `git-crypt unlock`'],
-  'git-lfs': ['a pointer of Git LFS', 'fetch its content with `git lfs pull`'],
-  'git-annex': ['a pointer of git-annex', 'fetch its content with `git annex get`'],
+  'git-lfs': ['a Git LFS pointer', 'fetch its content with `git lfs pull`'],
+  'git-annex': ['a git-annex pointer', 'fetch its content with `git annex get`'],
   sops: ['encrypted with SOPS', 'decrypt it with `sops decrypt`'],
   pgp: ['encrypted with PGP', 'decrypt it with `gpg --decrypt`'],
   age: ['encrypted with age', 'decrypt it with `age --decrypt`'],
   openssl: ['encrypted with OpenSSL', 'decrypt it'],
 }
 
-export default rule({
+export default defineRule({
   id: 'syntax/encrypted-file',
   scope: 'file',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'encrypted file, or a pointer in place of a file',
-  why: 'What the file will hold when it is used cannot be read here. Its node or host counts, and everything that the file may say is unknown.',
-  remedy: 'Nothing. To have the file judged, run Foretell where it is decrypted.',
+  versions: 'all',
+  title: 'encrypted file or pointer file',
+  description: joinSentences(
+    'Reports a configuration file that Foretell cannot check because it is encrypted,',
+    'or is a Git LFS or git-annex pointer.',
+  ),
+  rationale: joinSentences(
+    'The file is encrypted or is a placeholder, such as a Git LFS pointer, so Foretell cannot read its content.',
+    'Foretell still checks the node or host, but treats every setting that the file could contain as unknown.',
+  ),
+  remedy: 'No change is needed. To check the file, run Foretell where the file is decrypted or fetched.',
   sources: [
     'Foretell: encrypted files and pointers of public repositories (test/cases)',
     'Ansible documentation: Format of files encrypted with Ansible Vault',
     'Git LFS specification: The Pointer',
     'git-crypt, SOPS, age: descriptions of their file formats',
   ],
-  bad: () => `#- wg0.conf
+  invalid: `
+#- wg0.conf
 $ANSIBLE_VAULT;1.1;AES256
 #^^^^^^^^^^^^^^^^^^^^^^^^ info[syntax/encrypted-file]: Ansible Vault
 66643463303232643961306635316265663536373035663536356532336137306534613132666538
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check({ parsed }) {
     if (!parsed.encryption) return
     const { file } = parsed
     const start = file.text.search(/[^\s\ufeff]/)
     const end = file.text.indexOf('\n', start)
-    const [is, toRead] = words[parsed.encryption]
+    const [description, instructions] = encryptionMessages[parsed.encryption]
     yield {
-      at: { file, start, end: Math.min(end < 0 ? file.text.length : end, start + 80) },
-      message: sentences(
-        say`This file is ${is}: it is not judged, and what it says counts as unknown.`,
-        say`To have it judged, ${toRead}.`,
+      span: { file, start, end: Math.min(end < 0 ? file.text.length : end, start + 80) },
+      message: joinSentences(
+        msg`This file is ${description}, so Foretell cannot check it and treats its settings as unknown.`,
+        msg`To check the file, ${instructions}.`,
       ),
-      about: [fileThing(file)],
+      entities: [fileEntity(file)],
     }
   },
 })

@@ -1,43 +1,57 @@
-/** foretell.yaml holds what no schema of it accepts: a promise that is not read is not kept. */
+/**
+ * Reports content of foretell.yaml that its schema does not accept.
+ *
+ * An assertion that cannot be read is not checked, so it cannot count as passed.
+ */
 
-import type { DeclaredProblem } from '../../model/declared/declared.ts'
-import { declarationsOf } from '../../model/declared/foretell-yaml.ts'
-import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { whyNotThere } from '../../text/source-file.ts'
-import { textAt } from '../../text/span.ts'
-import { rule } from '../rule.ts'
-import { sayYamlProblem } from './yaml-problem-words.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
+import type { ProjectConfigProblem } from '../../model/project-config/project-config.ts'
+import { fileNotFoundError } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { describeYamlProblem } from './yaml-problem-messages.ts'
 
-/** What is meant instead of the text at the place, it seems. */
-function meantBy(problem: DeclaredProblem): string | undefined {
+/** Finds the likely replacement for the text at the problem's span. */
+function findSuggestion(problem: ProjectConfigProblem): string | undefined {
   if (problem.kind.startsWith('unknown-key:')) return problem.kind.slice('unknown-key:'.length)
-  return 'instead' in problem ? problem.instead : undefined
+  return 'replacement' in problem ? problem.replacement : undefined
 }
 
-export default rule({
+export default defineRule({
   id: 'syntax/foretell-unreadable',
   scope: 'file',
   effects: ['breaks-promise'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'foretell.yaml with something that is not understood',
-  why: 'What is not understood is left out: a promise that stands there is not checked, a suppression does not count.',
-  remedy: 'Write it as the message says; `foretell schema foretell.yaml` prints what is accepted.',
+  versions: 'all',
+  title: 'invalid content in foretell.yaml',
+  description: joinSentences(
+    'Reports invalid YAML, unknown keys and invalid values in foretell.yaml.',
+    'Also reports invalid assertions (statements for Foretell to check, such as `shop survives any 1 datacenter`).',
+    'If foretell.yaml refers to a file that cannot be read, the rule reports that too.',
+  ),
+  rationale: joinSentences(
+    'Foretell ignores the parts of foretell.yaml that it cannot understand.',
+    'If an entry under `assertions` is invalid, Foretell cannot tell whether that assertion passes.',
+    'If an entry that should hide a finding is invalid, Foretell still reports the finding.',
+  ),
+  remedy:
+    'Correct the entry as the finding describes. `foretell schema foretell.yaml` prints the accepted keys and values.',
   sources: ['Foretell: JSON Schema of foretell.yaml'],
-  bad: () => `
+  invalid: `
 #- foretell.yaml
 cassandra: "5.0"
 longestOutage: soon
 #              ^^^^ error[syntax/foretell-unreadable]: a duration such as 80ms, 6h or 7d
 asertions:
-#^^^^^^^^ 💡 error[syntax/foretell-unreadable]: assertions is meant
+#^^^^^^^^ 💡 error[syntax/foretell-unreadable]: assertions
   - shop survives any 1 datacenter
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUMS }
 #                           ^^^^^^^^^^^^^ 💡 error[syntax/foretell-unreadable]: a consistency level
 `,
-  good: () => `
+  valid: `
 #- foretell.yaml
 cassandra: "5.0"
 longestOutage: 6h
@@ -49,33 +63,37 @@ network:
   underlayMtu: 1500
   links: [{ between: [dc1, dc2], roundTrip: 80ms, rate: 1Gbit/s, mtu: 1400 }]
 `,
-  *check({ parsed, unread = [] }) {
+  *check({ parsed, unreadableFiles = [] }) {
     if (parsed.kind !== 'foretell-yaml') return
-    for (const { use, why, span } of unread) {
-      // It is written by the first `--update-baseline`.
-      if (use === 'baseline' && why === whyNotThere) continue
+    for (const { purpose, reason, span } of unreadableFiles) {
+      // The first `--update-baseline` creates the baseline file.
+      if (purpose === 'baseline' && reason === fileNotFoundError) continue
       yield {
-        at: span,
-        message: sentences(
-          say`${textAt(span)} is not read: ${why}.`,
-          'Name a file below the folder of this foretell.yaml.',
+        span,
+        message: joinSentences(
+          msg`Cannot read the file ${getSpanText(span)}: ${reason}.`,
+          'Use the path of a file in the folder of this foretell.yaml, or in a subfolder.',
         ),
-        about: [settingIn(parsed, use === 'tokens' ? 'nodes.tokens' : use)],
+        entities: [settingEntity(parsed, purpose === 'tokens' ? 'nodes.tokens' : purpose)],
       }
     }
-    for (const problem of declarationsOf(parsed).problems) {
+    for (const problem of getProjectConfig(parsed).problems) {
       if (problem.kind === 'merge-conflict') continue
-      const suggestion = meantBy(problem)
+      const suggestion = findSuggestion(problem)
       yield {
-        at: problem.span,
-        message: `${'detail' in problem ? problem.detail : sayYamlProblem(problem)}.`,
+        span: problem.span,
+        message: 'detail' in problem ? `${problem.detail}.` : `Invalid YAML. ${describeYamlProblem(problem)}`,
         ...('setting' in problem && problem.setting !== undefined
-          ? { about: [settingIn(parsed, problem.setting)] }
+          ? { entities: [settingEntity(parsed, problem.setting)] }
           : {}),
         ...(suggestion
           ? {
               fixes: () => [
-                { title: `Write ${suggestion}`, safe: false, edits: [{ at: problem.span, newText: suggestion }] },
+                {
+                  title: `Replace with ${suggestion}`,
+                  safe: false,
+                  edits: [{ span: problem.span, newText: suggestion }],
+                },
               ],
             }
           : {}),

@@ -1,19 +1,27 @@
-/** Conflict marks of a version control system. */
+/** Reports unresolved merge conflict markers. */
 
-import { fileThing } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'syntax/merge-conflict',
   scope: 'file',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'merge conflict that nobody resolved',
-  why: 'The file holds two versions of itself and the marks between them. Cassandra does not start with such a cassandra.yaml, and no program reads the other files as either version.',
-  remedy: 'Keep one side, take the marks out.',
+  versions: 'all',
+  title: 'unresolved merge conflict',
+  description: 'Reports merge conflict markers in a configuration file.',
+  rationale: joinSentences(
+    'The file contains two versions of the same lines, with conflict markers between them.',
+    'Cassandra will not start with such a cassandra.yaml.',
+    'Other kinds of files will not work as either version intended.',
+  ),
+  remedy: 'Resolve the conflict, and remove the conflict markers.',
+  errorMessages: ['Invalid yaml: …'],
   sources: ['SnakeYAML: ScannerImpl (while scanning a simple key)', 'git merge: how conflicts are presented'],
-  bad: () => `#- cassandra.yaml
+  invalid: `
+#- cassandra.yaml
 cluster_name: prod
 <<<<<<< HEAD
 #^^^^^^^^^^^ error[syntax/merge-conflict]: merge conflict
@@ -23,10 +31,11 @@ num_tokens: 256
 >>>>>>> feature
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 `,
-  alsoBad: () => [
-    `#- cassandra-rackdc.properties
+  moreInvalid: [
+    `
+#- cassandra-rackdc.properties
 <<<<<<< HEAD
-#^^^^^^^^^^^ error[syntax/merge-conflict]: Two versions
+#^^^^^^^^^^^ error[syntax/merge-conflict]: merge conflict
 dc=dc1
 =======
 dc=dc2
@@ -34,16 +43,18 @@ dc=dc2
 rack=r1
 `,
   ],
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check({ parsed }) {
     for (const problem of parsed.problems)
       if (problem.kind === 'merge-conflict')
         yield {
-          at: problem.span,
+          span: problem.span,
           effect: parsed.kind === 'cassandra-yaml' ? 'refuses' : 'never-works',
-          message:
-            'Two versions of this file stand here in one, with the marks of a merge conflict between them. Keep one side; nothing else in the file is judged until then.',
-          about: [fileThing(parsed.file)],
+          message: joinSentences(
+            'This file has an unresolved merge conflict. Keep one side and remove the conflict markers.',
+            'Foretell does not check the rest of the file until then.',
+          ),
+          entities: [fileEntity(parsed.file)],
         }
   },
 })

@@ -1,64 +1,84 @@
-/** A comment behind a value of a properties file is part of the value. */
+/** Reports a trailing comment in a properties file, which Java reads as part of the value. */
 
+import { code, joinSentences } from '../../format/message-template.ts'
 import {
-  datacenterOfPlace,
-  type FileThing,
-  fileThing,
-  type Location,
-  rackOfPlace,
-  settingIn,
-} from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+  type ClaimedLocationEntity,
+  claimedDatacenterEntity,
+  claimedRackEntity,
+  type FileEntity,
+  fileEntity,
+  settingEntity,
+} from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'syntax/properties-trailing-comment',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'comment behind a value in a properties file',
-  why: 'In a properties file # and ! begin a comment only at the start of a line. Behind a value they belong to it: the datacenter is then called "dc1 # Berlin", and no keyspace names it so.',
-  remedy:
-    'Put the comment on a line of its own. On a node that holds data this changes the name of its datacenter or rack, which it refuses.',
+  versions: 'all',
+  title: 'comment after a value in a properties file',
+  description:
+    'Reports a `#` or `!` comment after a value in cassandra-rackdc.properties or cassandra-topology.properties.',
+  rationale: joinSentences(
+    'In a properties file, `#` and `!` start a comment only at the start of a line.',
+    'After a value, they are part of the value. For example, `dc=dc1 # Berlin` names the datacenter `dc1 # Berlin`.',
+    'No keyspace has that name in its replication settings.',
+  ),
+  remedy: joinSentences(
+    'Move the comment to its own line. This can change the datacenter or rack name.',
+    'A node that already has data will not start with a changed name.',
+  ),
   sources: ['Java: java.util.Properties.load'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3 # next to the door\n#    ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[syntax/properties-trailing-comment]: r3 # next to the door\n',
-    ),
-  good: () =>
-    exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n# next to the door\nrack=r3\n'),
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3 # next to the door
+#    ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[syntax/properties-trailing-comment]: r3 # next to the door
+`,
+  valid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+# next to the door
+rack=r3
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'rackdc' && parsed.kind !== 'topology') return
     for (const entry of parsed.entries) {
-      const cut = entry.placeholder ? undefined : commentIn(entry.value)
-      if (!cut) continue
-      const what = parsed.kind === 'topology' ? `place of ${entry.key}` : (named[entry.key] ?? `value of ${entry.key}`)
+      const trailing = entry.placeholder ? undefined : findTrailingComment(entry.value)
+      if (!trailing) continue
+      const label =
+        parsed.kind === 'topology' ? `location of ${entry.key}` : (keyLabels[entry.key] ?? `value of ${entry.key}`)
+      const setsLocation = parsed.kind === 'topology' || entry.key === 'dc' || entry.key === 'rack'
       const file = parsed.file
-      const written = file.text.slice(entry.valueSpan.start, entry.valueSpan.end)
-      const inFile = commentIn(written)
+      const sourceText = file.text.slice(entry.valueSpan.start, entry.valueSpan.end)
+      const inSource = findTrailingComment(sourceText)
       yield {
-        at: entry.valueSpan,
-        message: sentences(
-          `${cut.sign} starts a comment only at the start of a line:`,
-          `here the ${what} is "${shortened(entry.value.trimEnd())}". Put the comment on its own line.`,
+        span: entry.valueSpan,
+        message: joinSentences(
+          `The ${label} is "${truncate(entry.value.trimEnd())}",`,
+          `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
+          'Move the comment to its own line.',
+          setsLocation && 'Moving it changes the name, and a node that already has data will then not start.',
         ),
-        about: [settingIn(parsed, entry.key)],
-        concerns: locationsOf(fileThing(file), entry.key),
+        entities: [settingEntity(parsed, entry.key)],
+        relatedEntities: getLocationEntities(fileEntity(file), entry.key),
         fixes: () => {
-          if (!inFile) return []
-          const value = written.slice(0, inFile.start)
-          const comment = written.slice(inFile.start).trim()
+          if (!inSource) return []
+          const value = sourceText.slice(0, inSource.start)
+          const comment = sourceText.slice(inSource.start).trim()
           return [
             {
-              title: `Move the comment to its own line (the ${what} becomes ${shortened(value)})`,
+              title: `Move the comment to its own line (the ${label} becomes ${truncate(value)})`,
               safe: false,
               edits: [
-                { at: { file, start: entry.span.start, end: entry.span.start }, newText: `${comment}\n` },
-                { at: { file, start: entry.valueSpan.start + inFile.start, end: entry.valueSpan.end }, newText: '' },
+                { span: { file, start: entry.span.start, end: entry.span.start }, newText: `${comment}\n` },
+                {
+                  span: { file, start: entry.valueSpan.start + inSource.start, end: entry.valueSpan.end },
+                  newText: '',
+                },
               ],
             },
           ]
@@ -68,23 +88,23 @@ export default rule({
   },
 })
 
-const named: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
+const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
 
-/** The datacenter or rack that a line of a rackdc file names. */
-function locationsOf(file: FileThing, key: string): readonly Location[] {
-  if (key === 'dc') return [datacenterOfPlace(file)]
-  return key === 'rack' ? [rackOfPlace(file)] : []
+/** Returns the entity of the datacenter or rack that a key of a rackdc file sets. */
+function getLocationEntities(file: FileEntity, key: string): readonly ClaimedLocationEntity[] {
+  if (key === 'dc') return [claimedDatacenterEntity(file)]
+  return key === 'rack' ? [claimedRackEntity(file)] : []
 }
 
-/** Where blanks and the sign of a comment begin behind a value. Looks at each blank once. */
-function commentIn(value: string): { readonly start: number; readonly sign: string } | undefined {
-  const found = /[ \t][#!]/.exec(value)
-  if (!found) return undefined
-  let start = found.index
+/** Finds the whitespace and comment marker after a value. Visits each whitespace character only once. */
+function findTrailingComment(value: string): { readonly start: number; readonly marker: string } | undefined {
+  const match = /[ \t][#!]/.exec(value)
+  if (!match) return undefined
+  let start = match.index
   while (start > 0 && (value[start - 1] === ' ' || value[start - 1] === '\t')) start--
-  return { start, sign: found[0].slice(1) }
+  return { start, marker: match[0].slice(1) }
 }
 
-function shortened(text: string): string {
+function truncate(text: string): string {
   return text.length > 80 ? `${text.slice(0, 77)}…` : text
 }

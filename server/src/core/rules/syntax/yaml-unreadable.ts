@@ -1,41 +1,50 @@
-/** YAML that SnakeYAML does not read: Cassandra does not start, and nothing else of the file can be judged. */
+/** Reports YAML that SnakeYAML cannot parse. Cassandra will not start, and the rest of the file cannot be checked. */
 
-import { fileThing } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { sayYamlProblem } from './yaml-problem-words.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
+import { describeYamlProblem } from './yaml-problem-messages.ts'
 
-/** Enough to see what is wrong; the rest follows from the first ones. */
-const most = 20
+/** Enough to show what is wrong. Later errors follow from the first ones. */
+const maxReportedProblems = 20
 
-export default rule({
+export default defineRule({
   id: 'syntax/yaml-unreadable',
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'YAML that Cassandra cannot read',
-  why: 'Cassandra reads the file with SnakeYAML, which is strict about tabs, colons, quotes and indentation. At the first thing it cannot read, the node does not start.',
-  remedy:
-    'Correct the place; most often a blank is missing after a colon, a tab stands for blanks, or a value wants quotes.',
+  versions: 'all',
+  title: 'YAML syntax error in cassandra.yaml',
+  description: 'Reports a syntax error that stops the YAML parser of Cassandra from loading cassandra.yaml.',
+  rationale: joinSentences(
+    'Cassandra parses the file with SnakeYAML, which is strict about tabs, colons, quotes and indentation.',
+    'A single syntax error stops the node from starting.',
+  ),
+  remedy: joinSentences(
+    'Correct the syntax. The most common causes are a missing space after a colon, a tab instead of spaces,',
+    'and a value that needs quotes.',
+  ),
+  errorMessages: ['Invalid yaml: …'],
   sources: ['YAML 1.1', 'SnakeYAML 1.26, 2.1 and 2.4', 'Cassandra: YamlConfigurationLoader'],
-  bad: () => `#- cassandra.yaml
+  invalid: `
+#- cassandra.yaml
 cluster_name: prod
 num_tokens: 16
 listen_address: *eth0
-#               ^^^^^ error[syntax/yaml-unreadable]: quote
+#               ^^^^^ error[syntax/yaml-unreadable]: Quote the value
 commitlog_sync: periodic
 partitioner: a: b
 #             ^ error[syntax/yaml-unreadable]: second colon
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check({ parsed }) {
     if (parsed.kind !== 'cassandra-yaml') return
-    for (const problem of parsed.problems.slice(0, most)) {
+    for (const problem of parsed.problems.slice(0, maxReportedProblems)) {
       if (problem.kind === 'merge-conflict') continue
       yield {
-        at: problem.span,
-        message: `Cassandra cannot read this file: ${sayYamlProblem(problem)}.`,
-        about: [fileThing(parsed.file)],
+        span: problem.span,
+        message: `Cassandra will not start because it cannot parse this file. ${describeYamlProblem(problem)}`,
+        entities: [fileEntity(parsed.file)],
       }
     }
   },

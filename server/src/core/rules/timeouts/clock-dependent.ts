@@ -1,40 +1,54 @@
-/** cross_node_timeout counts on clocks that agree. */
-import { linesBefore } from '../../catalog/release.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+/** Reports `cross_node_timeout: true`, which depends on synchronized clocks. */
 
-export default rule({
+import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { describeNode } from '../node-messages.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
   id: 'timeouts/clock-dependent',
   scope: 'node',
   effects: ['informs'],
   certainty: 'proven',
-  releases: linesBefore('4.0'),
+  versions: listSeriesBefore('4.0'),
   appliesTo: 'production',
-  title: 'requests dropped by the sender’s clock',
-  why: 'With cross_node_timeout a replica drops a request by the time at which the sender says it was sent. When the clocks differ by more than the timeout, every request is dropped, or none ever.',
-  remedy: 'Run NTP or chrony on every node, and watch the offset.',
+  title: 'request timeouts that depend on synchronized clocks',
+  description: 'Reports `cross_node_timeout: true` in Cassandra versions before 4.0.',
+  rationale: joinSentences(
+    'With cross_node_timeout, a replica measures the age of a request from a timestamp that the sending node sets.',
+    'If the clock of that node is behind by more than the timeout, the replica drops every request from that node.',
+    'If the clock is ahead, the replica ignores the timestamp and measures from the arrival of the request.',
+  ),
+  remedy: 'Run NTP or chrony on every node, and monitor the clock offset.',
+  errorMessages: ['… messages were dropped in last … ms: … internal and … cross node'],
   sources: ['cassandra.yaml: cross_node_timeout', 'Cassandra: MessageIn.readConstructionTime'],
-  bad: () =>
-    `#- cassandra: 3.11\n${exampleCluster('1x1', {
-      'dc1/db1': {
-        commitlog_sync_period: undefined,
-        commitlog_sync_period_in_ms: '10000',
-        cross_node_timeout: 'true\n#                   ^^^^ info[timeouts/clock-dependent]',
-      },
-    })}`,
-  good: () => '#- cassandra: 3.11\n#- cluster: 1x1',
+  invalid: `
+#- cluster: 1x1
+#- cassandra: 3.11
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+cross_node_timeout: true
+#                   ^^^^ info[timeouts/clock-dependent]
+`,
+  valid: `
+#- cluster: 1x1
+#- cassandra: 3.11
+`,
   *check(node) {
-    const setting = booleanSetting(node, 'cross_node_timeout')
+    const setting = getBooleanSetting(node, 'cross_node_timeout')
     if (knownValue(setting) !== true || setting.kind !== 'known' || !setting.span) return
     yield {
-      at: setting.span,
-      message: `${sayNode(node)} drops requests by the sender's clock: run NTP or chrony on every node.`,
-      about: [settingOf(node, 'cross_node_timeout')],
-      concerns: [node],
+      span: setting.span,
+      message: joinSentences(
+        `With cross_node_timeout, ${describeNode(node)} measures the age of a request`,
+        'from a timestamp that the sending node sets.',
+        'If the clocks of the nodes differ, requests can time out. Run NTP or chrony on every node.',
+      ),
+      entities: [nodeSettingEntity(node, 'cross_node_timeout')],
+      relatedEntities: [node],
     }
   },
 })

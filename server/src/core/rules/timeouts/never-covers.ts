@@ -1,105 +1,129 @@
-/** A conditional update takes several round trips, and all of them have to fit into one timeout. */
-import { millisWithinTimeout } from '../../analysis/time/request-time.ts'
+/** Reports lightweight transactions whose round trips cannot fit within the single timeout that covers them. */
+import { getMillisSubjectToTimeout } from '../../analysis/estimates/minimum-latency.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { formatEstimate } from '../../format/estimate.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
+import { datacenterEntity, nodeSettingEntity, workloadEntity } from '../../model/entity.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting, writtenName } from '../../model/node/setting.ts'
-import { datacenterNamed, settingOf, useOf } from '../../model/thing.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { requestFloor } from '../../survival/time/request-floors.ts'
-import { timedRequest } from '../../survival/time/slower-requests.ts'
-import { requestsOfKeyspace } from '../../survival/workload-requests.ts'
-import { sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { type Report, rule } from '../rule.ts'
+import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
+import { toTimedRequest } from '../../simulation/estimates/latency-estimates.ts'
+import { computeRequestMinLatency } from '../../simulation/estimates/min-latency.ts'
+import { listKeyspaceRequests } from '../../simulation/workload-requests.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-const files = (serial: string) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
-workloads:
-  - { keyspace: shop, serial: ${serial}, clients: [dc1] }
-`
-
-export default rule({
+export default defineRule({
   id: 'timeouts/never-covers',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'conditional updates that cannot end before their timeout',
-  why: 'A conditional update at SERIAL takes four round trips with paxos v1 and three with v2, one after another. The clock starts once: v1 has to be through within write_request_timeout, v2 must have prepared and proposed within cas_contention_timeout. A client that is told of a timeout does not know whether the update was made.',
-  remedy:
-    'Raise the timeout to several times the round trips, or use LOCAL_SERIAL where one datacenter makes all updates.',
+  versions: 'all',
+  title: 'lightweight transactions that always time out',
+  description: joinSentences(
+    'Reports lightweight transactions that always time out.',
+    'Their round trips between datacenters take longer than the timeout on the coordinator.',
+    'Uses the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'A lightweight transaction (LWT) at SERIAL takes four consecutive round trips with Paxos v1,',
+    'and three with Paxos v2. The timeout does not restart between round trips.',
+    'With v1, the whole transaction must finish within write_request_timeout.',
+    'With v2, the prepare and propose phases must finish within cas_contention_timeout.',
+    'After a timeout, the client does not know whether the update was applied.',
+  ),
+  remedy: joinSentences(
+    'Raise the timeout to several times the total of the round trips.',
+    'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead.',
+  ),
+  errorMessages: ['WriteTimeoutException', 'CAS operation timed out'],
   sources: [
     'Cassandra: AbstractPaxosCallback.await',
     'Cassandra: StorageProxy.doPaxos',
     'cassandra.yaml: write_request_timeout, cas_contention_timeout, paxos_variant',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {
-        'dc1/db1': {
-          write_request_timeout: '700ms\n#                      ^^^^^ error[timeouts/never-covers]: 720 ms',
-        },
-      },
-      files('SERIAL'),
-    ),
-  good: () => exampleCluster('2x3', { 'dc1/db1': { write_request_timeout: '700ms' } }, files('LOCAL_SERIAL')),
+  invalid: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+write_request_timeout: 700ms
+#                      ^^^^^ error[timeouts/never-covers]: 720 ms
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
+workloads:
+  - { keyspace: shop, serial: SERIAL, clients: [dc1] }
+`,
+  valid: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+write_request_timeout: 700ms
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
+workloads:
+  - { keyspace: shop, serial: LOCAL_SERIAL, clients: [dc1] }
+`,
   *check(cluster) {
-    if (!cluster.declared.links.some(({ roundTripMillis }) => roundTripMillis)) return
-    const { paxos = 'v1' } = projectCluster(cluster).view
+    if (!cluster.config.links.some(({ roundTripMillis }) => roundTripMillis)) return
+    const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
     const setting = paxos === 'v2' ? 'cas_contention_timeout' : 'write_request_timeout'
     for (const keyspace of cluster.keyspaces) {
-      const replication = placedReplication(keyspace)
-      const updates = requestsOfKeyspace(keyspace).filter(each => each.isDeclared && each.operation === 'lwt')
+      const replication = getRingReplication(keyspace)
+      const updates = listKeyspaceRequests(keyspace).filter(
+        request => request.isDeclared && request.operation === 'lwt',
+      )
       for (const request of replication ? updates : []) {
-        const timed = timedRequest(request, paxos)!
-        const floor = requestFloor(cluster, replication!, timed)
-        if (floor?.kind !== 'floor') continue
-        const millis = millisWithinTimeout(floor.time, timed)
-        const short = shortestTimeout(cluster, request.client, setting)
-        if (!short || millis < short.millis) continue
-        const what = `conditional updates of ${keyspace.name} at ${request.level} from ${request.client}`
+        const timed = toTimedRequest(request, paxos)!
+        const minLatency = computeRequestMinLatency(cluster, replication!, timed)
+        if (minLatency?.kind !== 'floor') continue
+        const millis = getMillisSubjectToTimeout(minLatency.time, timed)
+        const shortest = findShortestTimeout(cluster, request.client, setting)
+        if (!shortest || millis < shortest.millis) continue
+        const description = joinSentences(
+          `Lightweight transactions at ${request.level} on keyspace ${code(keyspace)}`,
+          `from datacenter ${request.client}`,
+        )
         yield {
-          ...reportOf(short.node, { what, setting, millis }),
-          concerns: [short.node, datacenterNamed(cluster, request.client), useOf(keyspace)],
+          ...createViolation(shortest.node, { description, setting, millis }),
+          relatedEntities: [shortest.node, datacenterEntity(cluster, request.client), workloadEntity(keyspace)],
         }
       }
     }
   },
 })
 
-/** Of the coordinators in a datacenter. */
-function shortestTimeout(cluster: Cluster, datacenter: string, name: string) {
-  const nodes = cluster.datacenters.find(each => each.name === datacenter)?.nodes ?? []
-  const known = nodes.flatMap(node => {
-    const value = numberSetting(node, name)
-    return value.kind === 'known' && value.value > 0 ? [{ node, millis: value.value }] : []
+/** Finds the coordinator in a datacenter that has the shortest timeout. */
+function findShortestTimeout(cluster: Cluster, datacenter: string, name: string) {
+  const nodes = cluster.datacenters.find(candidate => candidate.name === datacenter)?.nodes ?? []
+  const timeouts = nodes.flatMap(node => {
+    const fact = getNumberSetting(node, name)
+    return fact.kind === 'known' && fact.value > 0 ? [{ node, millis: fact.value }] : []
   })
-  return known.sort((a, b) => a.millis - b.millis)[0]
+  return timeouts.sort((a, b) => a.millis - b.millis)[0]
 }
 
-interface TooLong {
-  readonly what: string
+interface TimeoutOverrun {
+  readonly description: string
   readonly setting: string
   readonly millis: number
 }
 
-function reportOf(node: Node, { what, setting, millis }: TooLong): Report {
-  const value = numberSetting(node, setting)
-  const timeout = value.kind === 'known' ? value : undefined
-  const needed = sayTold({ value: millis, unit: 'ms', relation: 'atLeast' })
+function createViolation(node: Node, { description, setting, millis }: TimeoutOverrun): Violation {
+  const fact = getNumberSetting(node, setting)
+  const timeout = fact.kind === 'known' ? fact : undefined
+  const needed = formatEstimate({ value: millis, unit: 'ms', relation: 'atLeast' })
   return {
-    at: timeout?.span ?? node.span,
-    message: sentences(
-      `On ${node.name} ${what} always time out: the round trips take ${needed},`,
-      `and ${writtenName(node, setting)} is ${sayMillis(timeout?.value ?? 0)}.`,
-      'Raise it to several times that, or use LOCAL_SERIAL.',
+    span: timeout?.span ?? node.span,
+    message: joinSentences(
+      `${description} will always time out on node ${node.name}.`,
+      `The round trips of one transaction take ${needed} in total,`,
+      `but ${getNodeSettingName(node, setting)} is ${formatDuration(timeout?.value ?? 0)}.`,
+      'Raise the timeout to several times that total.',
+      'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead.',
     ),
-    about: [settingOf(node, setting)],
+    entities: [nodeSettingEntity(node, setting)],
   }
 }

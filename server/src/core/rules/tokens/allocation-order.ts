@@ -1,21 +1,52 @@
-/** New nodes for which token allocation needs more racks than are in the ring when they join in an unlucky order. */
+/**
+ * Reports new nodes that token allocation rejects if they join in the wrong order, while the ring has too few racks.
+ */
 
-import { linesSince } from '../../catalog/release.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
-import { seedsOfNodes } from '../../model/cluster/seed-map.ts'
-import { allocationFactorKey, allocationFactorOf } from '../../model/node/allocation-factor.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange, untilNamesAreRight } from '../yields.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/token-allocation-rf.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName, supersededByOutOfRange } from '../shared-supersessions.ts'
 
-const allocate = { [allocationFactorKey]: '3' }
-const racks = `#- dc1/db4/cassandra-rackdc.properties
+export default defineRule({
+  id: 'tokens/allocation-order',
+  scope: 'datacenter',
+  effects: ['informs'],
+  certainty: 'proven',
+  versions: listSeriesSince('4.0'),
+  title: 'new nodes whose join order matters for token allocation',
+  description: joinSentences(
+    'Reports a datacenter whose new nodes must join in a certain order.',
+    'Token allocation fails if the nodes join before the ring has enough racks.',
+    'Uses the `state` of nodes and datacenters in foretell.yaml to tell which nodes are new.',
+  ),
+  rationale: joinSentences(
+    'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails if the ring has exactly two racks.',
+    'Those racks cannot get more nodes until a node joins in a third rack.',
+    'The first node of a rack can always join.',
+  ),
+  remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
+  errorMessages: [
+    'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',
+  ],
+  sources: [
+    "Cassandra: TokenAllocation.createStrategy (if topology hasn't been setup yet for this dc+rack then treat it as a separate unit)",
+    'Measured on 4.0.19, 4.1.10 and 5.0.9: with two racks and RF 3, the next node is rejected until a third rack joins',
+  ],
+  supersededBy: [...supersededByLocationName, supersededByOutOfRange],
+  invalid: `
+#- cluster: 1x6
+#- dc1/*/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ info[tokens/allocation-order]: db1, db2 and db3 first
+#- dc1/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc1/db5/cassandra-rackdc.properties
@@ -24,101 +55,86 @@ rack=r2
 #- dc1/db6/cassandra-rackdc.properties
 dc=dc1
 rack=r3
-`
-
-export default rule({
-  id: 'tokens/allocation-order',
-  scope: 'datacenter',
-  effects: ['informs'],
-  certainty: 'proven',
-  releases: linesSince('4.0'),
-  title: 'new nodes that must join in an order of their racks',
-  why: sentences(
-    'With allocate_tokens_for_local_replication_factor: 3 a node cannot join while two racks are in the ring',
-    'and its own is one of them. The first node of a rack can always join.',
-  ),
-  remedy: 'Start one node of each new rack first, one after another, then the others.',
-  sources: [
-    "Cassandra: TokenAllocation.createStrategy (if topology hasn't been setup yet for this dc+rack then treat it as a separate unit)",
-    'Measured on 4.0.19, 4.1.10 and 5.0.9: with two racks and factor 3 the next node is refused until a third is there',
-  ],
-  yieldsTo: [...untilNamesAreRight, unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '1x6',
-      {
-        'dc1/db1': {
-          [allocationFactorKey]:
-            '3\n#                                             ^ info[tokens/allocation-order]: db1, db2 and db3 first',
-        },
-        'dc1/db2': allocate,
-        'dc1/db3': allocate,
-        'dc1/db4': allocate,
-        'dc1/db5': allocate,
-        'dc1/db6': allocate,
-      },
-      `${racks}#- foretell.yaml\ndatacenters: { dc1: { state: new } }\n`,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x6',
-      { 'dc1/db4': allocate, 'dc1/db5': allocate, 'dc1/db6': allocate },
-      `${racks}#- foretell.yaml\nnodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }\n`,
-    ),
+#- foretell.yaml
+datacenters: { dc1: { state: new } }
+`,
+  valid: `
+#- cluster: 1x6
+#- dc1/db4/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#- dc1/db5/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#- dc1/db6/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#- dc1/db5/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- dc1/db6/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+#- foretell.yaml
+nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
+`,
   *check(datacenter) {
-    if (datacenter.racksUnknown || !isComplete(datacenter.cluster)) return
-    const late = datacenter.nodes.filter(node => mayBeRefused(datacenter, node))
-    const [first] = late
+    if (datacenter.racksUnknown || !isClusterComplete(datacenter.cluster)) return
+    const nodesAtRisk = datacenter.nodes.filter(node => mayBeRejected(datacenter, node))
+    const [first] = nodesAtRisk
     if (!first) return
-    const factor = allocationFactorOf(first)!
-    const written = numberSetting(first, allocationFactorKey)
-    const between = factor === 3 ? '2 racks' : `2 to ${factor - 1} racks`
+    const rf = findTokenAllocationRf(first)!
+    const rfSetting = getNumberSetting(first, tokenAllocationRfSetting)
+    const rackRange = rf === 3 ? '2 racks' : `2 to ${rf - 1} racks`
+    const firstNodes = pickFirstNodesOfNewRacks(datacenter).map(node => node.name)
     yield {
-      at: (written.kind === 'known' && written.span) || first.span,
-      message: sentences(
-        say`While ${between} of ${datacenter.name} are in the ring, Cassandra refuses another node in them:`,
-        say`token allocation for ${factor} copies needs ${factor} racks.`,
-        `Start ${list(
-          firstOfNewRacks(datacenter).map(node => node.name),
-          mostNamed,
-        )} first, one after another, then the others.`,
+      span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
+      message: joinSentences(
+        msg`New nodes of datacenter ${datacenter.name} can fail to join if they start in the wrong order.`,
+        msg`Token allocation for RF ${rf} needs ${rf} racks.`,
+        msg`While only ${rackRange} are in the ring, no more nodes can join those racks.`,
+        msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
       ),
-      about: [datacenter],
-      concerns: late.slice(0, 50).flatMap(node => [node, settingOf(node, allocationFactorKey)]),
+      entities: [datacenter],
+      relatedEntities: nodesAtRisk
+        .slice(0, 50)
+        .flatMap(node => [node, nodeSettingEntity(node, tokenAllocationRfSetting)]),
     }
   },
 })
 
-/** All of them are to be started; a datacenter has seldom more racks. */
-const mostNamed = 12
+/** The message should name every node to start first, and a datacenter rarely has more racks than this. */
+const maxListedNodes = 12
 
-/** Not in the ring yet, as foretell.yaml says. */
-function isNew({ declared }: Datacenter, node: Node): boolean {
-  return node.declared.state === 'new' || (declared?.state !== undefined && node.declared.state === undefined)
+/** Checks whether foretell.yaml says that the node has not joined the ring yet. */
+function isNew({ config }: Datacenter, node: Node): boolean {
+  return node.config.state === 'new' || (config?.state !== undefined && node.config.state === undefined)
 }
 
 const isInRing = (datacenter: Datacenter, rack: Rack) => rack.nodes.some(node => !isNew(datacenter, node))
 
 /**
- * Whether some order of joining leads to a ring that has the node's rack and others, but fewer than it needs. Where
- * there will never be enough, tokens/allocation-refused speaks.
+ * Checks whether some join order leads to a ring with the node's rack and at least one other, but fewer racks than
+ * token allocation needs. If there will never be enough racks, tokens/allocation-refused reports that instead.
  */
-function mayBeRefused(datacenter: Datacenter, node: Node): boolean {
-  const factor = allocationFactorOf(node)
+function mayBeRejected(datacenter: Datacenter, node: Node): boolean {
+  const rf = findTokenAllocationRf(node)
   const rack = datacenter.racks.find(({ nodes }) => nodes.includes(node))
-  if (factor === undefined || !rack || datacenter.racks.length < factor || !isNew(datacenter, node)) return false
-  const inRing = datacenter.racks.filter(each => isInRing(datacenter, each))
-  const isThere = inRing.includes(rack)
-  // Into a new rack another node has to go first.
-  if (!isThere && rack.nodes.length < 2) return false
-  return Math.max(2, inRing.length + (isThere ? 0 : 1)) < factor
+  if (rf === undefined || !rack || datacenter.racks.length < rf || !isNew(datacenter, node)) return false
+  const racksInRing = datacenter.racks.filter(candidate => isInRing(datacenter, candidate))
+  const isRackInRing = racksInRing.includes(rack)
+  // A node can be rejected in a new rack only if another node joins that rack first.
+  if (!isRackInRing && rack.nodes.length < 2) return false
+  return Math.max(2, racksInRing.length + (isRackInRing ? 0 : 1)) < rf
 }
 
-/** One node of each rack that is not in the ring, seeds first: without a seed no ring begins. */
-function firstOfNewRacks(datacenter: Datacenter): readonly Node[] {
-  const seeds = seedsOfNodes(datacenter.cluster, datacenter.nodes)
-  const firsts = datacenter.racks
+/**
+ * Picks one node from each rack that is not in the ring yet. Seeds come first, because a ring cannot form without one.
+ */
+function pickFirstNodesOfNewRacks(datacenter: Datacenter): readonly Node[] {
+  const seeds = collectSeedNodes(datacenter.cluster, datacenter.nodes)
+  const picks = datacenter.racks
     .filter(rack => !isInRing(datacenter, rack))
     .map(({ nodes }) => nodes.find(node => seeds?.has(node)) ?? nodes[0]!)
-  return [...firsts.filter(node => seeds?.has(node)), ...firsts.filter(node => !seeds?.has(node))]
+  return [...picks.filter(node => seeds?.has(node)), ...picks.filter(node => !seeds?.has(node))]
 }

@@ -1,97 +1,124 @@
-/** Token allocation needs as many racks as the factor it is told, or one. */
+/**
+ * Reports token allocation for a replication factor above the number of racks.
+ *
+ * Allocation needs either a single rack or at least as many racks as the factor.
+ */
 
-import { linesSince } from '../../catalog/release.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { allocationFactorKey, allocationFactorOf } from '../../model/node/allocation-factor.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange, untilNamesAreRight } from '../yields.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/token-allocation-rf.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName, supersededByOutOfRange } from '../shared-supersessions.ts'
 
-const two =
-  '#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#- dc1/db2/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n'
-
-export default rule({
+export default defineRule({
   id: 'tokens/allocation-refused',
   scope: 'datacenter',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: linesSince('4.0'),
+  versions: listSeriesSince('4.0'),
   title: 'token allocation for more replicas than there are racks',
-  why: 'With allocate_tokens_for_local_replication_factor Cassandra spreads tokens rack by rack. With two racks and a factor of three it gives up: the next node that joins is refused.',
-  remedy: 'Set the factor to the number of racks where the keyspaces allow it, or add a rack.',
-  sources: ['Cassandra: TokenAllocation (the number of racks … is lower than its replication factor)'],
-  yieldsTo: [...untilNamesAreRight, unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': {
-          allocate_tokens_for_local_replication_factor:
-            '3\n#                                             ^ 💡 warning[tokens/allocation-refused]: 2 racks',
-        },
-        'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
-        'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
-      },
-      two,
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db3': {
-          allocate_tokens_for_local_replication_factor:
-            '3\n#                                             ^ 💡 error[tokens/allocation-refused]: for db3, and it does not join',
-        },
-      },
-      `${two}#- foretell.yaml\nnodes: { db3: { state: new } }\n`,
-    ),
+  description: joinSentences(
+    'Reports a datacenter that has at least two racks, but fewer racks than',
+    'allocate_tokens_for_local_replication_factor.',
+  ),
+  rationale: joinSentences(
+    'With allocate_tokens_for_local_replication_factor, Cassandra allocates tokens rack by rack.',
+    'With two racks and a replication factor of 3, allocation fails,',
+    'and the next node in one of those racks cannot join.',
+  ),
+  remedy: joinSentences(
+    'Check the replication factors of all keyspaces in the datacenter.',
+    'If no replication factor is higher than the number of racks, set',
+    'allocate_tokens_for_local_replication_factor to the number of racks. Otherwise, add a rack.',
+  ),
+  errorMessages: [
+    'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',
   ],
-  good: () => exampleCluster('1x3', { 'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' } }),
+  sources: ['Cassandra: TokenAllocation (the number of racks … is lower than its replication factor)'],
+  supersededBy: [...supersededByLocationName, supersededByOutOfRange],
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ 💡 warning[tokens/allocation-refused]: 2 racks
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#- dc1/db2/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ 💡 error[tokens/allocation-refused]: Node db3 will fail to join
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- foretell.yaml
+nodes: { db3: { state: new } }
+`,
+  ],
+  valid: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+`,
   *check(datacenter) {
     const { racks, racksUnknown, cluster, name, nodes } = datacenter
-    if (racksUnknown || racks.length < 2 || !isComplete(cluster)) return
+    if (racksUnknown || racks.length < 2 || !isClusterComplete(cluster)) return
     const allocating = nodes.filter(node => {
-      const factor = allocationFactorOf(node)
-      return factor !== undefined && racks.length < factor
+      const rf = findTokenAllocationRf(node)
+      return rf !== undefined && racks.length < rf
     })
-    const first = allocating.find(node => node.declared.state === 'new') ?? allocating[0]
+    const first = allocating.find(node => node.config.state === 'new') ?? allocating[0]
     if (!first) return
-    const written = numberSetting(first, allocationFactorKey)
-    const factor = knownValue(written)!
-    const refused = refusedNow(
+    const rfSetting = getNumberSetting(first, tokenAllocationRfSetting)
+    const rf = knownValue(rfSetting)!
+    const rejected = findRejectedNodes(
       nodes,
       racks.map(rack => rack.nodes),
     )
     yield {
-      at: (written.kind === 'known' && written.span) || first.span,
-      effect: refused ? 'never-works' : 'breaks-later',
-      message: sentences(
-        say`${name} has ${racks.length} racks, fewer than ${factor}: no tokens are found for`,
-        say`${refused ?? 'the next node in one of them'}, and it does not join.`,
-        say`Set ${allocationFactorKey} to ${racks.length}, if no keyspace has more copies there, or add a rack.`,
+      span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
+      effect: rejected ? 'never-works' : 'breaks-later',
+      message: joinSentences(
+        describeJoinFailure(rejected, nodes),
+        msg`Token allocation for RF ${rf} needs ${rf} racks, but datacenter ${name} has ${racks.length} racks.`,
+        msg`Add a rack. Or, if no keyspace has an RF above ${racks.length} in this datacenter,`,
+        msg`set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
       ),
-      see: racks.slice(0, 5).flatMap(rack => {
-        const place = rack.nodes[0]!.location.rack
-        return place.kind === 'known' && place.span ? [{ at: place.span, message: `rack ${rack.name}` }] : []
+      related: racks.slice(0, 5).flatMap(rack => {
+        const rackFact = rack.nodes[0]!.location.rack
+        return rackFact.kind === 'known' && rackFact.span ? [{ span: rackFact.span, message: `rack ${rack.name}` }] : []
       }),
-      about: [datacenter],
-      concerns: allocating.slice(0, 50).flatMap(node => [node, settingOf(node, allocationFactorKey)]),
+      entities: [datacenter],
+      relatedEntities: allocating
+        .slice(0, 50)
+        .flatMap(node => [node, nodeSettingEntity(node, tokenAllocationRfSetting)]),
       fixes: () => {
-        const copies = cluster.keyspaces.map(keyspace => factorsOf(keyspace)?.get(name)?.total ?? 0)
-        if (copies.some(count => count > racks.length)) return []
-        const places = placesOf(allocating, node => placeOf(numberSetting(node, allocationFactorKey)))
+        const keyspaceRfs = cluster.keyspaces.map(keyspace => getReplicationFactors(keyspace)?.get(name)?.total ?? 0)
+        if (keyspaceRfs.some(replicas => replicas > racks.length)) return []
+        const groups = listSpansByFile(allocating, node =>
+          findFactSpan(getNumberSetting(node, tokenAllocationRfSetting)),
+        )
         return [
           {
-            title: `Write ${racks.length}`,
+            title: `Set ${tokenAllocationRfSetting} to ${racks.length}`,
             safe: false,
-            edits: places.map(place => ({ at: place.at, newText: String(racks.length) })),
+            edits: groups.map(group => ({ span: group.span, newText: String(racks.length) })),
           },
         ]
       },
@@ -99,13 +126,20 @@ export default rule({
   },
 })
 
-/** Nodes that are refused in any order of joining; undefined when only a later one will be. */
-function refusedNow(nodes: readonly Node[], racks: readonly (readonly Node[])[]): readonly Node[] | undefined {
-  const fresh = nodes.filter(node => node.declared.state === 'new')
-  if (fresh.length === 0) return undefined
-  if (fresh.length === nodes.length) return racks.filter(rack => rack.length >= 2).length >= 2 ? fresh : undefined
-  const late = fresh.filter(node =>
-    racks.some(rack => rack.includes(node) && rack.some(other => other.declared.state !== 'new')),
+function describeJoinFailure(rejected: readonly Node[] | undefined, nodes: readonly Node[]): string {
+  if (!rejected) return 'The next node that is added to an existing rack will fail to join.'
+  // If all nodes are new, the first ones can join, and the join order decides which ones cannot.
+  if (rejected.length === nodes.length) return msg`At least one of the new nodes (${rejected}) will fail to join.`
+  return msg`[Node|Nodes] ${rejected} will fail to join.`
+}
+
+/** Finds the new nodes that are rejected whatever the join order. Returns undefined if only a future node will be. */
+function findRejectedNodes(nodes: readonly Node[], racks: readonly (readonly Node[])[]): readonly Node[] | undefined {
+  const newNodes = nodes.filter(node => node.config.state === 'new')
+  if (newNodes.length === 0) return undefined
+  if (newNodes.length === nodes.length) return racks.filter(rack => rack.length >= 2).length >= 2 ? newNodes : undefined
+  const inExistingRacks = newNodes.filter(node =>
+    racks.some(rack => rack.includes(node) && rack.some(other => other.config.state !== 'new')),
   )
-  return late.length > 0 ? late : undefined
+  return inExistingRacks.length > 0 ? inExistingRacks : undefined
 }

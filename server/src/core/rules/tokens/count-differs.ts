@@ -1,49 +1,59 @@
-/** A node's number of tokens is its share of the data. */
+/** Reports nodes of one datacenter with different num_tokens, which gives them different shares of the data. */
 
-import { groupByValue } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { groupNodesByValue } from '../../model/node/value-groups.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/count-differs',
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one datacenter with different num_tokens',
-  why: 'Each token is a share of the data. A node with four times the tokens gets about four times the data and the requests.',
-  remedy:
-    'Use one number for equal machines before they join. A node that has joined keeps its tokens for life: to change them, decommission it and let it join anew.',
+  description: 'Reports a node whose num_tokens differs from the most common value in its datacenter.',
+  rationale: joinSentences(
+    'The share of the data that a node owns depends on its number of tokens.',
+    'A node with four times as many tokens gets about four times as much data and four times as many requests.',
+  ),
+  remedy: joinSentences(
+    'Set the same num_tokens on equal machines before they join. A node cannot change num_tokens after it has joined.',
+    'To change it, decommission the node and bootstrap it again.',
+  ),
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
-  yieldsTo: [unlessOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { num_tokens: '64\n#           ^^ warning[tokens/count-differs]: 4 times' },
-    }),
-  good: () => '#- cluster: 1x3',
+  supersededBy: [supersededByOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+num_tokens: 64
+#           ^^ warning[tokens/count-differs]: 4 times
+`,
+  valid: '#- cluster: 1x3',
   *check(datacenter) {
-    if (datacenter.declared?.state !== undefined || datacenter.nodes.some(node => node.declared.state !== undefined))
-      return
-    const [most, ...others] = groupByValue(datacenter.nodes, node => node.tokenCount)
-    if (!most) return
-    const pattern = most.nodes[0]!
-    for (const other of others)
-      for (const { node, span } of other.nodes) {
-        const ratio = other.value / most.value
+    if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
+    const [majority, ...minorities] = groupNodesByValue(datacenter.nodes, node => node.tokenCount)
+    if (!majority) return
+    const reference = majority.nodes[0]!
+    for (const minority of minorities)
+      for (const { node, span } of minority.nodes) {
+        const ratio = minority.value / majority.value
         yield {
-          at: span ?? node.span,
-          message: sentences(
-            say`${node.name} has ${other.value} tokens, ${most.nodes.map(same => same.node)} [has|have] ${most.value}:`,
-            say`it gets ${trimNumber(ratio)} times the data. Use one number.`,
-            'A node that has joined must leave and join again to change it.',
+          span: span ?? node.span,
+          message: joinSentences(
+            msg`Node ${node.name} has ${minority.value} [token|tokens],`,
+            msg`but ${majority.nodes.map(member => member.node)} [has|have] ${majority.value},`,
+            msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
+            'Use the same num_tokens on all nodes of the datacenter.',
+            'To change it on a node that has joined, decommission the node and bootstrap it again.',
           ),
-          see: pattern.span ? [{ at: pattern.span, message: `${most.value} on ${pattern.node.name}` }] : [],
-          about: [settingOf(node, 'num_tokens')],
-          concerns: [node, datacenter],
+          related: reference.span
+            ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]
+            : [],
+          entities: [nodeSettingEntity(node, 'num_tokens')],
+          relatedEntities: [node, datacenter],
         }
       }
   },

@@ -1,24 +1,33 @@
-/** A token that the partitioner cannot have. */
+/** Reports an initial token that is not valid for the partitioner. */
 
-import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { wantedWords } from '../../verdicts/cassandra-yaml/start/start-words.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/invalid-token',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'initial token that its partitioner does not have',
-  why: 'A token of Murmur3Partitioner is a whole number of 64 bits; one of RandomPartitioner lies between 0 and 2 to the power of 127. With anything else Cassandra does not start.',
-  remedy: 'Write a token of the partitioner, or take initial_token out and let the node choose.',
+  versions: 'all',
+  title: 'initial_token that is invalid for the partitioner',
+  description: 'Reports a value in initial_token that is not a valid token for the configured partitioner.',
+  rationale: joinSentences(
+    'A Murmur3Partitioner token is a signed 64-bit integer. A RandomPartitioner token is an integer from 0 to 2^127.',
+    'Cassandra will not start with any other value.',
+  ),
+  remedy: 'Use a valid token for the partitioner, or remove initial_token so that the node chooses its own tokens.',
+  errorMessages: [
+    'Invalid token for Murmur3Partitioner. Got … but expected a long value',
+    'Token must be >= 0 and <= 2**127',
+  ],
   sources: ['Cassandra: Murmur3Partitioner.validate, RandomPartitioner.validate'],
-  yieldsTo: [unlessOutOfRange],
-  bad: () => `#- cassandra: 4.1
+  supersededBy: [supersededByOutOfRange],
+  invalid: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -33,17 +42,17 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'bad-token') continue
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'bad-token') continue
       yield {
-        at: refusal.at,
-        message: sentences(
-          say`\`${refusal.found}\` is no token of ${refusal.wanted && wantedWords(refusal.wanted)}.`,
-          say`Cassandra refuses to start.${refusal.suffix}`,
+        span: error.span,
+        message: joinSentences(
+          msg`Cassandra will not start because \`${error.actual}\` is not a valid token`,
+          msg`for ${error.expected && describeExpectedSetting(error.expected)}.${error.suffix}`,
         ),
-        about: [settingOf(node, 'initial_token')],
+        entities: [nodeSettingEntity(node, 'initial_token')],
       }
     }
   },

@@ -1,70 +1,77 @@
-/** The more tokens a node has, the more nodes share ranges with it. */
+/** Reports nodes with many tokens, which makes each node share token ranges with many others. */
 
-import { linesSince } from '../../catalog/release.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { listSeriesSince } from '../../catalog/cassandra-version.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/many-tokens',
   scope: 'cluster',
   effects: ['costs'],
   certainty: 'advice',
-  releases: linesSince('4.0'),
-  title: 'many tokens on each node',
-  why: 'Each token makes a node share ranges with its neighbours on the ring. With 256 of them it shares with every node of the other racks, so that two lost nodes of different racks lose a quorum of something; repairs and streams are cut into many pieces too.',
-  remedy:
-    'Use 16 with allocation, or 4, in a new datacenter. A datacenter that holds data keeps its number: add one beside it and move over.',
+  versions: listSeriesSince('4.0'),
+  title: 'high num_tokens',
+  description: 'Reports nodes with more than 32 tokens in a cluster that runs Cassandra 4.0 or later.',
+  rationale: joinSentences(
+    'Each token makes a node share token ranges with its neighbors on the ring.',
+    'With 256 tokens, a node shares ranges with every node in the other racks.',
+    'As a result, some data has no quorum whenever two nodes in different racks are down.',
+    'Repair and streaming are also split into many small ranges.',
+  ),
+  remedy: joinSentences(
+    'In a new datacenter, use 16 tokens with token allocation, or 4 tokens.',
+    'A datacenter that already has data cannot change num_tokens, so add a new datacenter and migrate to it.',
+  ),
   sources: [
     'cassandra.yaml: num_tokens',
     'Lynch and Snyder: Cassandra Availability with Virtual Nodes',
     'NEWS 4.0: num_tokens is now 16 by default',
   ],
-  yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': { num_tokens: '256\n#           ^^^ info[tokens/many-tokens]: 256' },
-        'dc1/db2': { num_tokens: '256' },
-        'dc1/db3': { num_tokens: '256' },
-      },
-      '#- foretell.yaml\ncassandra: "4.1"\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  supersededBy: [supersededByOutOfRange],
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+num_tokens: 256
+#           ^^^ info[tokens/many-tokens]: 256
+#- foretell.yaml
+cassandra: "4.1"
+`,
+  valid: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2) return
-    const many = cluster.nodes.filter(node => (knownValue(node.tokenCount) ?? 0) > 32)
-    const [first, ...rest] = placesOf(many, node => placeOf(node.tokenCount))
+    const affectedNodes = cluster.nodes.filter(node => (knownValue(node.tokenCount) ?? 0) > 32)
+    const [first, ...rest] = listSpansByFile(affectedNodes, node => findFactSpan(node.tokenCount))
     if (!first) return
     const tokens = knownValue(first.nodes[0]!.tokenCount)!
-    const neighbours = Math.max(...cluster.datacenters.map(datacenter => neighboursIn(datacenter, tokens)))
-    if (neighbours < 2) return
+    const maxNeighbors = Math.max(...cluster.datacenters.map(datacenter => countMaxNeighbors(datacenter, tokens)))
+    if (maxNeighbors < 2) return
     yield {
-      at: first.at,
-      message: sentences(
-        say`With ${tokens} tokens a node shares data with up to ${neighbours} others.`,
-        'When it and one of them are down, part of the data has lost two copies.',
-        'Only a new datacenter can have another number.',
+      span: first.span,
+      message: joinSentences(
+        msg`With ${tokens} tokens per node, a node shares data with up to ${maxNeighbors} other nodes.`,
+        'If two nodes that share data are down, two replicas of that data are unavailable.',
+        'You can change num_tokens only by migrating to a new datacenter.',
       ),
-      see: rest
+      related: rest
         .slice(0, 20)
-        .map(place => ({ at: place.at, message: `and ${list(place.nodes.map(node => node.name))}` })),
-      about: [cluster],
-      concerns: many.flatMap(node => [node, settingOf(node, 'num_tokens')]),
+        .map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
+      entities: [cluster],
+      relatedEntities: affectedNodes.flatMap(node => [node, nodeSettingEntity(node, 'num_tokens')]),
     }
   },
 })
 
-/** Nodes that hold copies of a node's data: with three racks and more, the copies are in other racks. */
-function neighboursIn({ nodes, racks }: Datacenter, tokens: number): number {
-  const smallest = Math.min(...racks.map(rack => rack.nodes.length))
-  const others = racks.length >= 3 ? nodes.length - smallest : nodes.length - 1
-  return Math.min(others, 4 * tokens)
+/**
+ * Bounds the number of nodes that hold replicas of one node's data. With three or more racks, those replicas are in
+ * other racks.
+ */
+function countMaxNeighbors({ nodes, racks }: Datacenter, tokens: number): number {
+  const minRackSize = Math.min(...racks.map(rack => rack.nodes.length))
+  const candidateCount = racks.length >= 3 ? nodes.length - minRackSize : nodes.length - 1
+  return Math.min(candidateCount, 4 * tokens)
 }

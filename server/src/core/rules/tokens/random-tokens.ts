@@ -1,100 +1,112 @@
-/** Few tokens drawn at random share the data unevenly. */
+/** Reports nodes that pick a small number of random tokens, which distributes data unevenly. */
 
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { acceptsKey } from '../../catalog/settings-catalogue.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { acceptsSetting } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { setting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { count, list } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/random-tokens',
   scope: 'cluster',
   effects: ['breaks-later', 'costs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'few tokens without allocation',
-  why: 'Without initial_token and without allocation a node draws its tokens at random. With 256 draws the shares even out, with one or sixteen they do not: some node gets several times the data of another.',
-  remedy:
-    'Set allocate_tokens_for_local_replication_factor (4.0) or allocate_tokens_for_keyspace before nodes join, or give each node its initial_token.',
+  versions: 'all',
+  title: 'few tokens without token allocation',
+  description: joinSentences(
+    'Reports nodes that pick 32 or fewer tokens at random.',
+    'These nodes use neither initial_token nor token allocation. Skips nodes whose actual tokens Foretell knows.',
+  ),
+  rationale: joinSentences(
+    'Without initial_token or token allocation, a node picks its tokens at random.',
+    'With 256 random tokens per node, ownership evens out.',
+    'With 1 or 16 it does not, and one node can get several times as much data as another.',
+  ),
+  remedy: joinSentences(
+    'Before nodes join, set allocate_tokens_for_local_replication_factor (Cassandra 4.0 and later) or',
+    'allocate_tokens_for_keyspace. Alternatively, set initial_token on each node.',
+  ),
   sources: [
     'Cassandra: BootStrapper.getBootstrapTokens',
     'cassandra.yaml: num_tokens, allocate_tokens_for_local_replication_factor',
   ],
-  yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        num_tokens: '1\n#           ^ warning[tokens/random-tokens]: 1 token',
-        allocate_tokens_for_local_replication_factor: undefined,
-      },
-      'dc1/db2': { num_tokens: '1' },
-      'dc1/db3': { num_tokens: '1' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db1': { num_tokens: '16\n#           ^^ info[tokens/random-tokens]: more data than others' },
-    }),
+  supersededBy: [supersededByOutOfRange],
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+num_tokens: 1
+#           ^ warning[tokens/random-tokens]: 1 token
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 16
+#           ^^ info[tokens/random-tokens]: more data than others
+`,
   ],
-  good: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' },
-      'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
-      'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
-    }),
+  valid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+`,
   *check(cluster) {
     if (cluster.nodes.length < 2) return
-    const drawing = cluster.nodes.filter(drawsAtRandom)
-    const single = drawing.filter(node => knownValue(node.tokenCount) === 1)
-    const several = drawing.filter(node => {
+    const randomNodes = cluster.nodes.filter(usesRandomTokens)
+    const withOneToken = randomNodes.filter(node => knownValue(node.tokenCount) === 1)
+    const withFewTokens = randomNodes.filter(node => {
       const tokens = knownValue(node.tokenCount) ?? 0
       return tokens >= 2 && tokens <= 32
     })
     for (const [nodes, effect] of [
-      [single, 'breaks-later'],
-      [several, 'costs'],
+      [withOneToken, 'breaks-later'],
+      [withFewTokens, 'costs'],
     ] as const) {
-      const [first, ...rest] = placesOf(nodes, node => placeOf(node.tokenCount))
+      const [first, ...rest] = listSpansByFile(nodes, node => findFactSpan(node.tokenCount))
       if (!first) continue
       const tokens = knownValue(first.nodes[0]!.tokenCount)!
       yield {
-        at: first.at,
+        span: first.span,
         effect,
         ...(effect === 'costs' ? { certainty: 'advice' as const } : {}),
-        message: sentences(
-          say`${nodes} [draws|draw] tokens at random:`,
-          say`with ${count(tokens, 'token')} each, some nodes get ${effect === 'costs' ? 'more' : 'much more'} data than others.`,
-          `Before nodes join, set ${allocationSetting(cluster.release.line)} or initial_token.`,
+        message: joinSentences(
+          msg`[Node|Nodes] ${nodes} [picks|pick] tokens at random.`,
+          msg`With only ${pluralize(tokens, 'token')} per node,`,
+          msg`some nodes will get ${effect === 'costs' ? 'more' : 'much more'} data than others.`,
+          msg`Set ${getAllocationSetting(cluster.version.series)} or initial_token before a node joins the cluster.`,
         ),
-        see: rest
+        related: rest
           .slice(0, 20)
-          .map(place => ({ at: place.at, message: `and ${list(place.nodes.map(node => node.name))}` })),
-        about: [cluster],
-        concerns: nodes.flatMap(node => [node, settingOf(node, 'num_tokens')]),
+          .map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
+        entities: [cluster],
+        relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'num_tokens')]),
       }
     }
   },
 })
 
-/** Before 4.0 a node can only follow a keyspace that exists. */
-function allocationSetting(line: ReleaseLine): string {
+/**
+ * Returns the token allocation setting of a version series. Before 4.0, tokens can be allocated only for an existing
+ * keyspace.
+ */
+function getAllocationSetting(series: VersionSeries): string {
   const name = 'allocate_tokens_for_local_replication_factor'
-  return acceptsKey(line, name) ? name : 'allocate_tokens_for_keyspace'
+  return acceptsSetting(series, name) ? name : 'allocate_tokens_for_keyspace'
 }
 
-const drawsAtRandom: (node: Node) => boolean = factOfNode(
+const usesRandomTokens: (node: Node) => boolean = memoize(
   node =>
     node.yaml?.root !== undefined &&
-    // The ring was asked: what the draw gave is judged by the shares.
+    // If the actual tokens are known, their ownership is checked instead.
     node.tokens.kind !== 'known' &&
     ['initial_token', 'allocate_tokens_for_keyspace', 'allocate_tokens_for_local_replication_factor'].every(
-      name => setting(node, name).kind === 'absent',
+      name => getSetting(node, name).kind === 'absent',
     ),
 )

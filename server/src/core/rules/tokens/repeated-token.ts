@@ -1,66 +1,86 @@
-/** A token belongs to one node of the whole cluster. */
+/** Reports a token that two nodes claim. Tokens must be unique across the whole cluster. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/repeated-token',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'one initial_token on two nodes',
-  why: 'Tokens are unique in the whole cluster, over all datacenters. The second node that claims one is refused when it bootstraps.',
-  remedy: 'Give each node tokens of its own; in a further datacenter shift them by a little.',
+  versions: 'all',
+  title: 'same token on two nodes',
+  description: 'Reports a token that two nodes of a cluster both have, even if they are in different datacenters.',
+  rationale: joinSentences(
+    'Tokens must be unique in the whole cluster, across all datacenters.',
+    'The second node that claims a token fails to bootstrap.',
+  ),
+  remedy: joinSentences(
+    'Give each node unique tokens.',
+    'In an additional datacenter, shift the tokens by a small amount from those of the existing datacenters.',
+  ),
+  errorMessages: ['Bootstrapping to existing token … is not allowed (decommission/removenode the old node first).'],
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],
-  yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0' },
-      'dc2/db2': { num_tokens: '1', initial_token: '0\n#              ^ error[tokens/repeated-token]: db1' },
-    }),
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0' },
-      'dc2/db2': { num_tokens: '1', initial_token: '1' },
-    }),
+  supersededBy: [supersededByOutOfRange],
+  invalid: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc2/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#              ^ error[tokens/repeated-token]: db1
+`,
+  valid: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc2/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 1
+`,
   *check(cluster) {
-    const owner = new Map<bigint, Node>()
+    const owners = new Map<bigint, Node>()
     for (const node of cluster.nodes) {
-      const { first, count } = takenTokens(node, owner)
+      const { first, count } = claimTokens(node, owners)
       if (!first) continue
-      const { token, other } = first
+      const { token, owner } = first
       yield {
-        at: (node.tokens.kind === 'known' && node.tokens.span) || node.span,
-        message: sentences(
-          say`${node} and ${other} both have the token ${String(token)}${count > 1 && ` and ${count - 1} more`}.`,
-          'The second one that starts is refused. Give each node tokens of its own, over all datacenters.',
+        span: (node.tokens.kind === 'known' && node.tokens.span) || node.span,
+        message: joinSentences(
+          msg`Nodes ${node} and ${owner} both have token ${String(token)}${count > 1 && ` and ${count - 1} more`}.`,
+          'The node that starts second will fail to join.',
+          'Give each node tokens that are unique across all datacenters.',
         ),
-        see:
-          other.tokens.kind === 'known' && other.tokens.span
-            ? [{ at: other.tokens.span, message: `the tokens of ${other.name}` }]
+        related:
+          owner.tokens.kind === 'known' && owner.tokens.span
+            ? [{ span: owner.tokens.span, message: `the tokens of node ${owner.name}` }]
             : [],
-        about: [node, other],
-        concerns: [settingOf(node, 'initial_token')],
+        entities: [node, owner],
+        relatedEntities: [nodeSettingEntity(node, 'initial_token')],
       }
     }
   },
 })
 
-/** Enters a node's tokens, and says which other nodes have already. */
-function takenTokens(
+/**
+ * Records a node's tokens in `owners`. Returns the first token that another node already owns, and the number of such
+ * tokens.
+ */
+function claimTokens(
   node: Node,
-  owner: Map<bigint, Node>,
-): { readonly first: { readonly token: bigint; readonly other: Node } | undefined; readonly count: number } {
+  owners: Map<bigint, Node>,
+): { readonly first: { readonly token: bigint; readonly owner: Node } | undefined; readonly count: number } {
   if (node.tokens.kind !== 'known') return { first: undefined, count: 0 }
-  const taken = node.tokens.value.flatMap(token => {
-    const other = owner.get(token)
-    if (!other) owner.set(token, node)
-    return other && other !== node && other.yaml !== node.yaml ? [{ token, other }] : []
+  const collisions = node.tokens.value.flatMap(token => {
+    const owner = owners.get(token)
+    if (!owner) owners.set(token, node)
+    return owner && owner !== node && owner.yaml !== node.yaml ? [{ token, owner }] : []
   })
-  return { first: taken[0], count: taken.length }
+  return { first: collisions[0], count: collisions.length }
 }

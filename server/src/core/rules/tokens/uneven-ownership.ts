@@ -1,43 +1,66 @@
-/** Tokens that are all written down, and share the ring unevenly. */
+/** Reports a datacenter whose tokens are all known and divide the ring unevenly. */
 
-import { isComplete } from '../../model/cluster/cluster.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatDecimal } from '../../format/text-format.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange, unlessTokensStay, whileNodesJoin } from '../yields.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByIgnoredEdit, supersededByNodeJoining, supersededByOutOfRange } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/uneven-ownership',
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'tokens that give one node much more than its share',
-  why: 'A node owns the range up to each of its tokens. With uneven distances one node holds and serves more than the others and is the first to fill.',
-  remedy:
-    'Space the tokens evenly over the ring before the nodes join: foretell tokens plans them. Nodes that have joined move with nodetool move (one token only).',
+  versions: 'all',
+  title: 'uneven token ownership',
+  description: joinSentences(
+    'Reports a datacenter in which one node owns more than 1.2 times the average share of the token ring.',
+    'The rule needs Murmur3Partitioner and the tokens of every node in the datacenter.',
+  ),
+  rationale: joinSentences(
+    'A node owns the token range that ends at each of its tokens.',
+    'If the tokens are unevenly spaced, one node stores more data and serves more requests than the others,',
+    'and its disk fills up first.',
+  ),
+  remedy: joinSentences(
+    'Space the tokens evenly before the nodes join. `foretell tokens` calculates such tokens.',
+    'A node that has already joined can be moved with `nodetool move`, but only if it has a single token.',
+  ),
   sources: [
     'Apache Cassandra documentation: Dynamo, consistent hashing',
     'Cassandra: Murmur3Partitioner.describeOwnership',
   ],
-  yieldsTo: [unlessOutOfRange, whileNodesJoin, unlessTokensStay, { rule: 'tokens/repeated-token', sharing: 'node' }],
-  bad: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0\n#              ^ warning[tokens/uneven-ownership]: 100 %' },
-      'dc1/db2': { num_tokens: '1', initial_token: '1' },
-    }),
-  good: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0' },
-      'dc1/db2': { num_tokens: '1', initial_token: '-9223372036854775808' },
-    }),
+  supersededBy: [
+    supersededByOutOfRange,
+    supersededByNodeJoining,
+    supersededByIgnoredEdit,
+    { rule: 'tokens/repeated-token', sharing: 'node' },
+  ],
+  invalid: `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#              ^ warning[tokens/uneven-ownership]: 100 %
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 1
+`,
+  valid: `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: -9223372036854775808
+`,
   *check(datacenter) {
     const { nodes } = datacenter
-    if (nodes.length < 2 || !isComplete(datacenter.cluster)) return
+    if (nodes.length < 2 || !isClusterComplete(datacenter.cluster)) return
     const ring: { readonly token: bigint; readonly node: Node }[] = []
     for (const node of nodes) {
       const tokens = knownValue(node.tokens)
@@ -45,26 +68,28 @@ export default rule({
       for (const token of tokens) ring.push({ token, node })
     }
     ring.sort((a, b) => Number(a.token > b.token) - Number(a.token < b.token))
-    const whole = 1n << 64n
+    const ringSize = 1n << 64n
     const owned = new Map<Node, bigint>(nodes.map(node => [node, 0n]))
     ring.forEach(({ token, node }, index) => {
-      const before = ring[(index + ring.length - 1) % ring.length]!.token
-      const width = ring.length === 1 ? whole : (((token - before) % whole) + whole) % whole
+      const previousToken = ring[(index + ring.length - 1) % ring.length]!.token
+      const width = ring.length === 1 ? ringSize : (((token - previousToken) % ringSize) + ringSize) % ringSize
       owned.set(node, owned.get(node)! + width)
     })
     let largest = nodes[0]!
     for (const node of nodes) if (owned.get(node)! > owned.get(largest)!) largest = node
-    const share = Number((owned.get(largest)! * 1_000_000n) / whole) / 10_000
+    const share = Number((owned.get(largest)! * 1_000_000n) / ringSize) / 10_000
     const mean = 100 / nodes.length
     if (share <= mean * 1.2) return
     yield {
-      at: (largest.tokens.kind === 'known' && largest.tokens.span) || largest.span,
-      message: sentences(
-        say`${largest.name} owns ${trimNumber(share)} % of ${datacenter.name}, the mean is ${trimNumber(mean)} %.`,
-        'If the nodes are new, space the tokens evenly.',
+      span: (largest.tokens.kind === 'known' && largest.tokens.span) || largest.span,
+      message: joinSentences(
+        msg`Node ${largest.name} owns ${formatDecimal(share)} % of the token ring in datacenter ${datacenter.name},`,
+        msg`but the average is ${formatDecimal(mean)} %.`,
+        'This node will store more data and serve more requests than the average node.',
+        'If the nodes have not joined yet, space their initial_token values evenly.',
       ),
-      about: [datacenter],
-      concerns: [largest, settingOf(largest, 'initial_token')],
+      entities: [datacenter],
+      relatedEntities: [largest, nodeSettingEntity(largest, 'initial_token')],
     }
   },
 })

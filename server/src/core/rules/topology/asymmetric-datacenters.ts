@@ -1,77 +1,81 @@
-/** Datacenters that hold the same copies should have the same shape. */
+/**
+ * Reports datacenters that have the same replication factor but different numbers of racks or very different numbers of
+ * nodes.
+ */
 
-import { isComplete } from '../../model/cluster/cluster.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { say, sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/asymmetric-datacenters',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'datacenters with the same copies and different shapes',
-  why: sentences(
-    'When one datacenter has to carry the other’s clients, it should bear the same failures.',
-    'With another number of racks, or less than half the nodes, it does not.',
+  versions: 'all',
+  title: 'datacenters with the same replication factor but different topologies',
+  description: joinSentences(
+    'Reports two datacenters that have the same replication factor for a keyspace but different layouts.',
+    'Either their numbers of racks differ, or one has more than twice as many nodes.',
+    'Skips a datacenter if foretell.yaml gives it any `state`, or gives it a `role` other than `operational`.',
   ),
-  remedy: sentences(
-    'Give operational datacenters the same racks and about the same number of nodes;',
-    'declare analytics datacenters with their role in foretell.yaml.',
+  rationale: joinSentences(
+    'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',
+    'They do not tolerate the same failures if their numbers of racks differ, or if one has',
+    'fewer than half as many nodes.',
+  ),
+  remedy: joinSentences(
+    'Give the datacenters that serve your applications the same number of racks and about the same number of nodes.',
+    'For an analytics datacenter, set `role: analytics` in foretell.yaml.',
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
-  yieldsTo: untilNamesAreRight,
-  bad: () => `${exampleCluster('2x3', {})}
-#- dc2/db4/cassandra-rackdc.properties
+  supersededBy: supersededByLocationName,
+  invalid: `
+#- cluster: 2x3
+#- dc2/*/cassandra-rackdc.properties
 dc=dc2
 #  ^^^ info[topology/asymmetric-datacenters]: 1 rack
-rack=r1
-#- dc2/db5/cassandra-rackdc.properties
-dc=dc2
-rack=r1
-#- dc2/db6/cassandra-rackdc.properties
-dc=dc2
 rack=r1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
-  good: () => '#- cluster: 2x3',
+  valid: '#- cluster: 2x3',
   *check(cluster) {
-    if (!isComplete(cluster)) return
+    if (!isClusterComplete(cluster)) return
     const operational = cluster.datacenters.filter(
       datacenter =>
         !datacenter.racksUnknown &&
-        datacenter.declared?.state === undefined &&
-        (datacenter.declared?.role ?? 'operational') === 'operational',
+        datacenter.config?.state === undefined &&
+        (datacenter.config?.role ?? 'operational') === 'operational',
     )
     const [first, ...others] = operational
     if (!first) return
-    const keyspaces = cluster.keyspaces.flatMap(keyspace => factorsOf(keyspace) ?? [])
+    const keyspaceFactors = cluster.keyspaces.flatMap(keyspace => getReplicationFactors(keyspace) ?? [])
     for (const other of others) {
-      const shared = keyspaces.some(factors => {
-        const factor = factors.get(first.name)?.total ?? 0
-        return factor > 0 && factors.get(other.name)?.total === factor
+      const hasSameRf = keyspaceFactors.some(factors => {
+        const rf = factors.get(first.name)?.total ?? 0
+        return rf > 0 && factors.get(other.name)?.total === rf
       })
       const ratio = Math.max(first.nodes.length, other.nodes.length) / Math.min(first.nodes.length, other.nodes.length)
-      if (!shared || (first.racks.length === other.racks.length && ratio <= 2)) continue
+      if (!hasSameRf || (first.racks.length === other.racks.length && ratio <= 2)) continue
       yield {
-        at: other.span,
-        message: sentences(
-          say`${first} has ${shape(first)}, ${other} ${shape(other)}, and both keep the same copies.`,
-          'A failed rack or a failover then hits them differently. Give them the same shape.',
+        span: other.span,
+        message: joinSentences(
+          msg`Datacenter ${first} has ${describeTopology(first)}, but ${other} has ${describeTopology(other)}.`,
+          'A rack failure or a failover will affect them differently, although they have the same replication factor.',
+          'Give them the same number of racks and about the same number of nodes.',
         ),
-        see: [{ at: first.span, message: shape(first) }],
-        about: [first, other],
+        related: [{ span: first.span, message: msg`datacenter ${first} has ${describeTopology(first)}` }],
+        entities: [first, other],
       }
     }
   },
 })
 
-function shape(datacenter: Datacenter): string {
-  return `${count(datacenter.nodes.length, 'node')} in ${count(datacenter.racks.length, 'rack')}`
+function describeTopology(datacenter: Datacenter): string {
+  return `${pluralize(datacenter.nodes.length, 'node')} in ${pluralize(datacenter.racks.length, 'rack')}`
 }

@@ -1,47 +1,56 @@
-/** Zones of one region are racks of one datacenter. */
+/**
+ * Reports availability zones of one region that are configured as datacenters instead of as racks of one datacenter.
+ */
 
-import { addTo } from '../../text/groups.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/availability-zone-as-datacenter',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'availability zones used as datacenters',
-  why: sentences(
-    'As datacenters each zone needs a quorum of its own, and LOCAL_QUORUM stops with the zone.',
-    'As racks of one datacenter three zones hold one copy each, and LOCAL_QUORUM survives the loss of one.',
+  description:
+    'Reports datacenters whose names look like availability zones of one region, such as us-east-1a and us-east-1b.',
+  rationale: joinSentences(
+    'If each zone is a datacenter, each zone needs its own quorum, and LOCAL_QUORUM fails when the zone is down.',
+    'If three zones are racks of one datacenter, each zone holds one replica,',
+    'and LOCAL_QUORUM tolerates one zone down.',
   ),
-  remedy: 'Name the region as datacenter and the zone as rack, for a cluster that is still empty.',
+  remedy: 'Use the region as the datacenter and the zone as the rack. Do this only in a cluster that has no data yet.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {},
-      '#- dc1/db1/cassandra-rackdc.properties\ndc=us-east-1a\n#  ^^^^^^^^^^ info[topology/availability-zone-as-datacenter]: us-east-1b\nrack=r1\n#- dc2/db2/cassandra-rackdc.properties\ndc=us-east-1b\nrack=r1\n',
-    ),
-  good: () => '#- cluster: 2x1',
+  invalid: `
+#- cluster: 2x1
+#- dc1/db1/cassandra-rackdc.properties
+dc=us-east-1a
+#  ^^^^^^^^^^ info[topology/availability-zone-as-datacenter]: us-east-1b
+rack=r1
+#- dc2/db2/cassandra-rackdc.properties
+dc=us-east-1b
+rack=r1
+`,
+  valid: '#- cluster: 2x1',
   *check(cluster) {
     const regions = new Map<string, (typeof cluster.datacenters)[number][]>()
     for (const datacenter of cluster.datacenters) {
       const region = /^(.*\d)[a-z]$/i.exec(datacenter.name)?.[1]
-      if (region !== undefined) addTo(regions, region, datacenter)
+      if (region !== undefined) addToGroup(regions, region, datacenter)
     }
     for (const zones of regions.values()) {
       if (zones.length < 2) continue
       yield {
-        at: zones[0]!.span,
-        message: sentences(
-          say`${zones} are zones of one region, named as datacenters.`,
-          'With the region as datacenter and the zones as racks, LOCAL_QUORUM survives the loss of a zone.',
-          'Change that for new clusters only.',
+        span: zones[0]!.span,
+        message: joinSentences(
+          msg`Datacenters ${zones} are availability zones of one region.`,
+          'If a zone is down, LOCAL_QUORUM will fail in its datacenter.',
+          'With the region as the datacenter and the zones as racks, LOCAL_QUORUM can tolerate one zone down.',
+          'Make this change only in a new cluster that has no data yet.',
         ),
-        see: zones.slice(1, 10).map(zone => ({ at: zone.span, message: `zone ${zone.name}` })),
-        about: zones,
+        related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),
+        entities: zones,
       }
     }
   },

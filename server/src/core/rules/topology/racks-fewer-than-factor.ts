@@ -1,71 +1,83 @@
-/** With fewer racks than copies, some rack holds several copies. */
+/** Reports a datacenter with fewer racks than replicas, so that one rack holds several replicas of the same data. */
 
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { say, sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/racks-fewer-than-factor',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'fewer racks than replicas in a datacenter',
-  why: sentences(
-    'NetworkTopologyStrategy gives every rack a copy before any gets a second one.',
-    'With two racks and three copies one rack holds two of them: losing that rack loses the quorum of that data.',
+  description:
+    'Reports a datacenter that has at least two racks, but fewer racks than the replication factor of a user keyspace.',
+  rationale: joinSentences(
+    'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
+    'With two racks and RF 3, one rack holds two of the three replicas. If that rack is down, the data has no quorum.',
   ),
-  remedy:
-    'Use as many racks as copies, each with the same number of nodes; or one rack only, where racks mean nothing.',
+  remedy: joinSentences(
+    'Use as many racks as the replication factor, each with the same number of nodes.',
+    'If the racks do not represent real failure domains, use a single rack.',
+  ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
-    { rule: 'failure/lost-with-one-rack', sharing: ['keyspace', 'datacenter'], ifAtLeast: 'warning' },
+    { rule: 'failure/lost-with-one-rack', sharing: ['keyspace', 'datacenter'], minSeverity: 'warning' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n--                                                                                  ^ warning[topology/racks-fewer-than-factor]: 2 racks\n",
-    ),
-  good: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--                                              ^ warning[topology/racks-fewer-than-factor]: 2 racks
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(keyspace) {
     const { cluster, replication } = keyspace
-    const factors = factorsOf(keyspace)
-    // The racks are said once, with the keyspaces that people made.
+    const factors = getReplicationFactors(keyspace)
+    // Report the racks only for user keyspaces, to avoid repeating the finding.
     if (keyspace.isSystem) return
-    if (!cluster || !factors || !isComplete(cluster) || replication.kind !== 'network-topology') return
+    if (!cluster || !factors || !isClusterComplete(cluster) || replication.kind !== 'network-topology') return
     for (const datacenter of cluster.datacenters) {
-      const factor = factors.get(datacenter.name)?.total ?? 0
-      const racks = datacenter.racks.length
-      if (datacenter.racksUnknown || racks <= 1 || racks >= factor) continue
-      const written = replication.factors.find(one => one.datacenter.value === datacenter.name)
-      const span = written && (written.factor.kind === 'known' ? written.factor.span : undefined)
+      const rf = factors.get(datacenter.name)?.total ?? 0
+      const rackCount = datacenter.racks.length
+      if (datacenter.racksUnknown || rackCount <= 1 || rackCount >= rf) continue
+      const entry = replication.factors.find(candidate => candidate.datacenter.value === datacenter.name)
+      const span = entry && (entry.rf.kind === 'known' ? entry.rf.span : undefined)
       yield {
-        at: span ?? keyspace.statement,
-        message: sentences(
-          say`${keyspace} keeps ${String(factor)} copies in the ${String(racks)} racks of ${datacenter}:`,
-          say`one rack has at least ${String(Math.ceil(factor / racks))} of them, and they fail together.`,
-          say`Use ${String(factor)} racks.`,
+        span: span ?? keyspace.statement,
+        message: joinSentences(
+          msg`Keyspace ${code(keyspace)} has RF ${String(rf)} in datacenter ${datacenter},`,
+          msg`which has only ${String(rackCount)} racks.`,
+          msg`At least ${String(Math.ceil(rf / rackCount))} replicas of each row share a rack and will fail together.`,
+          msg`Use ${String(rf)} racks.`,
         ),
-        see: datacenter.racks.slice(0, 5).flatMap(rack => {
-          const place = rack.nodes[0]!.location.rack
-          return place.kind === 'known' && place.span
+        related: datacenter.racks.slice(0, 5).flatMap(rack => {
+          const rackFact = rack.nodes[0]!.location.rack
+          return rackFact.kind === 'known' && rackFact.span
             ? [
                 {
-                  at: place.span,
-                  message: say`rack ${rack}: ${count(rack.nodes.length, 'node')}`,
+                  span: rackFact.span,
+                  message: msg`rack ${rack} has ${pluralize(rack.nodes.length, 'node')}`,
                 },
               ]
             : []
         }),
-        about: [keyspace, datacenter],
+        entities: [keyspace, datacenter],
       }
     }
   },

@@ -1,57 +1,66 @@
-/** A datacenter in one rack, as far as Cassandra knows. */
+/** Reports a datacenter whose nodes are all configured in one rack. */
 
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/single-rack',
   scope: 'datacenter',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
-  title: 'datacenter with one rack',
-  why: sentences(
-    'Cassandra spreads copies over racks, so that a power strip, a switch or a zone may fail.',
-    'With one rack it cannot: copies land on any nodes.',
+  versions: 'all',
+  title: 'datacenter with a single rack',
+  description: joinSentences(
+    'Reports a datacenter whose nodes are all in one rack.',
+    'Applies when the datacenter has three or more nodes, and a keyspace has a replication factor of 2 or more there.',
+    'Skips datacenters that use SimpleSnitch.',
   ),
-  remedy: sentences(
-    'When the nodes stand in several racks or zones, name these before nodes hold data;',
-    'a rack cannot be changed later.',
+  rationale: joinSentences(
+    'Cassandra spreads replicas across racks to tolerate the failure of a power supply,',
+    'a switch or an availability zone. With a single rack, the replicas can be on any nodes,',
+    'including nodes that fail together.',
+  ),
+  remedy: joinSentences(
+    'If the nodes are in several physical racks or zones, configure those as racks before the nodes have data.',
+    'The rack of a node cannot be changed later.',
   ),
   sources: [
     'Cassandra: NetworkTopologyStrategy',
     'Apache Cassandra documentation, Snitch: "Cassandra will do its best not to have more than one replica on the same"',
   ],
-  yieldsTo: untilNamesAreRight,
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#    ^^ info[topology/single-rack]\n#- dc1/db2/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
-    ),
-  good: () => '#- cluster: 1x3',
+  supersededBy: supersededByLocationName,
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#    ^^ info[topology/single-rack]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
+  valid: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes, racks, racksUnknown } = datacenter
-    if (racksUnknown || racks.length !== 1 || nodes.length < 3 || !isComplete(cluster)) return
-    // Under these the one rack is no choice but the default.
-    if (nodes.every(node => node.location.from === 'simple-snitch')) return
-    const copies = cluster.keyspaces.reduce(
-      (most, keyspace) => Math.max(most, factorsOf(keyspace)?.get(name)?.total ?? 0),
+    if (racksUnknown || racks.length !== 1 || nodes.length < 3 || !isClusterComplete(cluster)) return
+    // With SimpleSnitch, the single rack is the default rather than a choice.
+    if (nodes.every(node => node.location.source === 'simple-snitch')) return
+    const maxRf = cluster.keyspaces.reduce(
+      (max, keyspace) => Math.max(max, getReplicationFactors(keyspace)?.get(name)?.total ?? 0),
       0,
     )
-    if (copies < 2) return
-    const place = nodes[0]!.location.rack
+    if (maxRf < 2) return
+    const rackFact = nodes[0]!.location.rack
     yield {
-      at: (place.kind === 'known' && place.span) || datacenter.span,
-      message: sentences(
-        say`All ${nodes.length} nodes of ${name} are in rack ${racks[0]!}:`,
-        say`Cassandra cannot spread the ${String(copies)} copies over racks, and a failed rack may take all of them.`,
+      span: (rackFact.kind === 'known' && rackFact.span) || datacenter.span,
+      message: joinSentences(
+        msg`All ${nodes.length} nodes of datacenter ${name} are in rack ${racks[0]!}.`,
+        msg`Cassandra cannot spread the ${String(maxRf)} replicas across racks,`,
+        'so one rack failure may take down all replicas.',
       ),
-      about: [datacenter],
+      entities: [datacenter],
     }
   },
 })

@@ -1,58 +1,69 @@
-/** Names that are not what the operator meant, or that other tools cannot write. */
+/** Reports a datacenter or rack name that is read differently than intended, or that other tools cannot express. */
 
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { claimedDatacenterEntity, claimedRackEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { datacenterOfPlace, rackOfPlace } from '../../model/thing.ts'
-import type { Fact } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import type { Fact } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/unusable-name',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'datacenter or rack name with quotes, separators or letters outside ASCII',
-  why: sentences(
-    'A properties file has no quotes: they become part of the name. It is read as ISO-8859-1,',
-    'so that an umlaut in UTF-8 becomes two letters.',
-    'Colons and commas separate names in topology files and in tools. No keyspace would name such a datacenter.',
+  versions: 'all',
+  title: 'datacenter or rack name with quotes, separators or non-ASCII characters',
+  description: joinSentences(
+    'Reports a datacenter or rack name that is empty, or that contains quotes, a colon,',
+    'a comma or a character outside printable ASCII.',
   ),
-  remedy: 'Write plain ASCII letters, digits, - and _ without quotes. A node that holds data has to keep its name.',
+  rationale: joinSentences(
+    'In a properties file, quotes become part of the name.',
+    'Java reads the file as ISO-8859-1, so a UTF-8 character such as an umlaut becomes two characters.',
+    'Colons and commas separate names in topology files and in tools.',
+    'The replication settings of a keyspace are unlikely to match such a datacenter name.',
+  ),
+  remedy: joinSentences(
+    'Use only ASCII letters, digits, `-` and `_`, without quotes.',
+    'A node that already has data must keep its current datacenter and rack names.',
+  ),
   sources: ['Java: java.util.Properties', 'Cassandra: PropertyFileSnitch'],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
     { rule: 'syntax/properties-trailing-comment', sharing: 'rack' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack="r3"\n#    ^^^^ 💡 warning[topology/unusable-name]: quotes\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack="r3"
+#    ^^^^ 💡 warning[topology/unusable-name]: quotes
+`,
+  valid: '#- cluster: 1x3',
   *check(node) {
     for (const [kind, fact] of [
       ['datacenter', node.location.datacenter],
       ['rack', node.location.rack],
     ] as const) {
-      const wrong = whatIsWrong(fact)
-      if (!wrong || fact.kind !== 'known') continue
-      const at = fact.span ?? node.span
-      const plain = fact.value.replace(/["']/g, '').trim()
+      const problem = describeNameProblem(fact)
+      if (!problem || fact.kind !== 'known') continue
+      const span = fact.span ?? node.span
+      const unquoted = fact.value.replace(/["']/g, '').trim()
       yield {
-        at,
-        message: say`The ${kind} of ${node} is ${shown(fact.value)}: ${wrong}. Write plain letters and digits.`,
-        about: [node],
-        concerns: [kind === 'datacenter' ? datacenterOfPlace(node) : rackOfPlace(node)],
+        span,
+        message: joinSentences(
+          msg`The ${kind} name of node ${node} is ${quoteName(fact.value)}. ${problem}`,
+          'If the node already has data, it must keep the name. Otherwise, use only ASCII letters and digits.',
+        ),
+        entities: [node],
+        relatedEntities: [kind === 'datacenter' ? claimedDatacenterEntity(node) : claimedRackEntity(node)],
         fixes: () =>
-          fromProperties(node) && /["']/.test(fact.value) && plain !== '' && fact.span
+          isFromRackdc(node) && /["']/.test(fact.value) && unquoted !== '' && fact.span
             ? [
                 {
-                  title: `Write ${plain} (only if ${node.name} is new)`,
+                  title: `Replace with ${unquoted} (only if node ${node.name} has no data yet)`,
                   safe: false,
-                  edits: [{ at: fact.span, newText: plain }],
+                  edits: [{ span: fact.span, newText: unquoted }],
                 },
               ]
             : [],
@@ -61,19 +72,20 @@ export default rule({
   },
 })
 
-function fromProperties(node: Node): boolean {
-  return node.location.from === 'rackdc'
+function isFromRackdc(node: Node): boolean {
+  return node.location.source === 'rackdc'
 }
 
-function whatIsWrong(fact: Fact<string>): string | undefined {
+function describeNameProblem(fact: Fact<string>): string | undefined {
   if (fact.kind !== 'known') return undefined
-  if (fact.value === '') return 'the name is empty'
-  if (/["']/.test(fact.value)) return 'the quotes are part of it'
-  if (/[:,]/.test(fact.value)) return 'a colon or comma ends a name elsewhere'
-  if (/[^\x20-\x7e]/.test(fact.value)) return 'Java reads the file as ISO-8859-1'
+  if (fact.value === '') return 'The name is empty.'
+  if (/["']/.test(fact.value)) return 'The quotes are part of the name.'
+  if (/[:,]/.test(fact.value)) return 'Topology files and tools treat a colon or comma as a separator.'
+  if (/[^\x20-\x7e]/.test(fact.value))
+    return 'Java reads the file as ISO-8859-1, which can garble non-ASCII characters.'
   return undefined
 }
 
-function shown(name: string): string {
+function quoteName(name: string): string {
   return name.includes('"') ? `\`${name}\`` : `"${name}"`
 }

@@ -1,64 +1,109 @@
-/** Keys of zeros, which mean none. */
+/** Reports an all-zero key, which WireGuard treats as no key. */
 
-import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
 
-const zeros = `${'A'.repeat(43)}=`
+const allZeroKey = `${'A'.repeat(43)}=`
 
-export default rule({
+export default defineRule({
   id: 'wireguard/dead-key',
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard key of zeros',
-  why: sentences(
-    'wg takes a key of zeros for none: an interface or a peer with it never completes a handshake,',
-    'and a preshared key of zeros protects nothing.',
+  versions: 'all',
+  title: 'all-zero WireGuard key',
+  description: 'Reports a PrivateKey, PublicKey or PresharedKey that consists only of zero bytes.',
+  rationale: joinSentences(
+    'wg treats an all-zero key as no key.',
+    'An interface or a peer with such a key never completes a handshake,',
+    'and an all-zero preshared key adds no protection.',
   ),
-  remedy: 'Make a key with `wg genkey` or `wg genpsk`.',
+  remedy: joinSentences(
+    'For PrivateKey, generate a key with `wg genkey`. For PresharedKey, generate a key with `wg genpsk`.',
+    'For PublicKey, use the public key of the peer.',
+  ),
   sources: ['Measured with wireguard-tools 1.0.20210914: all-zero PrivateKey, PublicKey and PresharedKey'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, { PublicKey: `${zeros}\n#           ${'^'.repeat(44)} error[wireguard/dead-key]` }),
-    ),
-  alsoBad: () => [
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        PresharedKey: `${zeros}
-#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[wireguard/dead-key]: means none`,
-      }),
-    ),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[wireguard/dead-key]
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+PresharedKey = AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[wireguard/dead-key]: treats as no key
+`,
   ],
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface
-    if (privateKey.kind === 'known' && privateKey.value.zero)
+    if (privateKey.kind === 'known' && privateKey.value.isZero)
       yield {
-        at: privateKey.value.span,
+        span: privateKey.value.span,
         effect: 'never-works',
-        message: 'A PrivateKey of zeros means none: no handshake ever completes. Make one with `wg genkey`.',
-        about: [settingIn(parsed, 'PrivateKey')],
+        message: joinSentences(
+          'This PrivateKey is all zeros, which wg treats as no key. No handshake will complete.',
+          'Generate a key with `wg genkey`.',
+        ),
+        entities: [settingEntity(parsed, 'PrivateKey')],
       }
     for (const { publicKey, publicKeySpan, presharedKey } of parsed.peers) {
-      if (publicKey.kind === 'known' && publicKey.value === zeros && publicKeySpan)
+      if (publicKey.kind === 'known' && publicKey.value === allZeroKey && publicKeySpan)
         yield {
-          at: publicKeySpan,
+          span: publicKeySpan,
           effect: 'never-works',
-          message: 'A PublicKey of zeros is nobody’s: no handshake ever completes. Write the key of the peer.',
-          about: [settingIn(parsed, 'PublicKey')],
+          message: joinSentences(
+            'This PublicKey is all zeros and belongs to no host. No handshake will complete.',
+            'Use the public key of the peer.',
+          ),
+          entities: [settingEntity(parsed, 'PublicKey')],
         }
-      if (presharedKey.kind === 'known' && presharedKey.value.zero)
+      if (presharedKey.kind === 'known' && presharedKey.value.isZero)
         yield {
-          at: presharedKey.value.span,
+          span: presharedKey.value.span,
           effect: 'breaks-later',
-          message: 'A PresharedKey of zeros means none. Make one with `wg genpsk`, or delete the line.',
-          about: [settingIn(parsed, 'PresharedKey')],
+          message: joinSentences(
+            'This PresharedKey is all zeros, which wg treats as no key.',
+            'Generate a key with `wg genpsk`, or delete the line.',
+          ),
+          entities: [settingEntity(parsed, 'PresharedKey')],
         }
     }
   },

@@ -1,72 +1,85 @@
-/** All traffic of a database node into the tunnel. */
+/** Reports AllowedIPs that route all traffic of a Cassandra node into the tunnel. */
 
-import { prefixIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { prefixOf, showPrefix } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
+import { ipPrefixEntity } from '../../model/entity.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
 
-const halves = ['0.0.0.0/1', '128.0.0.0/1']
+const ipv4Halves = ['0.0.0.0/1', '128.0.0.0/1']
 const ipv6Halves = ['::/1', '8000::/1']
 
-export default rule({
+export default defineRule({
   id: 'wireguard/default-route',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard default route on a Cassandra node',
-  why: sentences(
-    'With 0.0.0.0/0 wg-quick sends all traffic of the host into the tunnel.',
-    'The two halves 0.0.0.0/1 and 128.0.0.0/1 also take the packets to the endpoints themselves.',
-    'While that one peer is down, backups, package mirrors and monitoring of the database node fail, too.',
+  description: joinSentences(
+    'Reports a default route in AllowedIPs on a Cassandra node.',
+    'That is 0.0.0.0/0, ::/0, or a pair of /1 prefixes such as 0.0.0.0/1 and 128.0.0.0/1.',
+    'Files with `Table = off` are not reported.',
   ),
-  remedy: 'List the networks of the mesh, or set `Table = off` and route by hand.',
+  rationale: joinSentences(
+    'With 0.0.0.0/0, wg-quick sends all traffic of the host into the tunnel.',
+    "With the pair 0.0.0.0/1 and 128.0.0.0/1, even WireGuard's own encrypted packets are routed back into the tunnel.",
+    'While the peer with the default route is down, the node also loses access to backups, package mirrors and',
+    'monitoring.',
+  ),
+  remedy: 'List only the networks of the mesh in AllowedIPs, or set `Table = off` and add the routes yourself.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_default',
     'Measured with wireguard-tools 1.0.20210914: /0 and both halves',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: { AllowedIPs: '0.0.0.0/0\n#            ^^^^^^^^^ warning[wireguard/default-route]: All traffic' },
-          },
-        },
-      },
-      true,
-    ),
-  good: () => exampleMesh(2, {}, true),
-  *check({ parsed, isCassandraNodes }) {
-    if (parsed.kind !== 'wireguard' || !isCassandraNodes || knownValue(parsed.interface.table) === 'off') return
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 0.0.0.0/0
+#            ^^^^^^^^^ warning[wireguard/default-route]: All traffic
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+`,
+  *check({ parsed, belongsToNode }) {
+    if (parsed.kind !== 'wireguard' || !belongsToNode || knownValue(parsed.interface.table) === 'off') return
     const prefixes = parsed.peers.flatMap(peer =>
-      peer.allowedIps.map(written => ({ text: showPrefix(prefixOf(written, written.length)), span: written.span })),
+      peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
     )
     for (const { text, span } of prefixes)
       if (text === '0.0.0.0/0' || text === '::/0')
         yield {
-          at: span,
-          message: sentences(
-            say`All traffic of this node goes through this one peer: ${text} is a default route.`,
-            'Write the networks of the mesh instead.',
+          span,
+          message: joinSentences(
+            msg`All traffic from this node will go through this peer, because ${text} is a default route.`,
+            'List only the networks of the mesh in AllowedIPs.',
           ),
-          about: [prefixIn(parsed, text)],
+          entities: [ipPrefixEntity(parsed, text)],
         }
-    for (const pair of [halves, ipv6Halves]) {
-      const [one, other] = pair.map(half => prefixes.find(({ text }) => text === half))
-      if (one && other)
+    for (const pair of [ipv4Halves, ipv6Halves]) {
+      const [lower, upper] = pair.map(half => prefixes.find(({ text }) => text === half))
+      if (lower && upper)
         yield {
-          at: one.span,
-          message: sentences(
-            say`${pair} together are a default route: all traffic of this node goes into the tunnel,`,
-            'and the encrypted packets, too.',
-            'Write the networks of the mesh instead.',
+          span: lower.span,
+          message: joinSentences(
+            msg`Together, ${pair} form a default route.`,
+            'All traffic from this node will go into the tunnel, including the encrypted packets themselves.',
+            'List only the networks of the mesh in AllowedIPs.',
           ),
-          see: [{ at: other.span, message: 'the other half' }],
-          about: [prefixIn(parsed, pair[0]!)],
+          related: [{ span: upper.span, message: 'the other half of the default route' }],
+          entities: [ipPrefixEntity(parsed, pair[0]!)],
         }
     }
   },

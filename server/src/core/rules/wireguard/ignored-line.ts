@@ -1,54 +1,80 @@
-/** Lines that wg-quick passes over without a word. */
+/** Reports lines that wg-quick silently ignores. */
 
-import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-const hooks = new Set(['PreUp', 'PostUp', 'PreDown', 'PostDown'])
-const single = new Set(['Address', 'MTU', 'Table', 'DNS'])
+const hookKeys = new Set(['PreUp', 'PostUp', 'PreDown', 'PostDown'])
+const valueKeys = new Set(['Address', 'MTU', 'Table', 'DNS'])
 
-export default rule({
+export default defineRule({
   id: 'wireguard/ignored-line',
   scope: 'file',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard line without effect',
-  why: sentences(
-    'wg-quick takes an empty value of its own keys for none and goes on:',
-    'the interface comes up without the address, MTU or table that somebody meant to write.',
+  versions: 'all',
+  title: 'WireGuard line that has no effect',
+  description: joinSentences(
+    'Reports Address, MTU, Table, DNS or a hook (such as PostUp) without a value.',
+    'Also reports a DNS setting that has search domains but no server address.',
   ),
-  remedy: 'Write the value, or delete the line.',
+  rationale: joinSentences(
+    'wg-quick silently ignores an empty Address, MTU, Table, DNS or hook.',
+    'The interface comes up without the intended address, MTU or routing table.',
+  ),
+  remedy: 'Add the value, or delete the line.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, parse_options and set_dns',
     'Measured with wireguard-tools 1.0.20210914: empty Address, MTU, Table, DNS',
   ],
-  bad: () =>
-    `#- wg0.conf\n${exampleInterface(1, { MTU: undefined })}MTU =\n#^^^^ 💡 warning[wireguard/ignored-line]: MTU\n`,
-  alsoBad: () => [
-    exampleFile(exampleInterface(1, { PostUp: '\n#^^^^^^^ 💡 hint[wireguard/ignored-line]: runs nothing' })),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU =
+#^^^^ 💡 warning[wireguard/ignored-line]: MTU
+`,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = 
+#^^^^^^^ 💡 hint[wireguard/ignored-line]: no command
+`,
   ],
-  good: () => exampleFile(exampleInterface(1)),
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const setting of parsed.interface.settings) {
       const fixes = () => [{ title: 'Delete the line', safe: true, edits: [deleteLines(setting.lineSpan)] }]
-      if (setting.empty && single.has(setting.key))
+      if (setting.empty && valueKeys.has(setting.key))
         yield {
-          at: setting.lineSpan,
+          span: setting.lineSpan,
           effect: 'breaks-later',
-          message: say`wg-quick skips \`${setting.key} =\`, which has no value. Write the value, or delete the line.`,
-          about: [settingIn(parsed, setting.key)],
+          message: msg`wg-quick ignores ${setting.key} because it has no value. Add a value, or delete the line.`,
+          entities: [settingEntity(parsed, setting.key)],
           fixes,
         }
-      else if (setting.empty && hooks.has(setting.key))
+      else if (setting.empty && hookKeys.has(setting.key))
         yield {
-          at: setting.lineSpan,
+          span: setting.lineSpan,
           effect: 'tidies',
-          message: say`\`${setting.key} =\` runs nothing. Delete the line.`,
-          about: [settingIn(parsed, setting.key)],
+          message: msg`This ${setting.key} hook has no command. Delete the line.`,
+          entities: [settingEntity(parsed, setting.key)],
           fixes,
         }
     }
@@ -56,13 +82,13 @@ export default rule({
     const setting = parsed.interface.settings.find(({ key, empty }) => key === 'DNS' && !empty)
     if (setting && !setting.placeholder && dns.length > 0 && dns.every(({ isAddress }) => !isAddress))
       yield {
-        at: setting.valueSpan,
+        span: setting.valueSpan,
         effect: 'breaks-later',
-        message: sentences(
-          say`wg-quick skips \`DNS = ${setting.value}\`: search domains count only beside the address of a server.`,
-          'Add a server, or delete the line.',
+        message: joinSentences(
+          msg`wg-quick ignores \`DNS = ${setting.value}\` because it has only search domains and no server address.`,
+          'Add the address of a DNS server, or delete the line.',
         ),
-        about: [settingIn(parsed, 'DNS')],
+        entities: [settingEntity(parsed, 'DNS')],
         fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
       }
   },

@@ -1,39 +1,58 @@
-/** An interface that never gets a private key. */
+/** Reports an interface that gets no private key from the file or from a hook. */
 
-import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
-import { spanOf } from '../../text/span.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { insertBelow } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { baseName } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import { insertLinesBelow } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/missing-private-key',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard interface without a private key',
-  why: sentences(
-    'wg accepts a file without PrivateKey: the interface comes up, with address and routes,',
-    'and never completes a handshake.',
+  description: 'Reports a WireGuard file that has no PrivateKey and no hook that could set one.',
+  rationale: joinSentences(
+    'wg accepts a file without a PrivateKey.',
+    'The interface comes up with its address and routes, but never completes a handshake.',
   ),
-  remedy: 'Write PrivateKey, or keep it out of the file with `PostUp = wg set %i private-key FILE`.',
+  remedy: joinSentences(
+    'Add a PrivateKey.',
+    'To keep the key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
+    'FILE is the path of a file that contains the key.',
+  ),
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, { PrivateKey: undefined }).replace(
-        '[Interface]\n',
-        '[Interface]\n#^^^^^^^^^^ 💡 error[wireguard/missing-private-key]\n',
-      ),
-      examplePeer(2),
-    ),
-  good: () =>
-    exampleFile(
-      exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
-      examplePeer(2),
-    ),
+  invalid: `
+#- wg0.conf
+[Interface]
+#^^^^^^^^^^ 💡 error[wireguard/missing-private-key]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere || parsed.template || parsed.settings.length === 0)
       return
@@ -44,34 +63,32 @@ export default rule({
     )
       return
     if (
-      parsed.refusals.some(
-        ({ kind }) => kind === 'unknown-section' || kind === 'no-section' || kind === 'merge-conflict',
-      )
+      parsed.errors.some(({ kind }) => kind === 'unknown-section' || kind === 'no-section' || kind === 'merge-conflict')
     )
       return
     if (
-      hooks.some(({ wholeCommand }) =>
-        /private-key|\b(?:set|add|sync)conf\b|\.sh\b|\bsource\b|\beval\b|^\s*\.\s/.test(wholeCommand),
+      hooks.some(({ fullCommand }) =>
+        /private-key|\b(?:set|add|sync)conf\b|\.sh\b|\bsource\b|\beval\b|^\s*\.\s/.test(fullCommand),
       )
     )
       return
     const header = headers[0]
-    // Peers alone, in a file of another name, are a piece that something else puts together.
+    // A file with only peers and an unconventional name is a fragment that another tool assembles.
     if (!header && !/^wg\d+\.conf$/i.test(baseName(parsed.file.path))) return
     yield {
-      at: header ?? parsed.peers[0]?.header ?? spanOf(parsed.file, 0, 0),
-      message: sentences(
-        header ? 'This interface has no PrivateKey:' : 'There is no [Interface] with a PrivateKey:',
-        'it comes up, but no tunnel ever does. Add the key, or a hook that sets it.',
+      span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
+      message: joinSentences(
+        header ? 'This interface has no PrivateKey.' : 'This file has no [Interface] section with a PrivateKey.',
+        'The interface will come up, but its tunnels will stay down. Add the key, or a hook that sets it.',
       ),
-      about: [settingIn(parsed, 'PrivateKey')],
+      entities: [settingEntity(parsed, 'PrivateKey')],
       fixes: () =>
         header
           ? [
               {
-                title: 'Let a hook set the key',
+                title: 'Add a PostUp hook that sets the key',
                 safe: false,
-                edits: [insertBelow(header, 'PostUp = wg set %i private-key /etc/wireguard/%i.key')],
+                edits: [insertLinesBelow(header, 'PostUp = wg set %i private-key /etc/wireguard/%i.key')],
               },
             ]
           : [],

@@ -1,65 +1,79 @@
-/** Endpoints by name: resolved once, and all of the interface waits for it. */
+/** Reports an endpoint given as a host name, which wg resolves only once while the whole interface waits. */
 
-import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { isLeftOpen } from '../../verdicts/wireguard/unfilled-values.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { isUnfilledAddress } from '../../validation/wireguard/unfilled-values.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/named-endpoint',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard endpoint by host name',
-  why: sentences(
-    'wg resolves the name once, when the file is loaded. If no resolver answers then, wg tries for 72 seconds',
-    'and gives up on the whole interface, all other peers included.',
-    'A name that leads to another address later is not resolved again.',
+  versions: 'all',
+  title: 'WireGuard endpoint that is a host name',
+  description:
+    'Reports an Endpoint that is a host name instead of an IP address, in the WireGuard file of a Cassandra node.',
+  rationale: joinSentences(
+    'wg resolves the name once, when it loads the file.',
+    'If no DNS server responds at that time, wg retries for 72 seconds.',
+    'Then the whole interface fails, including all other peers.',
+    'If the address changes later, wg does not resolve the name again.',
   ),
-  remedy: 'Write the address of the endpoint.',
+  remedy: 'Use the IP address of the peer in Endpoint.',
+  errorMessages: ['Temporary failure in name resolution: …', 'Name or service not known: …'],
   sources: [
     'wireguard-tools: src/config.c, parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: one name without an answer, 72.0 s, no peer configured',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: { Endpoint: 'db2.prod.net:51820\n#          ^^^^^^^^^^^^ warning[wireguard/named-endpoint]: 72' },
-          },
-        },
-      },
-      true,
-    ),
-  good: () => exampleMesh(2, {}, true),
-  *check({ parsed, isCassandraNodes }) {
-    // A client of a VPN can be started again by hand.
-    if (parsed.kind !== 'wireguard' || !isCassandraNodes) return
-    const named = parsed.peers.flatMap(({ endpoint }) =>
-      endpoint.kind === 'known' && endpoint.value.form === 'name' && !isExample(endpoint.value.host)
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = db2.prod.net:51820
+#          ^^^^^^^^^^^^ warning[wireguard/named-endpoint]: 72
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+`,
+  *check({ parsed, belongsToNode }) {
+    // Only Cassandra nodes are checked, because a VPN client can simply be restarted manually.
+    if (parsed.kind !== 'wireguard' || !belongsToNode) return
+    const namedEndpoints = parsed.peers.flatMap(({ endpoint }) =>
+      endpoint.kind === 'known' && endpoint.value.form === 'name' && !isExampleHost(endpoint.value.host)
         ? [endpoint.value]
         : [],
     )
-    const [first, ...rest] = named
+    const [first, ...rest] = namedEndpoints
     if (!first) return
     yield {
-      at: first.hostSpan,
-      message: sentences(
-        say`wg looks up ${named.map(({ host }) => host)} once, when the interface starts.`,
-        'If no name server answers then, the whole interface fails after 72 s. Write the address.',
+      span: first.hostSpan,
+      message: joinSentences(
+        msg`wg resolves ${namedEndpoints.map(({ host }) => host)} only once, when the interface starts.`,
+        'If no DNS server responds at that time, the whole interface will fail after 72 s.',
+        'Use an IP address instead.',
       ),
-      see: rest.slice(0, 20).map(({ hostSpan }) => ({ at: hostSpan, message: 'another name' })),
-      about: [settingIn(parsed, 'Endpoint')],
+      related: rest
+        .slice(0, 20)
+        .map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
+      entities: [settingEntity(parsed, 'Endpoint')],
     }
   },
 })
 
-/** `localhost`, names that nobody owns, and words that stand for a name. */
-function isExample(host: string): boolean {
-  const reserved = /(?:^|\.)(?:localhost|example(?:\.(?:com|net|org))?|invalid|test|tld)$/i
-  return reserved.test(host) || /^(?:your|my)|^hostname\b/i.test(host) || isLeftOpen(host)
+/** Checks for `localhost`, reserved example names and placeholder words. */
+function isExampleHost(host: string): boolean {
+  const reservedPattern = /(?:^|\.)(?:localhost|example(?:\.(?:com|net|org))?|invalid|test|tld)$/i
+  return reservedPattern.test(host) || /^(?:your|my)|^hostname\b/i.test(host) || isUnfilledAddress(host)
 }

@@ -1,75 +1,99 @@
-/** What only newer wireguard-tools understand. */
+/** Reports lines that work only with newer versions of wireguard-tools. */
 
-import { hasTools } from '../../model/mesh/wireguard-keys.ts'
-import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { hasWgToolsVersion } from '../../model/mesh/wireguard-keys.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/needs-newer-tools',
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard line that older tools do not understand',
-  why: sentences(
-    'Debian 12 and OpenWrt 24.10 ship wireguard-tools of 2021. They refuse `+` and `-` before a prefix,',
-    'cut a hook at a `#` even inside quotes, and run PreUp before there is an interface to set a key on.',
+  versions: 'all',
+  title: 'WireGuard line that needs newer wireguard-tools',
+  description: joinSentences(
+    'Reports three things that older wireguard-tools do not support: a `+` or `-` before a prefix, a quoted `#` in a',
+    'hook, and setting the private key in PreUp.',
+    'They are not reported if `wireguardTools` in foretell.yaml is a version that supports them.',
   ),
-  remedy: 'Write it in the old way, or declare `wireguardTools` in foretell.yaml when every host has the newer ones.',
+  rationale: joinSentences(
+    'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',
+    'The 2021 version rejects `+` and `-` before a prefix.',
+    'In a hook, that version ignores everything after a `#`, even inside quotes.',
+    'That version also runs PreUp before the interface exists, so PreUp cannot set the private key.',
+  ),
+  remedy: joinSentences(
+    'Use the syntax that older versions support.',
+    'If every host has a newer version, set `wireguardTools` in foretell.yaml to that version.',
+  ),
+  errorMessages: ['Unable to parse IP address: …', 'unexpected EOF while looking for matching …'],
   sources: [
     'wireguard-tools: commits e6888dd, 0788f90, 90deacd and 0b7d982',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, {
-        PrivateKey: undefined,
-        PreUp:
-          'wg set %i private-key /etc/wireguard/private.key\n#^^^^ 💡 warning[wireguard/needs-newer-tools]: 1.0.20260223',
-      }),
-    ),
-  alsoBad: () => [
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: '+10.20.1.12/32\n#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: sign',
-      }),
-    ),
+  invalid: `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PreUp = wg set %i private-key /etc/wireguard/private.key
+#^^^^ 💡 warning[wireguard/needs-newer-tools]: 1.0.20260223
+`,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = +10.20.1.12/32
+#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: sign
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () =>
-    exampleFile(
-      exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
-    ),
+  valid: `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+`,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
-    for (const refusal of parsed.refusals)
-      if (refusal.acceptedFrom !== undefined && !hasTools(wireguardTools, refusal.acceptedFrom))
+    for (const error of parsed.errors)
+      if (error.acceptedFrom !== undefined && !hasWgToolsVersion(wireguardTools, error.acceptedFrom))
         yield {
-          at: refusal.span,
+          span: error.span,
           effect: 'refuses',
-          message: sentences(
-            say`wireguard-tools before ${refusal.acceptedFrom} refuse \`${refusal.value}\`:`,
-            'the interface is not configured.',
-            'Leave the sign before the prefix out.',
+          message: joinSentences(
+            msg`Versions of wireguard-tools before ${error.acceptedFrom} reject \`${error.value}\`,`,
+            'so the interface will not be configured.',
+            'Remove the `+` or `-` sign before the prefix.',
           ),
-          about: [settingIn(parsed, 'AllowedIPs')],
+          entities: [settingEntity(parsed, 'AllowedIPs')],
         }
-    if (hasTools(wireguardTools, '1.0.20260223')) return
-    for (const { key, command, wholeCommand, setting } of parsed.interface.hooks) {
-      if (command !== wholeCommand && hasOpenQuote(command) && !hasOpenQuote(wholeCommand))
+    if (hasWgToolsVersion(wireguardTools, '1.0.20260223')) return
+    for (const { key, command, fullCommand, setting } of parsed.interface.hooks) {
+      if (command !== fullCommand && hasOpenQuote(command) && !hasOpenQuote(fullCommand))
         yield {
-          at: setting.valueSpan,
+          span: setting.valueSpan,
           effect: 'breaks-later',
-          message: sentences(
-            'Before wireguard-tools 1.0.20260223 this command is cut at the `#` inside its quotes:',
-            'the shell fails.',
-            key.endsWith('Up') && 'wg-quick then removes the interface.',
-            'Put the command into a script.',
+          message: joinSentences(
+            'Versions of wireguard-tools before 1.0.20260223 cut off this command at the quoted `#`,',
+            'so the command will fail.',
+            key.endsWith('Up') && 'wg-quick will then remove the interface.',
+            'Move the command into a script.',
           ),
-          about: [settingIn(parsed, key)],
+          entities: [settingEntity(parsed, key)],
         }
       if (
         key === 'PreUp' &&
@@ -82,27 +106,30 @@ export default rule({
         )
       )
         yield {
-          at: setting.keySpan,
+          span: setting.keySpan,
           effect: 'breaks-later',
-          message: sentences(
-            'Before wireguard-tools 1.0.20260223 the key that PreUp sets is lost:',
-            'there is no interface yet, or loading the file takes the key away again. Write PostUp.',
+          message: joinSentences(
+            'With wireguard-tools before 1.0.20260223, a private key that is set in PreUp is lost.',
+            'Depending on the version, PreUp runs before the interface exists, or loading the file clears the key.',
+            'Use PostUp instead.',
           ),
-          about: [settingIn(parsed, 'PreUp')],
-          fixes: () => [{ title: 'Write PostUp', safe: true, edits: [replace(setting.keySpan, 'PostUp')] }],
+          entities: [settingEntity(parsed, 'PreUp')],
+          fixes: () => [
+            { title: 'Replace PreUp with PostUp', safe: true, edits: [replaceSpan(setting.keySpan, 'PostUp')] },
+          ],
         }
     }
   },
 })
 
-/** A quote that is not closed: bash waits for its end. */
+/** Checks for an unterminated quote, which leaves bash waiting for the closing one. */
 function hasOpenQuote(command: string): boolean {
-  let open = ''
+  let openQuote = ''
   for (let i = 0; i < command.length; i++) {
-    const sign = command[i]!
-    if (sign === '\\' && open !== "'") i++
-    else if (open === '' && (sign === '"' || sign === "'")) open = sign
-    else if (sign === open) open = ''
+    const char = command[i]!
+    if (char === '\\' && openQuote !== "'") i++
+    else if (openQuote === '' && (char === '"' || char === "'")) openQuote = char
+    else if (char === openQuote) openQuote = ''
   }
-  return open !== ''
+  return openQuote !== ''
 }

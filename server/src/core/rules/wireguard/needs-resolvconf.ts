@@ -1,46 +1,62 @@
-/** DNS on a database node: one more program that must be there. */
+/** Reports a `DNS` server on a Cassandra node, which makes the interface depend on resolvconf being installed. */
 
-import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleMesh } from '../example-mesh.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/needs-resolvconf',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'DNS server in the WireGuard file of a Cassandra node',
-  why: sentences(
-    'wg-quick hands DNS to resolvconf and fails without it: the interface is removed again,',
-    'and the node stays out of the mesh. Where resolvconf is there,',
-    'all names of the host are asked through the tunnel.',
+  description: 'Reports a `DNS =` line that names a server in the WireGuard file of a Cassandra node.',
+  rationale: joinSentences(
+    'wg-quick passes the DNS setting to resolvconf.',
+    'If resolvconf is not installed, wg-quick fails and removes the interface, so the node stays out of the mesh.',
+    'If resolvconf is installed, all DNS queries of the host go through the tunnel.',
   ),
-  remedy: 'Delete the line; a mesh of database nodes needs no resolver of its own.',
+  remedy: 'Delete the DNS line. A mesh of Cassandra nodes does not need its own DNS server.',
+  errorMessages: ['resolvconf: command not found'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
     'Measured with wireguard-tools 1.0.20210914: DNS without resolvconf, exit status 127, interface removed',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      { 1: { interface: { DNS: '10.20.1.1\n#^^^^^^^^^^^^^^ 💡 warning[wireguard/needs-resolvconf]: resolvconf' } } },
-      true,
-    ),
-  good: () => exampleMesh(2, {}, true),
-  *check({ parsed, isCassandraNodes }) {
-    if (parsed.kind !== 'wireguard' || !isCassandraNodes || !parsed.interface.dns.some(({ isAddress }) => isAddress))
+  invalid: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+DNS = 10.20.1.1
+#^^^^^^^^^^^^^^ 💡 warning[wireguard/needs-resolvconf]: resolvconf
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- cluster: 1x2
+#- mesh: 2
+`,
+  *check({ parsed, belongsToNode }) {
+    if (parsed.kind !== 'wireguard' || !belongsToNode || !parsed.interface.dns.some(({ isAddress }) => isAddress))
       return
     const setting = parsed.interface.settings.find(({ key, empty }) => key === 'DNS' && !empty)!
     yield {
-      at: setting.lineSpan,
-      message: sentences(
-        'Without resolvconf on this host wg-quick fails at DNS and removes the interface again.',
-        'Delete the line: database nodes are found by address.',
+      span: setting.lineSpan,
+      message: joinSentences(
+        'If resolvconf is not installed on this host, wg-quick will fail at the DNS setting and remove the interface.',
+        'Delete the line, because Cassandra nodes find each other by IP address.',
       ),
-      about: [settingIn(parsed, 'DNS')],
+      entities: [settingEntity(parsed, 'DNS')],
       fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
     }
   },

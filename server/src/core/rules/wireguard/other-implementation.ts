@@ -1,41 +1,59 @@
-/** A file for AmneziaWG, which plain WireGuard refuses. */
+/** Reports a file with AmneziaWG keys, which standard WireGuard rejects. */
 
-import { fileThing } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/other-implementation',
   scope: 'file',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'file for AmneziaWG',
-  why: sentences(
-    'AmneziaWG is a variant of WireGuard that hides its packets. Its tools, awg and awg-quick, read the same files.',
-    'Keys such as Jc, S1 and H1 are known to them only: wg stops at the first one.',
+  versions: 'all',
+  title: 'AmneziaWG settings in a WireGuard file',
+  description: 'Reports a file with settings that only AmneziaWG supports, such as Jc, S1 and H1.',
+  rationale: joinSentences(
+    'AmneziaWG is a variant of WireGuard that obfuscates its packets.',
+    'Its tools, awg and awg-quick, use the same file format with additional settings such as Jc, S1 and H1.',
+    'wg rejects the file at the first of these settings.',
   ),
-  remedy: 'Start the interface with awg-quick, on both sides of every tunnel. For plain WireGuard delete these lines.',
+  remedy:
+    'Start the interface with awg-quick on both sides of every tunnel. To use standard WireGuard, delete these lines.',
+  errorMessages: ['Line unrecognized: …'],
   sources: ['amneziawg-tools: src/config.c, process_line', 'wireguard-tools: src/config.c, process_line'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, { Jc: '4\n#^ info[wireguard/other-implementation]: awg-quick', Jmin: '40', H1: '5' }),
-    ),
-  good: () => exampleFile(exampleInterface(1)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+Jc = 4
+#^ info[wireguard/other-implementation]: awg-quick
+Jmin = 40
+H1 = 5
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const [first, ...rest] = parsed.amneziaKeys
     if (!first) return
     const keys = [first, ...rest].map(({ value }) => `\`${value}\``)
     yield {
-      at: { ...first.span, end: first.span.start + first.value.length },
-      message: sentences(
-        say`${keys} [is a key|are keys] of AmneziaWG.`,
-        'Start this interface with awg-quick: wg-quick refuses the file.',
+      span: { ...first.span, end: first.span.start + first.value.length },
+      message: joinSentences(
+        msg`wg-quick will reject this file because ${keys} [is an AmneziaWG setting|are AmneziaWG settings].`,
+        'Start this interface with awg-quick.',
       ),
-      see: rest.slice(0, 20).map(({ span }) => ({ at: span, message: 'likewise' })),
-      about: [fileThing(parsed.file)],
+      related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'another AmneziaWG setting' })),
+      entities: [fileEntity(parsed.file)],
     }
   },
 })

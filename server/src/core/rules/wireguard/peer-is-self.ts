@@ -1,76 +1,114 @@
-/** A block that is this host's own: by its key, or by the address in AllowedIPs. */
+/** Reports a peer that has the host's own public key, or the host's own address in AllowedIPs. */
 
-import { publicKeyOfFile } from '../../model/mesh/wireguard-keys.ts'
-import { peerOf, settingIn } from '../../model/thing.ts'
-import { prefixOf, samePrefix, showAddress, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress, getAddressWidth, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
+import { peerEntity, settingEntity } from '../../model/entity.ts'
+import { findFilePublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/peer-is-self',
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard peer that is the host itself',
-  why: sentences(
-    'A block whose key is the public half of the file’s own PrivateKey is dropped without a word.',
-    'An own address in AllowedIPs is dead, too: it is delivered here,',
-    'and shows that a block was copied and not finished.',
+  description: joinSentences(
+    'Reports a [Peer] section that describes this host instead of another one.',
+    "Either PublicKey is this host's own key, or AllowedIPs lists this host's own address as a /32 or /128.",
   ),
-  remedy: 'Delete the block, or write the other host’s key and address.',
+  rationale: joinSentences(
+    "wg silently ignores a [Peer] section that has the host's own public key.",
+    "The host's own address has no effect in AllowedIPs, because traffic for it is delivered locally.",
+    'If AllowedIPs lists that address, the [Peer] section was usually copied and not fully edited.',
+  ),
+  remedy: 'Delete the [Peer] section, or use the public key and address of the other host.',
   sources: [
     'wireguard-go: device/uapi.go',
     'Measured with wireguard-tools 1.0.20210914: own public key as a peer, own address as AllowedIPs',
   ],
-  // An address on two hosts makes the block of the other look like an own one.
-  yieldsTo: [{ rule: 'mesh/duplicate-address', sharing: 'peer' }],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(1, { AllowedIPs: '10.20.1.12/32' }).replace(
-        '[Peer]\n',
-        '[Peer]\n#^^^^^ 💡 error[wireguard/peer-is-self]\n',
-      ),
-    ),
-  alsoBad: () => [
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: '10.20.1.11/32\n#            ^^^^^^^^^^^^^ warning[wireguard/peer-is-self]: this host itself',
-      }),
-    ),
+  // If two hosts share an address, the other host's section looks like this host's own.
+  supersededBy: [{ rule: 'mesh/duplicate-address', sharing: 'peer' }],
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+#^^^^^ 💡 error[wireguard/peer-is-self]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.11/32
+#            ^^^^^^^^^^^^^ warning[wireguard/peer-is-self]: Address of this host
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
-    const own = publicKeyOfFile(parsed)
-    const addresses = parsed.interface.addresses.map(address => prefixOf(address, widthOf(address.family)))
+    const ownKey = findFilePublicKey(parsed)
+    const addresses = parsed.interface.addresses.map(address => toIpPrefix(address, getAddressWidth(address.family)))
     for (const peer of parsed.peers) {
-      if (own !== undefined && peer.publicKey.kind === 'known' && peer.publicKey.value === own) {
+      if (ownKey !== undefined && peer.publicKey.kind === 'known' && peer.publicKey.value === ownKey) {
         yield {
-          at: peer.header,
+          span: peer.header,
           effect: 'never-works',
-          message: sentences(
-            'wg ignores this peer: it has the key of this host itself.',
-            'Write the public key of the other host, or delete the block.',
+          message: joinSentences(
+            'wg will ignore this peer because it has the public key of this host.',
+            'Use the public key of the other host, or delete the [Peer] section.',
           ),
-          about: [settingIn(parsed, 'PublicKey')],
-          fixes: () => [{ title: 'Delete the block', safe: false, edits: [deleteLines(peer.block)] }],
+          entities: [settingEntity(parsed, 'PublicKey')],
+          fixes: () => [{ title: 'Delete the [Peer] section', safe: false, edits: [deleteLines(peer.block)] }],
         }
         continue
       }
       if (addresses.length === 0) continue
       for (const prefix of peer.allowedIps)
-        if (prefix.length === widthOf(prefix.family) && addresses.some(address => samePrefix(address, prefix)))
+        if (
+          prefix.length === getAddressWidth(prefix.family) &&
+          addresses.some(address => isSamePrefix(address, prefix))
+        )
           yield {
-            at: prefix.span,
+            span: prefix.span,
             effect: 'breaks-later',
-            message: say`${showAddress(prefix)} is the Address of this host itself. Write the address of the peer.`,
-            about: [settingIn(parsed, 'AllowedIPs')],
-            concerns: [peerOf(parsed, peer)],
+            message: joinSentences(
+              msg`${formatIpAddress(prefix)} is the Address of this host, not of the peer.`,
+              'Use the address of the peer in AllowedIPs.',
+            ),
+            entities: [settingEntity(parsed, 'AllowedIPs')],
+            relatedEntities: [peerEntity(parsed, peer)],
           }
     }
   },

@@ -1,35 +1,54 @@
-/** A peer that may send and get nothing. */
+/** Reports a peer without AllowedIPs, which can neither send nor receive traffic. */
 
-import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/peer-without-prefix',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard peer without AllowedIPs',
-  why: sentences(
-    'AllowedIPs say which addresses go to a peer and which it may send from.',
-    'A peer without any completes its handshake, looks healthy in `wg show`, and passes nothing.',
+  description: 'Reports a [Peer] section that has no AllowedIPs.',
+  rationale: joinSentences(
+    'AllowedIPs lists the addresses that are routed to a peer and that the peer may send from.',
+    'A peer without AllowedIPs completes its handshake and looks healthy in `wg show`, but carries no traffic.',
   ),
-  remedy: 'Write the addresses of the peer: its own as /32 (IPv6: /128), and what lies behind it.',
+  remedy: 'Set AllowedIPs to the address of the peer with /32 (/128 for IPv6), and add any networks behind the peer.',
   sources: ['Measured with three nodes: a peer without AllowedIPs'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, { AllowedIPs: undefined }).replace(
-        '[Peer]\n',
-        '[Peer]\n#^^^^^ error[wireguard/peer-without-prefix]\n',
-      ),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+#^^^^^ error[wireguard/peer-without-prefix]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
-    const later = new Set(parsed.refusals.map(({ span }) => span.start))
+    const errorOffsets = new Set(parsed.errors.map(({ span }) => span.start))
     for (const peer of parsed.peers) {
       if (
         peer.publicKey.kind !== 'known' ||
@@ -38,15 +57,15 @@ export default rule({
         peer.settings.some(({ key }) => key === 'AllowedIPs')
       )
         continue
-      // A misspelt AllowedIPs is another rule's matter.
-      if ([...later].some(start => start > peer.header.start && start < peer.block.end + 200)) continue
+      // Another rule reports a misspelled AllowedIPs.
+      if ([...errorOffsets].some(start => start > peer.header.start && start < peer.block.end + 200)) continue
       yield {
-        at: peer.header,
-        message: sentences(
-          'This peer has no AllowedIPs: the tunnel comes up, but no traffic passes.',
-          'Write the address of the peer with /32, and the networks behind it.',
+        span: peer.header,
+        message: joinSentences(
+          'This peer has no AllowedIPs. The tunnel will come up but carry no traffic.',
+          'Set AllowedIPs to the address of the peer with `/32`, and add any networks behind the peer.',
         ),
-        about: [settingIn(parsed, 'AllowedIPs')],
+        entities: [settingEntity(parsed, 'AllowedIPs')],
       }
     }
   },

@@ -1,158 +1,224 @@
-/** Values that wg, wg-quick or ip(8) refuse. */
+/** Reports values that wg, wg-quick or ip(8) reject. */
 
-import { fileThing, settingIn } from '../../model/thing.ts'
-import type { ParsedWireGuard, WireGuardRefusal, WireGuardRefusalKind } from '../../syntax/wireguard/file.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { baseName, folderOf } from '../../text/source-file.ts'
-import { spanOf } from '../../text/span.ts'
-import { type RefusedAtUp, refusedAtUp } from '../../verdicts/wireguard/refused-at-up.ts'
-import { isLeftOpen, isUnfilled } from '../../verdicts/wireguard/unfilled-values.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity, settingEntity } from '../../model/entity.ts'
+import { knownValue } from '../../source/fact.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/syntax-tree.ts'
+import { isUnfilledAddress, isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
+import { findWgQuickUpErrors, type WgQuickUpError } from '../../validation/wireguard/wg-quick-up.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 
-const accepted: Partial<Record<WireGuardRefusalKind, string>> = {
-  'key-format': 'A key is 43 characters of base64 and `=`, as `wg genkey` or `wg pubkey` prints it.',
-  'listen-port': 'A port is a decimal number from 0 to 65535.',
-  fwmark: 'A mark is `off`, a decimal number or `0x…` up to 0xffffffff.',
-  keepalive: 'An interval is `off` or whole seconds from 0 to 65535, without a unit.',
-  'endpoint-without-port': 'An endpoint is `address:port`.',
-  'endpoint-without-bracket': 'An IPv6 endpoint is `[address]:port`.',
-  'endpoint-host': 'An endpoint is one address or host name, a colon and a port; IPv6 stands in brackets.',
-  'endpoint-port': 'The port of an endpoint is a decimal number from 1 to 65535.',
-  'allowed-address': 'AllowedIPs are full addresses, each with its own mask and separated by commas.',
-  'allowed-length': 'A mask is a number of bits, at most 32 (IPv4) or 128 (IPv6).',
-  'save-config': 'SaveConfig is `true` or `false`.',
+const formatHints: Partial<Record<WireGuardErrorKind, string>> = {
+  'key-format': 'A key must be 43 base64 characters followed by `=`, as printed by `wg genkey` or `wg pubkey`.',
+  'listen-port': 'The port must be a decimal number from 0 to 65535.',
+  fwmark: 'FwMark must be `off`, or a decimal or hexadecimal (`0x…`) number up to 0xffffffff.',
+  keepalive: 'The interval must be `off` or a number of seconds from 0 to 65535, as an integer without a unit.',
+  'endpoint-without-port': 'The endpoint must have the form `address:port`.',
+  'endpoint-without-bracket': 'An IPv6 endpoint must have the form `[address]:port`.',
+  'endpoint-host': 'The endpoint must be one address or host name, a colon and a port. Put IPv6 addresses in brackets.',
+  'endpoint-port': 'The port of the endpoint must be a decimal number from 1 to 65535.',
+  'allowed-address': 'AllowedIPs must be a comma-separated list of full IP addresses, each with its prefix length.',
+  'allowed-length': 'The prefix length must be a number of bits, at most 32 for IPv4 or 128 for IPv6.',
+  'save-config': 'SaveConfig must be `true` or `false`.',
 }
 
-export default rule({
+export default defineRule({
   id: 'wireguard/refused-value',
   scope: 'file',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard value that is refused',
-  why: sentences(
-    'wg checks its own values when the file is loaded and gives up on the whole interface.',
-    'Address, MTU and Table are checked by ip(8) when the interface comes up, and wg-quick then removes it again.',
+  versions: 'all',
+  title: 'invalid WireGuard value',
+  description: joinSentences(
+    'Reports a value that wg, wg-quick or the `ip` command rejects.',
+    'Also reports a file in /etc/wireguard whose name is not a valid interface name.',
   ),
-  remedy: 'Write the value as the message says.',
+  rationale: joinSentences(
+    'wg validates its values when it loads the file, and one invalid value makes the whole interface fail.',
+    'ip(8) validates Address, MTU and Table when the interface comes up.',
+    'If one of them is invalid, wg-quick removes the interface.',
+  ),
+  remedy: 'Correct the value. The finding describes the expected format.',
+  errorMessages: [
+    'Key is not the correct length or format: …',
+    'Unable to parse IP address: …',
+    'AllowedIP is not in the correct format: …',
+    'Unable to find port of endpoint: …',
+    'Unable to find matching brace of endpoint: …',
+    'Servname not supported for ai_socktype: …',
+    'Name or service not known: …',
+    'Persistent keepalive interval is neither 0/off nor 1-65535: …',
+    'Fwmark is neither 0/off nor 0-0xffffffff: …',
+    'wg-quick: … is neither true nor false',
+    'wg-quick: The config file must be a valid interface name, followed by .conf',
+    'Error: inet prefix is expected rather than …',
+    'Error: ipv4: Address already assigned.',
+    'Error: mtu less than device minimum.',
+    'Error: mtu greater than device maximum.',
+    'Error: argument … is wrong: Invalid "mtu" value',
+    'Error: argument … is wrong: "table" value is invalid',
+  ],
   sources: [
     'wireguard-tools: src/config.c and src/encoding.c',
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured with wireguard-tools 1.0.20210914 on 353 inputs',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        PersistentKeepalive: '25s\n#                     ^^^ 💡 error[wireguard/refused-value]: seconds',
-      }),
-    ),
-  alsoBad: () => [exampleFile(exampleInterface(1, { MTU: 'big\n#     ^^^ error[wireguard/refused-value]: ip(8)' }))],
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25s
+#                     ^^^ 💡 error[wireguard/refused-value]: seconds
+`,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = big
+#     ^^^ error[wireguard/refused-value]: ip(8)
+`,
+  ],
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
-    for (const refusal of parsed.refusals) {
-      const what = accepted[refusal.kind]
-      if (!what || isUnfilled(refusal)) continue
+    for (const error of parsed.errors) {
+      const hint = formatHints[error.kind]
+      if (!hint || isUnfilledWireGuardValue(error)) continue
       yield {
-        at: refusal.span.end > refusal.span.start ? refusal.span : lineOf(refusal),
-        message: sentences(`${refusal.by} refuses ${shown(refusal)}, and the interface is not configured.`, what),
-        about: [settingIn(parsed, refusal.word)],
-        fixes: () => fixesOf(refusal),
+        span: error.span.end > error.span.start ? error.span : extendToLineStart(error),
+        message: joinSentences(
+          `${error.tool} will reject ${describeValue(error)} and leave the interface unconfigured.`,
+          hint,
+        ),
+        entities: [settingEntity(parsed, error.word)],
+        fixes: () => buildFixes(error),
       }
     }
-    yield* refusedByIp(parsed)
-    yield* refusedName(parsed)
+    yield* checkIpValues(parsed)
+    yield* checkFileName(parsed)
   },
 })
 
-function lineOf({ span }: WireGuardRefusal) {
+function extendToLineStart({ span }: WireGuardError) {
   const start = span.file.text.lastIndexOf('\n', span.start - 1) + 1
-  return spanOf(span.file, start, Math.max(span.end, span.start))
+  return createSpan(span.file, start, Math.max(span.end, span.start))
 }
 
-function shown({ word, value }: WireGuardRefusal): string {
+function describeValue({ word, value }: WireGuardError): string {
   if (value === undefined) return `the value of ${word}`
   return `\`${word} = ${value.length > 60 ? `${value.slice(0, 60)}…` : value}\``
 }
 
-function fixesOf({ kind, value = '', span }: WireGuardRefusal): readonly Fix[] {
-  const write = (text: string | undefined, safe = true): readonly Fix[] =>
-    text === undefined ? [] : [{ title: `Write ${text}`, safe, edits: [replace(span, text)] }]
+function buildFixes({ kind, value = '', span }: WireGuardError): readonly Fix[] {
+  const replaceWith = (text: string | undefined, safe = true): readonly Fix[] =>
+    text === undefined ? [] : [{ title: `Replace with ${text}`, safe, edits: [replaceSpan(span, text)] }]
   switch (kind) {
     case 'keepalive':
-      return write(/^(\d+)(?:s|sec|secs|seconds?)$/i.exec(value)?.[1])
+      return replaceWith(/^(\d+)(?:s|sec|secs|seconds?)$/i.exec(value)?.[1])
     case 'fwmark':
-      return write(/^0X[0-9a-fA-F]{1,8}$/.test(value) ? value.replace('X', 'x') : undefined)
+      return replaceWith(/^0X[0-9a-fA-F]{1,8}$/.test(value) ? value.replace('X', 'x') : undefined)
     case 'save-config':
-      if (/^(?:yes|on|1)$/i.test(value)) return write('true', false)
-      return /^(?:no|off|0)$/i.test(value) ? write('false', false) : []
+      if (/^(?:yes|on|1)$/i.test(value)) return replaceWith('true', false)
+      return /^(?:no|off|0)$/i.test(value) ? replaceWith('false', false) : []
     case 'endpoint-host':
     case 'endpoint-port':
     case 'endpoint-without-port': {
-      const plain = /^(?:udp:\/\/)?["']?([A-Za-z0-9.-]+:\d+)["']?(?:\/(?:udp)?)?$/.exec(value)?.[1]
-      return write(plain === value ? undefined : plain)
+      const endpoint = /^(?:udp:\/\/)?["']?([A-Za-z0-9.-]+:\d+)["']?(?:\/(?:udp)?)?$/.exec(value)?.[1]
+      return replaceWith(endpoint === value ? undefined : endpoint)
     }
     default:
       return []
   }
 }
 
-/** What wg-quick hands to ip(8) when the interface comes up. */
-function* refusedByIp(parsed: ParsedWireGuard): Generator<Report> {
-  for (const refused of refusedAtUp(parsed)) {
-    const { kind, value, span: at, meant } = refused
-    if (kind === 'address' && isLeftOpen(value)) continue
-    const table = meant ?? 'off'
+/** Checks the values that wg-quick passes to ip(8) when the interface comes up. */
+function* checkIpValues(parsed: ParsedWireGuard): Generator<Violation> {
+  for (const error of findWgQuickUpErrors(parsed)) {
+    const { kind, value, span, suggestion } = error
+    if (kind === 'address' && isUnfilledAddress(value)) continue
+    const table = suggestion ?? 'off'
     yield {
-      at,
+      span,
       effect: 'never-works',
-      message: sayRefusedAtUp(refused),
-      about: [settingIn(parsed, keyOf[kind])],
+      message: describeUpError(error),
+      entities: [settingEntity(parsed, keysByKind[kind])],
       fixes: () =>
-        kind === 'table' ? [{ title: `Write ${table}`, safe: meant !== undefined, edits: [replace(at, table)] }] : [],
+        kind === 'table'
+          ? [{ title: `Set Table to ${table}`, safe: suggestion !== undefined, edits: [replaceSpan(span, table)] }]
+          : [],
     }
   }
 }
 
-const keyOf = { mtu: 'MTU', table: 'Table', address: 'Address', 'repeated-address': 'Address' } as const
+const keysByKind = { mtu: 'MTU', table: 'Table', address: 'Address', 'repeated-address': 'Address' } as const
 
-function sayRefusedAtUp({ kind, value, meant }: RefusedAtUp): string {
+function describeUpError({ kind, value, suggestion }: WgQuickUpError): string {
   switch (kind) {
     case 'address':
-      return say`\`${value}\` is no address: wg-quick removes the interface again. Write address/bits.`
+      return joinSentences(
+        msg`${code(value)} is not a valid address, so wg-quick will remove the interface.`,
+        'Use an IP address and a prefix length, in the form `address/length`.',
+      )
     case 'repeated-address':
-      return say`${value} stands twice: ip(8) refuses the second, and wg-quick removes the interface. Delete one.`
+      return joinSentences(
+        msg`Address ${value} is listed twice.`,
+        'ip(8) will reject the duplicate, and wg-quick will remove the interface. Delete the duplicate.',
+      )
     case 'mtu':
-      return say`ip(8) refuses \`MTU = ${value}\` when the interface comes up. Write a whole number from 68 to 65535.`
+      return msg`ip(8) will reject \`MTU = ${value}\` when the interface comes up. Use an integer from 68 to 65535.`
     case 'table':
-      return sentences(
-        say`There is no routing table \`${value}\`: the first route fails and wg-quick removes the interface.`,
-        meant ? say`Write \`${meant}\`.` : 'Write `off`, `auto`, a number or the name of a table.',
+      return joinSentences(
+        msg`Routing table ${code(value)} does not exist.`,
+        'Adding the first route will fail, and wg-quick will remove the interface.',
+        suggestion ? msg`Did you mean ${code(suggestion)}?` : 'Use `off`, `auto`, a number or the name of a table.',
       )
   }
 }
 
-/** Only where wg-quick would load it from. */
-function* refusedName(parsed: ParsedWireGuard): Generator<Report> {
+/** Checks the file name, but only in the directory that wg-quick loads files from. */
+function* checkFileName(parsed: ParsedWireGuard): Generator<Violation> {
   const { path } = parsed.file
   if (
     parsed.template ||
-    !/(?:^|\/)etc\/wireguard$/.test(folderOf(path)) ||
+    !/(?:^|\/)etc\/wireguard$/.test(dirName(path)) ||
     /^[a-zA-Z0-9_=+.-]{1,15}\.conf$/.test(baseName(path))
   )
     return
   if (knownValue(parsed.interface.privateKey) === undefined && parsed.interface.headers.length === 0) return
   const header = parsed.headers[0]
   yield {
-    at: header?.span ?? spanOf(parsed.file, 0, 0),
-    message: sentences(
-      say`wg-quick refuses the file name \`${baseName(path)}\`, which is the name of the interface.`,
-      'Use at most 15 of the characters A-Z a-z 0-9 _ = + . - before `.conf`.',
+    span: header?.span ?? createSpan(parsed.file, 0, 0),
+    message: joinSentences(
+      msg`wg-quick will reject the file name ${code(baseName(path))} because it is not a valid interface name.`,
+      'Before `.conf`, use at most 15 characters from `A-Z a-z 0-9 _ = + . -`.',
     ),
-    about: [fileThing(parsed.file)],
+    entities: [fileEntity(parsed.file)],
   }
 }

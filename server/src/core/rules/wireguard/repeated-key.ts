@@ -1,13 +1,15 @@
-/** A key that is set twice in a section, where only the last one counts; and a second [Interface]. */
+/**
+ * Reports a single-valued key that is set twice in a section, where the last one wins, and a second [Interface]
+ * section.
+ */
 
-import { settingIn } from '../../model/thing.ts'
-import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
-import { deleteLines, lineNumber } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
+import { deleteLines, getLineNumber } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-const single = new Set([
+const singleValueKeys = new Set([
   'PrivateKey',
   'ListenPort',
   'FwMark',
@@ -20,60 +22,80 @@ const single = new Set([
   'PersistentKeepalive',
 ])
 
-export default rule({
+export default defineRule({
   id: 'wireguard/repeated-key',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard key that is set twice',
-  why: sentences(
-    'Of a key that takes one value the last line counts, without a word;',
-    'several [Interface] sections are read as one. Whoever edits the first line changes nothing.',
+  versions: 'all',
+  title: 'WireGuard setting that is set twice',
+  description: joinSentences(
+    'Reports a setting that takes one value but appears more than once in a section.',
+    'Also reports a second [Interface] section.',
   ),
-  remedy: 'Keep one line.',
+  rationale: joinSentences(
+    'If a single-valued setting appears twice, the last line silently wins.',
+    'Several [Interface] sections are read as one. Editing the earlier line has no effect.',
+  ),
+  remedy: 'Keep one line for each setting, and one [Interface] section.',
   sources: [
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914: ListenPort, PrivateKey, PublicKey, Endpoint, keepalive and MTU twice',
   ],
-  bad: () =>
-    `#- wg0.conf\n${exampleInterface(1, { ListenPort: '51820\n#^^^^^^^^^^^^^^^^^ 💡 warning[wireguard/repeated-key]: ListenPort' })}ListenPort = 51821\n`,
-  good: () => exampleFile(exampleInterface(1)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+#^^^^^^^^^^^^^^^^^ 💡 warning[wireguard/repeated-key]: ListenPort
+MTU = 1420
+ListenPort = 51821
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
-    yield* repeated(parsed, parsed.interface.settings)
-    for (const peer of parsed.peers) yield* repeated(parsed, peer.settings)
+    yield* checkDuplicateKeys(parsed, parsed.interface.settings)
+    for (const peer of parsed.peers) yield* checkDuplicateKeys(parsed, peer.settings)
     const [first, second] = parsed.interface.headers
     if (first && second)
       yield {
-        at: second,
-        message: sentences(
-          say`This is a second [Interface]; the first is on line ${String(lineNumber(first))}.`,
-          'wg reads both as one, and of equal keys the last one counts. Join them.',
+        span: second,
+        message: joinSentences(
+          msg`This is a second [Interface] section. The first is on line ${String(getLineNumber(first))}.`,
+          'wg reads both as one section, and uses the last value of a repeated setting. Merge the sections.',
         ),
-        see: [{ at: first, message: 'the first [Interface]' }],
+        related: [{ span: first, message: 'the first [Interface] section' }],
       }
   },
 })
 
-function* repeated(parsed: ParsedWireGuard, settings: readonly WireGuardSetting[]): Generator<Report> {
+function* checkDuplicateKeys(parsed: ParsedWireGuard, settings: readonly WireGuardSetting[]): Generator<Violation> {
   if (settings.length < 2) return
-  const last = new Map<string, WireGuardSetting>()
+  const lastByKey = new Map<string, WireGuardSetting>()
   for (const setting of settings) {
-    if (!single.has(setting.key)) continue
-    const earlier = last.get(setting.key)
-    last.set(setting.key, setting)
+    if (!singleValueKeys.has(setting.key)) continue
+    const earlier = lastByKey.get(setting.key)
+    lastByKey.set(setting.key, setting)
     if (!earlier) continue
     const later = setting
     yield {
-      at: earlier.lineSpan,
-      message: sentences(
-        say`\`${setting.key}\` is set again on line ${String(lineNumber(later.lineSpan))}, and the last one counts.`,
-        'Delete one of the two.',
+      span: earlier.lineSpan,
+      message: joinSentences(
+        msg`This line has no effect because ${setting.key} is set again on line`,
+        msg`${String(getLineNumber(later.lineSpan))}.`,
+        'Delete one of the two lines.',
       ),
-      see: [{ at: later.keySpan, message: 'this one counts' }],
-      about: [settingIn(parsed, setting.key)],
-      fixes: () => [{ title: 'Delete the line without effect', safe: false, edits: [deleteLines(earlier.lineSpan)] }],
+      related: [{ span: later.keySpan, message: 'this line overrides the earlier one' }],
+      entities: [settingEntity(parsed, setting.key)],
+      fixes: () => [{ title: 'Delete the overridden line', safe: false, edits: [deleteLines(earlier.lineSpan)] }],
     }
   }
 }

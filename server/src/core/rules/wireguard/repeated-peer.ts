@@ -1,67 +1,97 @@
-/** Two blocks for one public key: wg makes them one peer. */
+/** Reports two [Peer] sections with the same public key, which wg treats as one peer. */
 
-import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { peerOf } from '../../model/thing.ts'
-import type { WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { deleteLines, insertBelow, lineNumber } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { peerEntity } from '../../model/entity.ts'
+import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { getSpanText } from '../../source/span.ts'
+import type { WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
+import { deleteLines, getLineNumber, insertLinesBelow } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/repeated-peer',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard peer with two blocks',
-  why: sentences(
-    'Two blocks with one PublicKey are one peer, and the later block replaces its AllowedIPs and Endpoint:',
-    'the prefixes of the first are carried by nobody. A later block without AllowedIPs takes them all away.',
+  versions: 'all',
+  title: 'WireGuard peer with two [Peer] sections',
+  description: 'Reports two [Peer] sections in one file that have the same PublicKey.',
+  rationale: joinSentences(
+    'Two [Peer] sections with the same PublicKey describe one peer,',
+    'and the later section replaces the AllowedIPs and Endpoint of the earlier one.',
+    'No peer then carries the prefixes of the earlier section.',
+    'If the later section has no AllowedIPs, the peer loses all of its prefixes.',
   ),
-  remedy: 'Join the blocks.',
+  remedy: 'Merge the two [Peer] sections.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2),
-      examplePeer(2, { AllowedIPs: '10.20.2.0/24' }).replace(
-        '[Peer]\n',
-        '[Peer]\n#^^^^^ 💡 error[wireguard/repeated-peer]: replaces\n',
-      ),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+#^^^^^ 💡 error[wireguard/repeated-peer]: replaces
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
-    const first = new Map<string, WireGuardPeer>()
+    const peersByKey = new Map<string, WireGuardPeer>()
     for (const peer of parsed.peers) {
       if (peer.publicKey.kind !== 'known') continue
       const key = peer.publicKey.value
-      const earlier = first.get(key)
-      first.set(key, peer)
+      const earlier = peersByKey.get(key)
+      peersByKey.set(key, peer)
       if (!earlier) continue
       yield {
-        at: peer.header,
-        message: sentences(
-          say`The block on line ${String(lineNumber(earlier.header))} has the same key, ${showPublicKey(key)}.`,
-          'This one replaces its AllowedIPs and Endpoint. Join the two.',
+        span: peer.header,
+        message: joinSentences(
+          msg`The [Peer] section on line ${String(getLineNumber(earlier.header))} has the same public key,`,
+          msg`${formatPublicKey(key)}. This section replaces the AllowedIPs and Endpoint of the earlier one.`,
+          'Merge the two sections.',
         ),
-        see: [{ at: earlier.header, message: 'the first block of this key' }],
-        about: [peerOf(parsed, peer)],
-        fixes: () => joined(earlier, peer),
+        related: [{ span: earlier.header, message: 'the earlier [Peer] section with this key' }],
+        entities: [peerEntity(parsed, peer)],
+        fixes: () => buildMergeFix(earlier, peer),
       }
     }
   },
 })
 
-/** The later block keeps what it says; the prefixes of the first are added to it. */
-function joined(earlier: WireGuardPeer, later: WireGuardPeer) {
+/** Builds a fix that keeps the later section and adds the earlier section's prefixes to it. */
+function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer) {
   const missing = earlier.allowedIps.filter(
-    prefix => !later.allowedIps.some(other => textAt(other.span) === textAt(prefix.span)),
+    prefix => !later.allowedIps.some(other => getSpanText(other.span) === getSpanText(prefix.span)),
   )
-  const below = later.settings.at(-1)?.lineSpan ?? later.header
+  const anchor = later.settings.at(-1)?.lineSpan ?? later.header
   const added =
-    missing.length > 0 ? [insertBelow(below, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)] : []
-  return [{ title: 'Join the blocks', safe: false, edits: [deleteLines(earlier.block), ...added] }]
+    missing.length > 0
+      ? [insertLinesBelow(anchor, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)]
+      : []
+  return [{ title: 'Merge the [Peer] sections', safe: false, edits: [deleteLines(earlier.block), ...added] }]
 }

@@ -1,33 +1,48 @@
-/** SaveConfig: the file is not the operator's any more. */
+/** Reports `SaveConfig = true`, with which wg-quick overwrites the file when the interface goes down. */
 
-import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/rewritten-at-down',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard file that wg-quick rewrites',
-  why: sentences(
-    'With SaveConfig = true wg-quick writes the state of the interface over the file whenever it goes down:',
-    'comments and names of peers are lost, endpoints that were learned on the way become configuration,',
-    'and a change that was made meanwhile is undone.',
+  versions: 'all',
+  title: 'WireGuard file that wg-quick overwrites',
+  description: 'Reports `SaveConfig = true` in a WireGuard file.',
+  rationale: joinSentences(
+    'With `SaveConfig = true`, wg-quick overwrites the file with the current state of the interface whenever the',
+    'interface goes down. Comments and peer names are lost,',
+    'and endpoints that were learned at runtime become part of the configuration.',
+    'Edits made while the interface was up are undone.',
   ),
-  remedy: 'Delete the line; keep the file in the repository as the only truth.',
+  remedy: 'Delete the SaveConfig line, and keep the file in the repository as the single source of truth.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, save_config',
     'Measured with wireguard-tools 1.0.20210914: SaveConfig = true',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, { SaveConfig: 'true\n#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: rewrites' }),
-    ),
-  good: () => exampleFile(exampleInterface(1, { SaveConfig: 'false' })),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+SaveConfig = true
+#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: will overwrite
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+SaveConfig = false
+`,
   *check({ parsed }) {
     if (
       parsed.kind !== 'wireguard' ||
@@ -37,13 +52,13 @@ export default rule({
       return
     const lines = parsed.interface.settings.filter(({ key }) => key === 'SaveConfig').map(({ lineSpan }) => lineSpan)
     yield {
-      at: lines.at(-1)!,
-      message: sentences(
-        'wg-quick rewrites this file when the interface goes down:',
-        'comments and edits made meanwhile are lost. Delete the line.',
+      span: lines.at(-1)!,
+      message: joinSentences(
+        'wg-quick will overwrite this file when the interface goes down.',
+        'Comments, and edits made while the interface was up, will be lost. Delete this line.',
       ),
-      about: [settingIn(parsed, 'SaveConfig')],
-      // Every line of it: else the one before would count.
+      entities: [settingEntity(parsed, 'SaveConfig')],
+      // Delete every SaveConfig line, or an earlier one would take effect.
       fixes: () => [{ title: 'Delete the line', safe: true, edits: lines.map(deleteLines) }],
     }
   },

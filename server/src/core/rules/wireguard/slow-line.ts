@@ -1,55 +1,73 @@
-/** Lines that wg-quick chews on for seconds. */
+/** Reports lines so long that wg-quick can take seconds to parse them. */
 
-import { hasTools } from '../../model/mesh/wireguard-keys.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { hasWgToolsVersion } from '../../model/mesh/wireguard-keys.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
 /**
- * Measured: 14,600 characters take 6.9 s with the tools of 2021, and twice that since 1.0.20260223; the time grows with
- * the square.
+ * The parse time is quadratic in the line length. Measured: 14,600 characters take 6.9 s with the tools of 2021, and
+ * twice that since 1.0.20260223.
  */
-const secondsPerSquare = 6.9 / 14_600 ** 2
+const secondsPerSquaredLength = 6.9 / 14_600 ** 2
 
 const manyPrefixes = Array.from({ length: 320 }, (_, i) => `10.${20 + (i >> 6)}.${(i & 63) * 2}.0/24`).join(', ')
 
-export default rule({
+export default defineRule({
   id: 'wireguard/slow-line',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard line of thousands of characters',
-  why: sentences(
-    'wg-quick trims lines with shell patterns, and the time for that grows with the square of their length:',
-    'one line with a thousand prefixes costs seven seconds at every start, twice that with the tools of 2026.',
+  versions: 'all',
+  title: 'very long line in a WireGuard file',
+  description: joinSentences(
+    'Reports a line with thousands of characters, which wg-quick is slow to parse.',
+    'Lines other than AllowedIPs are reported only if `wireguardTools` in foretell.yaml is 1.0.20260223 or later.',
   ),
-  remedy: 'Split AllowedIPs over several lines: they add up.',
+  rationale: joinSentences(
+    'wg-quick trims each line with shell patterns, and the time for that grows with the square of the line length.',
+    'One line with 1,000 prefixes adds 7 seconds to every start, and twice that with wireguard-tools from 2026.',
+  ),
+  remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured: 100, 500 and 1000 prefixes on one line take 0.07, 1.7 and 6.9 s',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: `${manyPrefixes}\n#${'^'.repeat(12 + manyPrefixes.length)} 💡 warning[wireguard/slow-line]: 0.`,
-      }),
-    ),
-  good: () => exampleFile(exampleInterface(1)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = ${manyPrefixes}
+#^^^^^^^^^... 💡 warning[wireguard/slow-line]: 0.
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
-    const newer = hasTools(wireguardTools, '1.0.20260223')
+    const hasNewerTools = hasWgToolsVersion(wireguardTools, '1.0.20260223')
     for (const { span, key } of parsed.longLines) {
-      if (key !== 'AllowedIPs' && !newer) continue
+      if (key !== 'AllowedIPs' && !hasNewerTools) continue
       const length = span.end - span.start
-      const seconds = length ** 2 * secondsPerSquare * (newer ? 2 : 1)
+      const seconds = length ** 2 * secondsPerSquaredLength * (hasNewerTools ? 2 : 1)
       yield {
-        at: span,
-        message: sentences(
-          say`wg-quick needs about ${seconds.toFixed(1)} s to read this line of ${length} characters.`,
-          key === 'AllowedIPs' ? 'Split it into several AllowedIPs lines.' : 'Split it.',
+        span,
+        message: joinSentences(
+          msg`wg-quick will take about ${seconds.toFixed(1)} s to read this line of ${length} characters.`,
+          key === 'AllowedIPs' ? 'Split it into several AllowedIPs lines.' : 'Split the line.',
         ),
         fixes: () => {
           const peer = parsed.peers.find(({ settings }) =>
@@ -66,7 +84,9 @@ export default rule({
                 .map(({ text }) => text)
                 .join(', ')}`,
             )
-          return [{ title: 'Split AllowedIPs over lines', safe: true, edits: [replace(span, lines.join('\n'))] }]
+          return [
+            { title: 'Split AllowedIPs into several lines', safe: true, edits: [replaceSpan(span, lines.join('\n'))] },
+          ]
         },
       }
     }

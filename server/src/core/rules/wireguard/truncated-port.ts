@@ -1,64 +1,87 @@
-/** Ports that do not fit 16 bits: what is over is cut off without a word. */
+/** Reports a port above 65535, which wg silently truncates, and an endpoint with port 0. */
 
-import { settingIn } from '../../model/thing.ts'
-import type { WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import type { WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/truncated-port',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard port that is cut to 16 bits',
-  why: sentences(
-    'wg reads a port through the resolver, which cuts the number to 16 bits:',
-    '70000 becomes 4464 and 65536 becomes 0,',
-    'which for ListenPort means a random port and for an Endpoint none at all.',
+  versions: 'all',
+  title: 'WireGuard port that is out of range',
+  description: 'Reports a ListenPort or Endpoint port above 65535, and an Endpoint with port 0.',
+  rationale: joinSentences(
+    'wg parses a port with the system resolver, which truncates the number to 16 bits.',
+    'Port 70000 becomes 4464, and 65536 becomes 0. Port 0 means a random port in ListenPort, and no port in Endpoint.',
   ),
-  remedy: 'Write a port from 1 to 65535.',
+  remedy: 'Use a port from 1 to 65535.',
   sources: [
     'wireguard-tools: src/config.c, parse_port and parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: 65536, 70000 and 4294967297',
   ],
-  bad: () =>
-    exampleFile(exampleInterface(1, { ListenPort: '70000\n#            ^^^^^ error[wireguard/truncated-port]: 4464' })),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 70000
+#            ^^^^^ error[wireguard/truncated-port]: 4464
+MTU = 1420
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
-    const listens = (setting: WireGuardSetting) => setting.key === 'ListenPort' && isCut(setting.value)
+    const isTruncatedListenPort = (setting: WireGuardSetting) =>
+      setting.key === 'ListenPort' && isOutOfPortRange(setting.value)
     for (const setting of parsed.interface.settings)
-      if (listens(setting) && !setting.placeholder && parsed.interface.listenPort.kind === 'known')
+      if (isTruncatedListenPort(setting) && !setting.placeholder && parsed.interface.listenPort.kind === 'known')
         yield {
-          at: setting.valueSpan,
-          message: sentences(
-            say`wg turns ListenPort ${setting.value} into ${cut(setting.value) || 'a random port'}.`,
-            'Write a port from 1 to 65535.',
+          span: setting.valueSpan,
+          message: joinSentences(
+            msg`ListenPort ${setting.value} is out of range,`,
+            msg`so wg will use ${truncatePort(setting.value) || 'a random port'} instead.`,
+            'Use a port from 1 to 65535.',
           ),
-          about: [settingIn(parsed, 'ListenPort')],
+          entities: [settingEntity(parsed, 'ListenPort')],
         }
     for (const { endpoint } of parsed.peers) {
       if (endpoint.kind !== 'known' || endpoint.value.portKind !== 'number') continue
       const { port, portText, portSpan } = endpoint.value
-      if (port !== 0 && !isCut(portText)) continue
+      if (port !== 0 && !isOutOfPortRange(portText)) continue
       yield {
-        at: portSpan,
-        message: sentences(
-          portText === '0' ? 'No host can be called on port 0.' : say`wg turns port ${portText} into ${String(port)}.`,
-          'Write the ListenPort of the peer, from 1 to 65535.',
+        span: portSpan,
+        message: joinSentences(
+          portText === '0'
+            ? 'A peer cannot be reached on port 0.'
+            : msg`Port ${portText} is out of range, so wg will use ${String(port)} instead.`,
+          'Use the ListenPort of the peer, from 1 to 65535.',
         ),
-        about: [settingIn(parsed, 'Endpoint')],
+        entities: [settingEntity(parsed, 'Endpoint')],
       }
     }
   },
 })
 
-function isCut(text: string): boolean {
+function isOutOfPortRange(text: string): boolean {
   return /^[+-]?\d+$/.test(text) && (Number(text) > 65535 || Number(text) < 0)
 }
 
-function cut(text: string): number {
+function truncatePort(text: string): number {
   return /^-?\+?\d{1,20}$/.test(text) ? Number(BigInt.asUintN(16, BigInt(text.replace('+', '')))) : 0
 }

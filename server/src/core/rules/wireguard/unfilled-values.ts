@@ -1,71 +1,100 @@
-/** A file that still waits for its keys and addresses. */
+/** Reports a file whose keys or addresses have not been filled in yet. */
 
-import { fileThing } from '../../model/thing.ts'
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { type UnfilledValue, unfilledValues } from '../../verdicts/wireguard/unfilled-values.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import { findUnfilledWireGuardValues, type UnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/unfilled-values',
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
-  title: 'WireGuard file with values still to be filled in',
-  why: sentences(
-    'wg refuses an empty key and a word in the place of a key, an address or a port,',
-    'and gives up on the whole interface.',
+  versions: 'all',
+  title: 'WireGuard file with values that are not filled in',
+  description: joinSentences(
+    'Reports a cryptographic key, such as PrivateKey, that is empty in a WireGuard file.',
+    'Also reports placeholder text where a key, address or port should be.',
+    'Template files are not reported, because their values are filled in later.',
   ),
-  remedy: sentences(
-    'Fill the values in.',
-    'A private key that shall not be in the file can be set by a hook: `PostUp = wg set %i private-key FILE`.',
+  rationale:
+    'wg rejects an empty key, and placeholder text instead of a key, address or port. The whole interface then fails.',
+  remedy: joinSentences(
+    'Fill in the values.',
+    'To keep the private key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
+    'FILE is the path of a file that contains the key.',
   ),
+  errorMessages: [
+    'Line unrecognized: …',
+    'Key is not the correct length or format: …',
+    'Unable to parse IP address: …',
+  ],
   sources: [
     'wireguard-tools: src/config.c, parse_key, parse_endpoint and parse_allowedips',
     'Measured with wireguard-tools 1.0.20210914: empty keys, words as keys, addresses and ports',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        PublicKey: 'SERVER_KEY\n#           ^^^^^^^^^^ error[wireguard/unfilled-values]: Endpoint',
-        Endpoint: 'hostname:port',
-      }),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  invalid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = SERVER_KEY
+#           ^^^^^^^^^^ error[wireguard/unfilled-values]: Endpoint
+AllowedIPs = 10.20.1.12/32
+Endpoint = hostname:port
+PersistentKeepalive = 25
+`,
+  valid: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
-    const values = unfilledValues(parsed)
+    const values = findUnfilledWireGuardValues(parsed)
     const [first, ...rest] = values
     if (!first) return
-    const keys = [...new Set(values.map(({ key }) => `\`${key}\``))]
+    const keys = [...new Set(values.map(({ key }) => key))]
     yield {
-      at: first.span,
-      message: sentences(
+      span: first.span,
+      message: joinSentences(
         values.length === keys.length
-          ? say`${keys} [is|are] still to be filled in.`
-          : say`${values.length} values are still to be filled in: ${keys}.`,
-        'Until then wg refuses the file.',
-        isHiddenKey(values) && 'If the key was left out on purpose, let a hook set it.',
+          ? msg`${keys} [is|are] not filled in, so wg will reject this file.`
+          : msg`${values.length} values (${keys}) are not filled in, so wg will reject this file.`,
+        lacksOnlyPrivateKey(values) && 'If you left out the key on purpose, set it with a PostUp hook.',
       ),
-      see: rest.slice(0, 20).map(({ span, key }) => ({ at: span, message: say`\`${key}\`, too` })),
-      about: [fileThing(parsed.file)],
-      fixes: () => (isHiddenKey(values) ? [keyByHook(parsed, first)] : []),
+      related: rest.slice(0, 20).map(({ span, key }) => ({ span, message: msg`${key} is also not filled in` })),
+      entities: [fileEntity(parsed.file)],
+      fixes: () => (lacksOnlyPrivateKey(values) ? [buildKeyHookFix(parsed, first)] : []),
     }
   },
 })
 
-/** Nothing but the private key is missing: it is kept out of the repository. */
-function isHiddenKey(values: readonly UnfilledValue[]): boolean {
+/**
+ * Checks whether only the private key is missing, which suggests that it is deliberately kept out of the repository.
+ */
+function lacksOnlyPrivateKey(values: readonly UnfilledWireGuardValue[]): boolean {
   return values.length === 1 && values[0]!.key === 'PrivateKey'
 }
 
-function keyByHook(parsed: ParsedWireGuard, { span }: UnfilledValue): Fix {
+function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledWireGuardValue): Fix {
   const setting = parsed.interface.settings.findLast(({ key }) => key === 'PrivateKey')
   const hook = 'PostUp = wg set %i private-key /etc/wireguard/%i.key'
-  return { title: 'Let a hook set the key', safe: false, edits: [replace(setting?.lineSpan ?? span, hook)] }
+  return { title: 'Set the key with a PostUp hook', safe: false, edits: [replaceSpan(setting?.lineSpan ?? span, hook)] }
 }

@@ -1,48 +1,48 @@
-/** A place in the tokens of a statement, and the steps that the forgiving reader and the grammar both take. */
+/** A cursor over the tokens of a CQL statement, shared by the error-tolerant parser and the grammar validator. */
 import type { CqlToken } from './lexer.ts'
-import { groupEnd } from './token-tree.ts'
+import { getCqlBracketGroupEnd } from './token-tree.ts'
 
 export interface CqlCursor {
   readonly tokens: readonly CqlToken[]
-  /** The index of the token that comes next. */
-  at: number
+  /** The index of the next token. */
+  index: number
 }
 
-export function peek(cursor: CqlCursor, ahead = 0): CqlToken | undefined {
-  return cursor.tokens[cursor.at + ahead]
+export function peekCqlToken(cursor: CqlCursor, ahead = 0): CqlToken | undefined {
+  return cursor.tokens[cursor.index + ahead]
 }
 
-/** Whether a token is this word or one of two others. Written in lower case. */
-export function isWord(token: CqlToken | undefined, word: string, second?: string, third?: string): boolean {
+/** Returns whether a token is one of up to three words, which must be given in lowercase. */
+export function isCqlWord(token: CqlToken | undefined, word: string, second?: string, third?: string): boolean {
   return token?.kind === 'word' && (token.text === word || token.text === second || token.text === third)
 }
 
-export function isSymbol(token: CqlToken | undefined, symbol: string): boolean {
+export function isCqlSymbol(token: CqlToken | undefined, symbol: string): boolean {
   return token?.kind === 'symbol' && token.text === symbol
 }
 
-/** Steps over this word or another one; false when neither comes next. */
-export function takeWord(cursor: CqlCursor, word: string, second?: string): boolean {
-  if (!isWord(peek(cursor), word, second)) return false
-  cursor.at++
+/** Consumes the next token if it is one of up to two words, and returns whether it did. */
+export function consumeCqlWord(cursor: CqlCursor, word: string, second?: string): boolean {
+  if (!isCqlWord(peekCqlToken(cursor), word, second)) return false
+  cursor.index++
   return true
 }
 
-/** Steps over two words that follow each other; false when they do not come next. */
-export function takeTwoWords(cursor: CqlCursor, first: string, second: string): boolean {
-  if (!isWord(peek(cursor), first) || !isWord(peek(cursor, 1), second)) return false
-  cursor.at += 2
+/** Consumes the next two tokens if they are the given words, and returns whether it did. */
+export function consumeCqlWordPair(cursor: CqlCursor, first: string, second: string): boolean {
+  if (!isCqlWord(peekCqlToken(cursor), first) || !isCqlWord(peekCqlToken(cursor, 1), second)) return false
+  cursor.index += 2
   return true
 }
 
-/** Steps over this symbol; false when it does not come next. */
-export function takeSymbol(cursor: CqlCursor, symbol: string): boolean {
-  if (!isSymbol(peek(cursor), symbol)) return false
-  cursor.at++
+/** Consumes the next token if it is the given symbol, and returns whether it did. */
+export function consumeCqlSymbol(cursor: CqlCursor, symbol: string): boolean {
+  if (!isCqlSymbol(peekCqlToken(cursor), symbol)) return false
+  cursor.index++
   return true
 }
 
-/** Steps over the group that the next token, a bracket, opens. */
-export function skipGroup(cursor: CqlCursor): void {
-  cursor.at = groupEnd(cursor.tokens, cursor.at)
+/** Skips the bracketed group that the next token opens. */
+export function skipCqlBracketGroup(cursor: CqlCursor): void {
+  cursor.index = getCqlBracketGroupEnd(cursor.tokens, cursor.index)
 }

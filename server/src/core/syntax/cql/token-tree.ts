@@ -1,63 +1,72 @@
 /**
- * The tokens of a statement, nested by their brackets. Lossless: what stands between two tokens is blanks and comments.
- * The nesting is kept beside a flat list, an opening bracket knowing where its group ends, so that a million brackets
- * inside each other cost no stack and no objects; and it is made when somebody asks, as most statements nest nothing.
+ * The tokens of a CQL statement, nested by their brackets. The tree is lossless: only whitespace and comments lie
+ * between tokens.
+ *
+ * Tokens are stored in a flat list, and a separate array maps each opening bracket to the end of its group, so a
+ * million nested brackets need no recursion and no extra objects. That array is built on demand, because most
+ * statements have no nesting.
  */
-import { memo } from '../../text/memo.ts'
-import { type CqlComment, type CqlToken, lexerAt, scanTo } from './lexer.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { type CqlComment, type CqlToken, createCqlLexer, scanCqlToOffset } from './lexer.ts'
 
 export interface CqlTokenTree {
   readonly tokens: readonly CqlToken[]
   readonly comments: readonly CqlComment[]
-  /** The index of the statement's first word: a token before it is refused by the server or steers a template. */
-  readonly first: number
+  /**
+   * The index of the statement's first word. Any earlier token is either rejected by the server or a template control
+   * structure.
+   */
+  readonly firstIndex: number
   /** The offset after the statement. */
   readonly end: number
 }
 
-/** Where a statement stands, as offsets. */
-export interface StatementPlace {
-  /** Where the statement before it ends. */
+/** The offsets of a statement. */
+export interface CqlStatementOffsets {
+  /** The end of the previous statement. */
   readonly from: number
-  /** Its first word. */
+  /** The start of the first word. */
   readonly start: number
-  /** After its `;`, or the end of the text. */
+  /** The offset after the `;`, or the end of the text. */
   readonly end: number
 }
 
-/** The tokens of a statement and of what stands before it, since the server is sent both. Total and linear. */
-export function tokenTree(text: string, { from, start, end }: StatementPlace): CqlTokenTree {
-  const lexer = lexerAt(text, from, end)
-  scanTo(lexer, start)
-  const first = lexer.tokens.length
-  lexer.at = start
-  scanTo(lexer, end)
-  return { tokens: lexer.tokens, comments: lexer.comments, first, end }
+/**
+ * Tokenizes a statement and the text that precedes it, since the server receives both. Runs in linear time and never
+ * fails.
+ */
+export function buildCqlTokenTree(text: string, { from, start, end }: CqlStatementOffsets): CqlTokenTree {
+  const lexer = createCqlLexer(text, from, end)
+  scanCqlToOffset(lexer, start)
+  const firstIndex = lexer.tokens.length
+  lexer.offset = start
+  scanCqlToOffset(lexer, end)
+  return { tokens: lexer.tokens, comments: lexer.comments, firstIndex, end }
 }
 
-export function isOpening(token: CqlToken): boolean {
+export function isCqlOpeningBracket(token: CqlToken): boolean {
   return token.kind === 'symbol' && (token.text === '{' || token.text === '(' || token.text === '[')
 }
 
-export function isClosing(token: CqlToken): boolean {
+export function isCqlClosingBracket(token: CqlToken): boolean {
   return token.kind === 'symbol' && (token.text === '}' || token.text === ')' || token.text === ']')
 }
 
-/** The index after the group that the token at `index`, an opening bracket, opens. */
-export function groupEnd(tokens: readonly CqlToken[], index: number): number {
-  return groupEndsOf(tokens)[index]!
+/** Returns the index after the group that the opening bracket at `index` starts. */
+export function getCqlBracketGroupEnd(tokens: readonly CqlToken[], index: number): number {
+  return computeGroupEnds(tokens)[index]!
 }
 
 /**
- * By the index of an opening bracket; 0 for any other token. A closing bracket of any kind closes the innermost group,
- * a `;` all of them, the end of the statement what is left.
+ * Computes the end of each group, indexed by its opening bracket (0 for other tokens). A closing bracket of any kind
+ * closes the innermost group. A `;` or the end of the statement closes all open groups.
  */
-const groupEndsOf = memo((tokens: readonly CqlToken[]) => {
+const computeGroupEnds = memoize((tokens: readonly CqlToken[]) => {
   const ends = new Array<number>(tokens.length).fill(0)
   const open: number[] = []
   for (const [index, token] of tokens.entries()) {
-    if (isOpening(token)) open.push(index)
-    else if (isClosing(token)) {
+    if (isCqlOpeningBracket(token)) open.push(index)
+    else if (isCqlClosingBracket(token)) {
       const opening = open.pop()
       if (opening !== undefined) ends[opening] = index + 1
     } else if (token.kind === 'symbol' && token.text === ';') {

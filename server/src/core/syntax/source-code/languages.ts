@@ -1,8 +1,8 @@
 /** The programming languages that are searched for CQL, and how each of them writes string literals. */
 
-export type Language = 'python' | 'java' | 'kotlin' | 'scala' | 'go' | 'javascript' | 'csharp'
+export type ProgrammingLanguage = 'python' | 'java' | 'kotlin' | 'scala' | 'go' | 'javascript' | 'csharp'
 
-const languageByExtension: ReadonlyMap<string, Language> = new Map([
+const languageByExtension: ReadonlyMap<string, ProgrammingLanguage> = new Map([
   ['py', 'python'],
   ['java', 'java'],
   ['kt', 'kotlin'],
@@ -14,13 +14,13 @@ const languageByExtension: ReadonlyMap<string, Language> = new Map([
   ...['js', 'mjs', 'cjs', 'jsx', 'ts', 'mts', 'cts', 'tsx'].map(extension => [extension, 'javascript'] as const),
 ])
 
-export const sourceExtensions: readonly string[] = [...languageByExtension.keys()]
+export const sourceCodeExtensions: readonly string[] = [...languageByExtension.keys()]
 
-export function detectLanguage(path: string): Language | undefined {
+export function detectProgrammingLanguage(path: string): ProgrammingLanguage | undefined {
   return languageByExtension.get(path.slice(path.lastIndexOf('.') + 1))
 }
 
-export interface StringSyntax {
+export interface StringLiteralSyntax {
   /** The closing delimiter, which equals the opening one. */
   readonly quote: string
   readonly isMultiline: boolean
@@ -29,26 +29,29 @@ export interface StringSyntax {
    * `r"…"`). `doubled-quote`: `""` is a quote (C#'s `@"…"`).
    */
   readonly escapes: 'backslash' | 'raw-backslash' | 'doubled-quote' | 'none'
-  /** What starts an interpolated expression: `{`, `{{` (C#'s `$$"""`), `${`, or `$` for both `$name` and `${…}`. */
+  /**
+   * The delimiter that starts an interpolated expression: `{`, `{{` (C#'s `$$"""`), `${`, or `$` for both `$name` and
+   * `${…}`.
+   */
   readonly interpolation: '{' | '{{' | '${' | '$' | undefined
 }
 
 /**
- * The syntax of the string literal whose opening quote is at `offset`, or undefined if none starts there. `prefix` is
- * the word directly before the quote, such as `f` or `$@`.
+ * Returns the syntax of the string literal whose opening quote is at `offset`, or undefined if none starts there.
+ * `prefix` is the word directly before the quote, such as `f` or `$@`.
  */
-export function detectStringSyntax(
-  language: Language,
+export function detectStringLiteralSyntax(
+  language: ProgrammingLanguage,
   text: string,
   offset: number,
   prefix: string,
-): StringSyntax | undefined {
+): StringLiteralSyntax | undefined {
   const character = text[offset]!
-  if (character === '`') return backtickSyntax(language)
+  if (character === '`') return getBacktickSyntax(language)
   const hasSingleQuotedStrings = language === 'python' || language === 'javascript'
   if (character !== '"' && !(character === "'" && hasSingleQuotedStrings)) return undefined
   const isTriple = language !== 'go' && language !== 'javascript' && text.startsWith(character.repeat(3), offset)
-  const plain: StringSyntax = {
+  const base: StringLiteralSyntax = {
     quote: isTriple ? character.repeat(3) : character,
     isMultiline: isTriple,
     escapes: 'backslash',
@@ -56,41 +59,41 @@ export function detectStringSyntax(
   }
   switch (language) {
     case 'python':
-      return pythonSyntax(plain, prefix)
+      return getPythonSyntax(base, prefix)
     case 'kotlin':
-      return { ...plain, escapes: isTriple ? 'none' : 'backslash', interpolation: '$' }
+      return { ...base, escapes: isTriple ? 'none' : 'backslash', interpolation: '$' }
     case 'scala':
-      return scalaSyntax(plain, prefix)
+      return getScalaSyntax(base, prefix)
     case 'csharp':
-      return csharpSyntax(plain, prefix)
+      return getCsharpSyntax(base, prefix)
     default:
-      return plain
+      return base
   }
 }
 
-function backtickSyntax(language: Language): StringSyntax | undefined {
+function getBacktickSyntax(language: ProgrammingLanguage): StringLiteralSyntax | undefined {
   if (language === 'go') return { quote: '`', isMultiline: true, escapes: 'none', interpolation: undefined }
   if (language === 'javascript') return { quote: '`', isMultiline: true, escapes: 'backslash', interpolation: '${' }
   return undefined
 }
 
-function pythonSyntax(plain: StringSyntax, prefix: string): StringSyntax {
+function getPythonSyntax(base: StringLiteralSyntax, prefix: string): StringLiteralSyntax {
   const flags = /^[rbuf]{1,2}$/i.test(prefix) ? prefix.toLowerCase() : ''
   return {
-    ...plain,
+    ...base,
     escapes: flags.includes('r') ? 'raw-backslash' : 'backslash',
     interpolation: flags.includes('f') ? '{' : undefined,
   }
 }
 
-function scalaSyntax(plain: StringSyntax, prefix: string): StringSyntax {
-  const isRaw = prefix === 'raw' || (plain.isMultiline && prefix === '')
-  return { ...plain, escapes: isRaw ? 'none' : 'backslash', interpolation: prefix === '' ? undefined : '$' }
+function getScalaSyntax(base: StringLiteralSyntax, prefix: string): StringLiteralSyntax {
+  const isRaw = prefix === 'raw' || (base.isMultiline && prefix === '')
+  return { ...base, escapes: isRaw ? 'none' : 'backslash', interpolation: prefix === '' ? undefined : '$' }
 }
 
-function csharpSyntax(plain: StringSyntax, prefix: string): StringSyntax {
+function getCsharpSyntax(base: StringLiteralSyntax, prefix: string): StringLiteralSyntax {
   const singleBrace = prefix.includes('$') ? '{' : undefined
   const interpolation = prefix.includes('$$') ? '{{' : singleBrace
   if (prefix.includes('@')) return { quote: '"', isMultiline: true, escapes: 'doubled-quote', interpolation }
-  return { ...plain, escapes: plain.isMultiline ? 'none' : 'backslash', interpolation }
+  return { ...base, escapes: base.isMultiline ? 'none' : 'backslash', interpolation }
 }

@@ -1,33 +1,41 @@
 /**
- * String expressions in source code: literals together with what is concatenated or appended to them. Only code that
- * directly follows a literal is considered. Variables are not resolved, and control flow ends an expression.
+ * Parser for string expressions in source code: literals, together with the text that is concatenated or appended to
+ * them.
+ *
+ * Only code that directly follows a literal is considered. Variables are not resolved, and control flow ends an
+ * expression.
  */
-import type { Language } from './languages.ts'
-import { type SourceRange, type SourceToken, type StringPart, tokenizeSource } from './source-lexer.ts'
+import type { ProgrammingLanguage } from './languages.ts'
+import {
+  type SourceCodeRange,
+  type SourceCodeToken,
+  type StringLiteralPart,
+  tokenizeSourceCode,
+} from './source-lexer.ts'
 
-export interface StringExpression extends SourceRange {
-  readonly parts: readonly StringPart[]
-  /** The function that receives the string, such as `logger.info`. Formatting functions are looked through. */
+export interface SourceCodeString extends SourceCodeRange {
+  readonly parts: readonly StringLiteralPart[]
+  /** The function that receives the string, such as `logger.info`. Formatting functions are skipped. */
   readonly callee: string | undefined
   readonly isDocstring: boolean
 }
 
 interface Parser {
   readonly text: string
-  readonly language: Language
-  readonly tokens: readonly SourceToken[]
+  readonly language: ProgrammingLanguage
+  readonly tokens: readonly SourceCodeToken[]
   /** For each opening bracket, the index of its closing bracket. */
   readonly closing: ReadonlyMap<number, number>
   /** For each token, the index of the innermost open bracket, or -1. */
   readonly enclosing: readonly number[]
   index: number
-  parts: StringPart[]
+  parts: StringLiteralPart[]
 }
 
-export function findStringExpressions(text: string, language: Language): readonly StringExpression[] {
-  const tokens = tokenizeSource(text, language)
+export function findSourceCodeStrings(text: string, language: ProgrammingLanguage): readonly SourceCodeString[] {
+  const tokens = tokenizeSourceCode(text, language)
   const parser: Parser = { text, language, tokens, ...matchBrackets(tokens), index: 0, parts: [] }
-  const expressions: StringExpression[] = []
+  const expressions: SourceCodeString[] = []
   const consumed = new Set<number>()
   for (const [index, token] of tokens.entries()) {
     if (token.kind !== 'string' || consumed.has(token.parts[0]!.start)) continue
@@ -41,7 +49,7 @@ export function findStringExpressions(text: string, language: Language): readonl
 const isOpening = (text: string): boolean => text === '(' || text === '[' || text === '{'
 const isClosing = (text: string): boolean => text === ')' || text === ']' || text === '}'
 
-function matchBrackets(tokens: readonly SourceToken[]): Pick<Parser, 'closing' | 'enclosing'> {
+function matchBrackets(tokens: readonly SourceCodeToken[]): Pick<Parser, 'closing' | 'enclosing'> {
   const closing = new Map<number, number>()
   const open: number[] = []
   const enclosing = tokens.map(({ text }, index) => {
@@ -53,9 +61,9 @@ function matchBrackets(tokens: readonly SourceToken[]): Pick<Parser, 'closing' |
   return { closing, enclosing }
 }
 
-const textOfToken = ({ tokens }: Parser, index: number): string => tokens[index]?.text ?? ''
+const getTokenText = ({ tokens }: Parser, index: number): string => tokens[index]?.text ?? ''
 
-function parseExpression(parser: Parser, first: number): StringExpression {
+function parseExpression(parser: Parser, first: number): SourceCodeString {
   const { tokens, language, enclosing } = parser
   parser.index = first
   parser.parts = []
@@ -73,7 +81,7 @@ function parseExpression(parser: Parser, first: number): StringExpression {
   }
 }
 
-/** `a + b + …`, and Python's adjacent literals. */
+/** Parses `a + b + …` and Python's adjacent literals. */
 function parseConcatenation(parser: Parser): void {
   const { tokens, language, enclosing } = parser
   parseOperand(parser)
@@ -95,7 +103,8 @@ function parseOperand(parser: Parser): void {
     for (const part of first.parts) parser.parts.push(part)
     parser.index++
     // `"a {}".format(x) + "b"` continues after the call.
-    if (/^(?:format|formatted|stripMargin|trimIndent)$/.test(textOfToken(parser, parser.index + 1))) skipPostfix(parser)
+    if (/^(?:format|formatted|stripMargin|trimIndent)$/.test(getTokenText(parser, parser.index + 1)))
+      skipPostfix(parser)
     return
   }
   skipTokenOrGroup(parser)
@@ -109,11 +118,11 @@ function skipTokenOrGroup(parser: Parser): void {
   parser.index = (parser.closing.get(parser.index) ?? parser.index) + 1
 }
 
-/** Member access, calls and subscripts. */
+/** Skips member accesses, calls and subscripts. */
 function skipPostfix(parser: Parser): void {
   const { tokens } = parser
   for (let token = tokens[parser.index]; token; token = tokens[parser.index]) {
-    const isNullCheck = token.text === '!' || (token.text === '?' && textOfToken(parser, parser.index + 1) === '.')
+    const isNullCheck = token.text === '!' || (token.text === '?' && getTokenText(parser, parser.index + 1) === '.')
     const isCallOrSubscript = (token.text === '(' || token.text === '[') && !token.startsLine
     if (token.text === '.' && tokens[parser.index + 1]?.kind === 'word') parser.index += 2
     else if (isNullCheck || isCallOrSubscript) skipTokenOrGroup(parser)
@@ -121,17 +130,23 @@ function skipPostfix(parser: Parser): void {
   }
 }
 
-/** `[a, b].join(' ')`, `' '.join([a, b])` and `String.join(" ", a, b)`. */
+/**
+ * Returns whether a string is an item of a joined list: `[a, b].join(' ')`, `' '.join([a, b])` or `String.join(" ", a,
+ * b)`.
+ */
 function isJoinedList(parser: Parser, first: number): boolean {
   const open = parser.enclosing[first]!
   const close = parser.closing.get(open)
   if (close === undefined) return false
-  const isArgumentList = textOfToken(parser, open) === '(' && /^join$/i.test(textOfToken(parser, open - 1))
-  const neighbors = [open - 2, close + 2].map(index => textOfToken(parser, index))
+  const isArgumentList = getTokenText(parser, open) === '(' && /^join$/i.test(getTokenText(parser, open - 1))
+  const neighbors = [open - 2, close + 2].map(index => getTokenText(parser, index))
   return isArgumentList || neighbors.some(word => /^(?:join|mkString|joinToString)$/.test(word))
 }
 
-/** The separator is taken to be whitespace. An item that starts another statement starts another expression. */
+/**
+ * Parses the remaining items of a joined list, assuming that the separator is whitespace. An item that starts a new
+ * statement starts a new expression.
+ */
 function parseListItems(parser: Parser): void {
   for (let comma = parser.tokens[parser.index]; comma?.text === ','; comma = parser.tokens[parser.index]) {
     const start = parser.tokens[parser.index + 1]?.parts[0]?.start ?? comma.end
@@ -144,48 +159,48 @@ function parseListItems(parser: Parser): void {
 
 const maxNameTokens = 12
 
-/** The dotted name that ends at a token, such as `this.logger.info`. */
+/** Returns the dotted name that ends at a token, such as `this.logger.info`. */
 function readNameBefore(parser: Parser, last: number): string | undefined {
   const { tokens } = parser
   if (tokens[last]?.kind !== 'word') return undefined
   let name = tokens[last].text
-  for (let i = last; i > last - maxNameTokens && textOfToken(parser, i - 1) === '.'; i -= 2) {
+  for (let i = last; i > last - maxNameTokens && getTokenText(parser, i - 1) === '.'; i -= 2) {
     if (tokens[i - 2]?.kind !== 'word') break
     name = `${tokens[i - 2]!.text}.${name}`
   }
   return name
 }
 
-const formattingFunction = /(?:^|\.)(?:format|Format|Sprintf|sprintf|dedent|_)$/
+const formatFunctionPattern = /(?:^|\.)(?:format|Format|Sprintf|sprintf|dedent|_)$/
 const maxWrappers = 3
 
 function findCallee(parser: Parser, first: number): string | undefined {
   // Python 2 has a print statement.
-  if (textOfToken(parser, first - 1) === 'print') return 'print'
+  if (getTokenText(parser, first - 1) === 'print') return 'print'
   let open = parser.enclosing[first]!
-  for (let wrappers = 0; wrappers <= maxWrappers && textOfToken(parser, open) === '('; wrappers++) {
+  for (let wrappers = 0; wrappers <= maxWrappers && getTokenText(parser, open) === '('; wrappers++) {
     const name = readNameBefore(parser, open - 1)
-    if (name !== undefined && !formattingFunction.test(name)) return name
+    if (name !== undefined && !formatFunctionPattern.test(name)) return name
     open = parser.enclosing[open]!
   }
   return undefined
 }
 
-const appendMethod = /^(?:append|appendLine|appendFormat|concat|WriteString)$/i
+const appendMethodPattern = /^(?:append|appendLine|appendFormat|concat|WriteString)$/i
 
-/** The variable that holds the string: `query` in `query = "…"`, `query += "…"` and `query.append("…")`. */
+/** Returns the variable that holds the string: `query` in `query = "…"`, `query += "…"` and `query.append("…")`. */
 function findTarget(parser: Parser, first: number): string | undefined {
   for (let i = first - 1; i > first - maxNameTokens && i > 0; i--) {
-    const text = textOfToken(parser, i)
+    const text = getTokenText(parser, i)
     if (text === ';' || text === ',' || text === '{' || text === '}') break
-    const isAppendToVariable = appendMethod.test(text) && parser.tokens[i - 2]?.kind === 'word'
-    if (isAppendToVariable) return textOfToken(parser, i - 2)
-    if (text === '=') return textOfToken(parser, parser.tokens[i - 1]!.kind === 'word' ? i - 1 : i - 2)
+    const isAppendToVariable = appendMethodPattern.test(text) && parser.tokens[i - 2]?.kind === 'word'
+    if (isAppendToVariable) return getTokenText(parser, i - 2)
+    if (text === '=') return getTokenText(parser, parser.tokens[i - 1]!.kind === 'word' ? i - 1 : i - 2)
   }
   return undefined
 }
 
-/** `.append(x)` calls chained to the string, and following statements that append to its variable. */
+/** Parses `.append(x)` calls chained to the string, and subsequent statements that append to its variable. */
 function parseAppends(parser: Parser, target: string | undefined, firstCallee: string | undefined): void {
   let callee = firstCallee ?? ''
   for (;;) {
@@ -207,15 +222,17 @@ interface Append {
 }
 
 function findNextAppend(parser: Parser, target: string | undefined, callee: string): Append | undefined {
-  const at = (index: number): string => textOfToken(parser, index)
+  const text = (index: number): string => getTokenText(parser, index)
   let i = parser.index
-  if (at(i) === ',' && /appendFormat$/i.test(callee)) i = parser.closing.get(parser.enclosing[i]!) ?? i
-  if (at(i) === ')') i++
-  if (at(i) === ';') i++
-  const isTarget = target !== undefined && at(i) === target
+  if (text(i) === ',' && /appendFormat$/i.test(callee)) i = parser.closing.get(parser.enclosing[i]!) ?? i
+  if (text(i) === ')') i++
+  if (text(i) === ';') i++
+  const isTarget = target !== undefined && text(i) === target
   if (isTarget) i++
-  if (at(i) === '.' && appendMethod.test(at(i + 1)) && at(i + 2) === '(') return { operand: i + 3, method: at(i + 1) }
-  if (isTarget && at(i) === '+' && at(i + 1) === '=') return { operand: i + 2, method: '' }
-  if (isTarget && at(i) === '=' && at(i + 1) === target && at(i + 2) === '+') return { operand: i + 3, method: '' }
+  if (text(i) === '.' && appendMethodPattern.test(text(i + 1)) && text(i + 2) === '(')
+    return { operand: i + 3, method: text(i + 1) }
+  if (isTarget && text(i) === '+' && text(i + 1) === '=') return { operand: i + 2, method: '' }
+  if (isTarget && text(i) === '=' && text(i + 1) === target && text(i + 2) === '+')
+    return { operand: i + 3, method: '' }
   return undefined
 }

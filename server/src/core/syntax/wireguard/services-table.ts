@@ -1,8 +1,6 @@
-/**
- * Names of /etc/services that stand for a UDP port (Debian 12, netbase): getaddrinfo takes them where wg wants a port.
- */
+/** The UDP service names of /etc/services (Debian 12, netbase). getaddrinfo accepts them wherever wg expects a port. */
 
-const lines = `
+const servicesText = `
 7 echo
 9 discard sink null
 13 daytime
@@ -100,9 +98,9 @@ const lines = `
 27374 asp
 `
 
-/** Service name or alias → port; names are compared exactly. */
+/** Ports by service name or alias. Names are case-sensitive. */
 export const udpServices: ReadonlyMap<string, number> = new Map(
-  lines
+  servicesText
     .trim()
     .split('\n')
     .flatMap(line => {

@@ -1,16 +1,19 @@
 /**
- * The shape of a parsed YAML document: nodes with their places, scalars as written. What a plain scalar means is
- * decided by its reader, not here.
+ * The syntax tree of a YAML document, with a span for every node, and key lookups in its mappings.
+ *
+ * Scalars are stored as text. The code that reads a plain scalar decides its type.
  */
-import type { Span } from '../../text/span.ts'
+import { memoizeByText } from '../../cache/lru-cache.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { Span } from '../../source/span.ts'
 
 export type YamlNode = YamlMapping | YamlSequence | YamlScalar
 
 export interface YamlEntry {
   readonly key: YamlScalar
-  /** Missing when nothing is written after the colon. */
+  /** Undefined if nothing follows the colon. */
   readonly value: YamlNode | undefined
-  /** Key and value. */
+  /** Covers the key and the value. */
   readonly span: Span
 }
 
@@ -21,6 +24,8 @@ export interface YamlMapping {
   /** An explicit tag, as written. */
   readonly tag?: string
   readonly span: Span
+  /** Set where the mapping consists of blocks that other files share (block-cache.ts). */
+  readonly blockTable?: YamlEntryTable
 }
 
 export interface YamlSequence {
@@ -32,118 +37,111 @@ export interface YamlSequence {
   readonly span: Span
 }
 
-export type ScalarStyle = 'plain' | 'single-quoted' | 'double-quoted' | 'literal' | 'folded'
+export type YamlScalarStyle = 'plain' | 'single-quoted' | 'double-quoted' | 'literal' | 'folded'
 
 export interface YamlScalar {
   readonly kind: 'scalar'
   /** The scalar's text after unquoting and unescaping; for a plain scalar as written. */
   readonly text: string
-  readonly style: ScalarStyle
+  readonly style: YamlScalarStyle
   /** An explicit tag, as written (`!!str`). */
   readonly tag?: string
-  /** Holds a template's placeholder: its value is unknown. */
+  /** The scalar contains a template placeholder, so its value is unknown. */
   readonly placeholder: boolean
   readonly span: Span
 }
 
-/** The keys of a mapping without its values and places. */
-export interface MappingKeys {
+/** An index of a mapping's keys, without values or spans. */
+export interface YamlKeyIndex {
   readonly texts: readonly string[]
   /** The index of the last entry with each key. */
-  readonly last: ReadonlyMap<string, number>
-  /** Indexes of keys that hold a placeholder. */
-  readonly open: readonly number[]
+  readonly lastIndexByKey: ReadonlyMap<string, number>
+  /** The indexes of the keys that contain a placeholder. */
+  readonly placeholderIndexes: readonly number[]
 }
 
-/** Fewer are searched sooner than they are indexed. */
-const manyKeys = 16
-const knownKeys = new WeakMap<readonly YamlEntry[], MappingKeys>()
+/** With fewer keys, a linear search is faster than building an index. */
+const minKeysToIndex = 16
+const memoizedIndex = memoize(indexKeys)
 
-export function keysOf(entries: readonly YamlEntry[]): MappingKeys {
-  const keys = knownKeys.get(entries) ?? indexed(entries)
-  if (entries.length >= manyKeys) knownKeys.set(entries, keys)
-  return keys
+export function getYamlKeyIndex(entries: readonly YamlEntry[]): YamlKeyIndex {
+  return entries.length < minKeysToIndex ? indexKeys(entries) : memoizedIndex(entries)
 }
 
 /**
- * The entries of a mapping for whoever needs the places of few. Files of many hosts have the same keys and nearly the
- * same entries: what is worked out from these is then known for all.
+ * A view of a mapping's entries for callers that need the spans of only a few.
+ *
+ * The files of many hosts have the same keys and nearly the same entries, so results computed from the shared entries
+ * apply to all of them.
  */
-export interface EntryTable {
-  readonly keys: MappingKeys
-  /** Their places are not those of the file. Where two files have the same object, they write the same. */
-  readonly unplaced: readonly YamlEntry[]
-  placedAt(index: number): YamlEntry
+export interface YamlEntryTable {
+  readonly keys: YamlKeyIndex
+  /**
+   * Entries whose spans need not refer to this file. If two files share an entry object, they have the same text for
+   * that entry.
+   */
+  readonly sharedEntries: readonly YamlEntry[]
+  /** Returns the entry at an index, with spans that refer to this file. */
+  getEntry(index: number): YamlEntry
 }
 
-const tables = new WeakMap<YamlMapping, EntryTable>()
-const noEntries = tableOfPlaced([])
+const emptyTable = createEntryTable([])
 
-function tableOfPlaced(entries: readonly YamlEntry[]): EntryTable {
-  return { keys: keysOf(entries), unplaced: entries, placedAt: index => entries[index]! }
+function createEntryTable(entries: readonly YamlEntry[]): YamlEntryTable {
+  return { keys: getYamlKeyIndex(entries), sharedEntries: entries, getEntry: index => entries[index]! }
 }
 
-export function tableOf(mapping: YamlMapping | undefined): EntryTable {
-  if (!mapping) return noEntries
-  if (!tables.has(mapping)) tables.set(mapping, tableOfPlaced(mapping.entries))
-  return tables.get(mapping)!
+const createTable = memoize((mapping: YamlMapping) => createEntryTable(mapping.entries))
+
+export function getYamlEntryTable(mapping: YamlMapping | undefined): YamlEntryTable {
+  return mapping ? (mapping.blockTable ?? createTable(mapping)) : emptyTable
 }
 
-/** The same mapping, whose entries are placed one by one when they are asked for. */
-export function withTable(mapping: YamlMapping, table: EntryTable): YamlMapping {
-  tables.set(mapping, table)
-  return mapping
-}
-
-function indexed(entries: readonly YamlEntry[]): MappingKeys {
+function indexKeys(entries: readonly YamlEntry[]): YamlKeyIndex {
   const texts = entries.map(({ key }) => key.text)
-  const last = new Map<string, number>()
-  const open: number[] = []
-  for (let at = 0; at < texts.length; at++) {
-    last.set(texts[at]!, at)
-    if (entries[at]!.key.placeholder) open.push(at)
+  const lastIndexByKey = new Map<string, number>()
+  const placeholderIndexes: number[] = []
+  for (let index = 0; index < texts.length; index++) {
+    lastIndexByKey.set(texts[index]!, index)
+    if (entries[index]!.key.placeholder) placeholderIndexes.push(index)
   }
-  return { texts, last, open }
+  return { texts, lastIndexByKey, placeholderIndexes }
 }
 
-/** The last entry with this key, as SnakeYAML counts. */
-export function entryOf(mapping: YamlMapping | undefined, key: string): YamlEntry | undefined {
-  const table = mapping && tables.get(mapping)
+/** Returns the last entry with a key, which is the one that SnakeYAML uses. */
+export function findYamlEntry(mapping: YamlMapping | undefined, key: string): YamlEntry | undefined {
+  const table = mapping?.blockTable
   if (table) {
-    const at = table.keys.last.get(key)
-    return at === undefined ? undefined : table.placedAt(at)
+    const index = table.keys.lastIndexByKey.get(key)
+    return index === undefined ? undefined : table.getEntry(index)
   }
   const entries = mapping?.entries ?? []
-  if (entries.length < manyKeys) return entries.findLast(entry => entry.key.text === key)
-  const at = keysOf(entries).last.get(key)
-  return at === undefined ? undefined : entries[at]
+  if (entries.length < minKeysToIndex) return entries.findLast(entry => entry.key.text === key)
+  const index = getYamlKeyIndex(entries).lastIndexByKey.get(key)
+  return index === undefined ? undefined : entries[index]
 }
 
-/** More than any release has settings: such a file is not kept for the sake of the next one. */
-export const mostEntriesKept = 1000
+/** More than any Cassandra version has settings. A larger file does not share its blocks. */
+export const maxCachedYamlEntries = 1000
 
 /**
- * Finds the few entries of a file that somebody has something to say of. One that the file of the host before had too
- * is not looked at again, and only those that are found get their places.
- *
- * For the top of a module. `isWanted` goes by its arguments alone, and by no place. `circumstance`: one of a few
- * texts, such as a release line.
+ * Creates a filter for the entries of a mapping that locates only the matching ones. `predicate` must not depend on
+ * spans, because its result for a shared block is memoized. `variant` is one of a few strings, such as a version.
  */
-export function entrySearch<Circumstance extends [] | [string] = []>(
-  isWanted: (entry: YamlEntry, ...circumstance: Circumstance) => boolean,
-): (mapping: YamlMapping | undefined, ...circumstance: Circumstance) => readonly YamlEntry[] {
-  const last = new Map<string | undefined, { unplaced: readonly YamlEntry[]; wanted: readonly number[] }>()
-  return (mapping, ...circumstance) => {
-    const table = tableOf(mapping)
-    const { unplaced } = table
-    const before = last.get(circumstance[0])
-    const wanted: number[] = []
-    for (let at = 0; at < unplaced.length; at++) {
-      const entry = unplaced[at]!
-      if (before?.unplaced[at] === entry ? before.wanted.includes(at) : isWanted(entry, ...circumstance))
-        wanted.push(at)
-    }
-    if (unplaced.length <= mostEntriesKept) last.set(circumstance[0], { unplaced, wanted })
-    return wanted.map(at => table.placedAt(at))
+export function createYamlEntrySearch<Variant extends [] | [string] = []>(
+  predicate: (entry: YamlEntry, ...variant: Variant) => boolean,
+): (mapping: YamlMapping | undefined, ...variant: Variant) => readonly YamlEntry[] {
+  const getBlockFilter = memoizeByText(10_000, variant =>
+    memoize((block: YamlEntry) => predicate(block, ...([variant] as Variant))),
+  )
+  return (mapping, ...variant) => {
+    const table = mapping?.blockTable
+    if (!table) return mapping?.entries.filter(entry => predicate(entry, ...variant)) ?? []
+    const isWantedBlock = getBlockFilter(variant[0] ?? '')
+    const matches: YamlEntry[] = []
+    table.sharedEntries.forEach((block, index) => {
+      if (isWantedBlock(block)) matches.push(table.getEntry(index))
+    })
+    return matches
   }
 }

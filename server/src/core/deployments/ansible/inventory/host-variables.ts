@@ -1,171 +1,189 @@
 /**
- * The variables that a host has, by Ansible's precedence, and what templates see beside them: groups, other hosts.
- * Facts are unknown; what no file sets is undefined, unless a file that cannot be read may set it.
+ * Variable lookup for one host, following Ansible's variable precedence and including magic variables such as `groups`
+ * and `hostvars`. Ansible facts are unknown. A variable that no file sets is undefined, unless an unreadable file may
+ * set it.
  */
-import { filled } from '../jinja/filling.ts'
-import type { Budget, Evaluation } from '../jinja/filter.ts'
-import { list, text, undefinedValue, unknownValue, type Value, whole } from '../jinja/value.ts'
+
+import type { JinjaEvaluationBudget, JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
+import {
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  type JinjaValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
+} from '../jinja/value.ts'
+import { renderJinjaValue } from '../jinja/value-rendering.ts'
 import type { InventoryHost } from './inventory.ts'
-import type { Site } from './site.ts'
+import type { AnsibleVariableStore } from './variable-store.ts'
 
-/** What a host's texts were made from: they are made anew when one of these is another object. */
-export interface Reads {
-  /** Of the host itself. */
-  readonly own: Map<string, Value | undefined>
-  /** Variables of any host. */
-  readonly ofAll: Map<string, unknown>
+/**
+ * The variables that were read to render a host's files. The files are rendered again when one of these is a different
+ * object.
+ */
+export interface AnsibleVariableReads {
+  /** Variables of the host itself. */
+  readonly local: Map<string, JinjaValue | undefined>
+  /** Variables read from any host through `hostvars` or `groups`, each with its change token. */
+  readonly crossHost: Map<string, unknown>
 }
 
-/** Variables of a play: those of its roles, its own, and what only a run tells. */
+/** The variables of a play: those of its roles, its own, and those that are only known at run time. */
 export interface PlayVariables {
-  readonly defaults: ReadonlyMap<string, Value>
-  readonly overrides: ReadonlyMap<string, Value>
-  /** Something sets variables that cannot be read. */
-  readonly isClosed: boolean
+  readonly defaults: ReadonlyMap<string, JinjaValue>
+  readonly overrides: ReadonlyMap<string, JinjaValue>
+  /** A source that cannot be read may set any variable. */
+  readonly hasUnknownVariables: boolean
 }
 
-export interface HostView {
-  readonly site: Site
+export interface AnsibleHostScope {
+  readonly store: AnsibleVariableStore
   readonly host: InventoryHost
-  /** Missing where another host is asked: `hostvars` knows no variables of roles and plays. */
+  /** Undefined for a lookup through `hostvars`, which does not include role and play variables. */
   readonly play: PlayVariables | undefined
-  /** All hosts of the play in order; none where that is not known. */
+  /** All hosts of the play, in order. Empty if they are unknown. */
   readonly playHosts: readonly InventoryHost[]
-  readonly budget: Budget
-  readonly reads: Reads
+  readonly budget: JinjaEvaluationBudget
+  readonly reads: AnsibleVariableReads
 }
 
-const deepest = 25
+const maxLookupDepth = 25
 
-/** How a host's templates look names up. */
-export function evaluationOf(view: HostView): Evaluation {
+/** Creates the context in which a host's templates look up variables. */
+export function createAnsibleHostContext(scope: AnsibleHostScope): JinjaEvaluationContext {
   let depth = 0
-  const evaluation: Evaluation = {
-    budget: view.budget,
+  const context: JinjaEvaluationContext = {
+    budget: scope.budget,
     lookup(name) {
       const magic = Object.hasOwn(magicVariables, name) ? magicVariables[name] : undefined
-      if (magic) return magic(view, evaluation)
-      const value = rawVariable(view, name)
-      if (value === undefined) return missing(view, name)
-      if (depth > deepest || --view.budget.steps < 0) return unknownValue
+      if (magic) return magic(scope, context)
+      const value = readRawVariable(scope, name)
+      if (value === undefined) return resolveUnsetVariable(scope, name)
+      if (depth > maxLookupDepth || --scope.budget.steps < 0) return jinjaUnknownValue
       depth++
-      const whole = filled(value, evaluation)
+      const rendered = renderJinjaValue(value, context)
       depth--
-      // Who writes a variable of facts counts on them.
-      return whole.kind === 'unknown' && whole.doubt === 'fact' ? { ...unknownValue, at: value.at } : whole
+      // A variable defined from Ansible facts counts as defined, because its author relies on those facts.
+      return rendered.kind === 'unknown' && rendered.maybeUndefined === 'fact'
+        ? { ...jinjaUnknownValue, span: value.span }
+        : rendered
     },
   }
-  return evaluation
+  return context
 }
 
-/** A variable as it is written, remembered as one that was read. */
-function rawVariable({ site, host, play, reads }: HostView, name: string): Value | undefined {
+/** Returns the unrendered value of a variable, and records the read. */
+function readRawVariable({ store, host, play, reads }: AnsibleHostScope, name: string): JinjaValue | undefined {
   if (!play) {
-    if (!reads.ofAll.has(name)) reads.ofAll.set(name, site.column(name))
-    return site.variable(host, name)
+    if (!reads.crossHost.has(name)) reads.crossHost.set(name, store.getChangeToken(name))
+    return store.getVariable(host, name)
   }
-  const value = play.overrides.get(name) ?? site.variable(host, name) ?? play.defaults.get(name)
-  reads.own.set(name, value)
+  const value = play.overrides.get(name) ?? store.getVariable(host, name) ?? play.defaults.get(name)
+  reads.local.set(name, value)
   return value
 }
 
-/** Whether a host's variables are still the very same. */
-export function isUnchanged(
-  { own, ofAll }: Reads,
-  { site, host, play }: Pick<HostView, 'site' | 'host' | 'play'>,
+/** Checks whether all variables that were read for a host are still the same objects. */
+export function areVariableReadsUnchanged(
+  { local, crossHost }: AnsibleVariableReads,
+  { store, host, play }: Pick<AnsibleHostScope, 'store' | 'host' | 'play'>,
 ): boolean {
-  for (const [name, value] of own) {
-    if ((play?.overrides.get(name) ?? site.variable(host, name) ?? play?.defaults.get(name)) !== value) return false
+  for (const [name, value] of local) {
+    if ((play?.overrides.get(name) ?? store.getVariable(host, name) ?? play?.defaults.get(name)) !== value) return false
   }
-  for (const [name, column] of ofAll) if (site.column(name) !== column) return false
+  for (const [name, token] of crossHost) if (store.getChangeToken(name) !== token) return false
   return true
 }
 
-function missing({ site, host, play }: HostView, name: string): Value {
-  if (name === 'ansible_host' && play) return text(host.name, host.span)
-  // Facts, and what a run knows of itself. Of another host, `ansible_host` is what the inventory says, or nothing.
-  if ((name.startsWith('ansible_') && name !== 'ansible_host') || fromRun.has(name))
-    return { ...unknownValue, doubt: 'fact' }
-  return play?.isClosed || site.isClosed(host) ? { ...unknownValue, doubt: 'file' } : undefinedValue
+function resolveUnsetVariable({ store, host, play }: AnsibleHostScope, name: string): JinjaValue {
+  if (name === 'ansible_host' && play) return createJinjaString(host.name, host.span)
+  // Ansible facts and run-time variables are unknown. Through `hostvars`, `ansible_host` is only what the inventory
+  // sets.
+  if ((name.startsWith('ansible_') && name !== 'ansible_host') || runtimeVariables.has(name))
+    return { ...jinjaUnknownValue, maybeUndefined: 'fact' }
+  return play?.hasUnknownVariables || store.hasUnknownVariables(host)
+    ? { ...jinjaUnknownValue, maybeUndefined: 'file' }
+    : jinjaUndefinedValue
 }
 
-const fromRun: ReadonlySet<string> = new Set(
+const runtimeVariables: ReadonlySet<string> = new Set(
   [
     'playbook_dir role_path role_name inventory_dir inventory_file environment template_path template_fullpath',
     'template_host template_uid template_mtime template_destpath template_run_date',
   ].flatMap(names => names.split(' ')),
 )
 
-type Magic = (view: HostView, evaluation: Evaluation) => Value
+type MagicVariable = (scope: AnsibleHostScope, context: JinjaEvaluationContext) => JinjaValue
 
-const namesOf = (hosts: readonly InventoryHost[]): Value => list(hosts.map(({ name, span }) => text(name, span)))
+const toHostNameList = (hosts: readonly InventoryHost[]): JinjaValue =>
+  createJinjaList(hosts.map(({ name, span }) => createJinjaString(name, span)))
 
-const hostsOfPlay: Magic = ({ site, playHosts, reads }) => {
-  reads.ofAll.set('groups', site.column('groups'))
-  return playHosts.length > 0 ? namesOf(playHosts) : unknownValue
+const getPlayHosts: MagicVariable = ({ store, playHosts, reads }) => {
+  reads.crossHost.set('groups', store.getChangeToken('groups'))
+  return playHosts.length > 0 ? toHostNameList(playHosts) : jinjaUnknownValue
 }
 
-const magicVariables: { readonly [name: string]: Magic } = {
-  inventory_hostname: ({ host }) => text(host.name, host.span),
+const magicVariables: { readonly [name: string]: MagicVariable } = {
+  inventory_hostname: ({ host }) => createJinjaString(host.name, host.span),
   inventory_hostname_short: ({ host }) => {
     const isAddress = /^[\d.]+$|:/.test(host.name)
-    return isAddress ? text(host.name, host.span) : text(host.name.split('.')[0]!, host.span)
+    return isAddress ? createJinjaString(host.name, host.span) : createJinjaString(host.name.split('.')[0]!, host.span)
   },
   group_names: ({ host }) =>
-    list(
+    createJinjaList(
       host.groups
         .map(({ name }) => name)
         .sort()
-        .map(name => text(name)),
+        .map(name => createJinjaString(name)),
     ),
-  groups: ({ site, reads }) => {
-    reads.ofAll.set('groups', site.column('groups'))
-    return site.groups
+  groups: ({ store, reads }) => {
+    reads.crossHost.set('groups', store.getChangeToken('groups'))
+    return store.groups
   },
-  hostvars: view => hostVariables(view),
-  ansible_play_hosts: hostsOfPlay,
-  ansible_play_hosts_all: hostsOfPlay,
-  ansible_play_batch: hostsOfPlay,
-  play_hosts: hostsOfPlay,
-  ansible_managed: view => rawVariable(view, 'ansible_managed') ?? text('Ansible managed'),
-  omit: () => unknownValue,
+  hostvars: scope => createHostvars(scope),
+  ansible_play_hosts: getPlayHosts,
+  ansible_play_hosts_all: getPlayHosts,
+  ansible_play_batch: getPlayHosts,
+  play_hosts: getPlayHosts,
+  ansible_managed: scope => readRawVariable(scope, 'ansible_managed') ?? createJinjaString('Ansible managed'),
+  omit: () => jinjaUnknownValue,
   vars: (_, { lookup }) => ({ kind: 'thing', names: () => [], get: lookup }),
-  range: () => ({ kind: 'routine', call: ({ positional }) => rangeOf(positional) }),
+  range: () => ({ kind: 'routine', call: ({ positional }) => evaluateRange(positional) }),
   lookup: (_, { lookup }) => ({
     kind: 'routine',
     call: ({ positional: [plugin, name], named }) => {
       const isVariable = plugin?.kind === 'text' && /^(?:ansible\.builtin\.)?vars$/.test(plugin.text)
-      if (!isVariable || name?.kind !== 'text') return unknownValue
+      if (!isVariable || name?.kind !== 'text') return jinjaUnknownValue
       const value = lookup(name.text)
       return value.kind === 'undefined' ? (named.get('default') ?? value) : value
     },
   }),
 }
 
-/** `hostvars[name].variable`, each filled in with that host's own variables. */
-function hostVariables({ site, budget, reads }: HostView): Value {
-  const { hosts } = site.inventory
+/** Creates `hostvars`. Each `hostvars[name].variable` is rendered with the variables of the named host. */
+function createHostvars({ store, budget, reads }: AnsibleHostScope): JinjaValue {
+  const { hosts } = store.inventory
   return {
     kind: 'thing',
     names: () => [...hosts.keys()],
     get(name) {
       const host = hosts.get(name)
-      if (!host) return undefinedValue
-      const { lookup } = evaluationOf({ site, host, play: undefined, playHosts: [], budget, reads })
+      if (!host) return jinjaUndefinedValue
+      const { lookup } = createAnsibleHostContext({ store, host, play: undefined, playHosts: [], budget, reads })
       return { kind: 'thing', names: () => [], get: lookup }
     },
   }
 }
 
-const mostNumbers = 10_000
+const maxRangeLength = 10_000
 
-function rangeOf(given: readonly Value[]): Value {
-  const numbers = given.map(value => (value.kind === 'whole' ? Number(value.value) : Number.NaN))
-  if (numbers.length === 0 || numbers.some(Number.isNaN)) return unknownValue
+function evaluateRange(args: readonly JinjaValue[]): JinjaValue {
+  const numbers = args.map(value => (value.kind === 'whole' ? Number(value.value) : Number.NaN))
+  if (numbers.length === 0 || numbers.some(Number.isNaN)) return jinjaUnknownValue
   const [from, to] = numbers.length === 1 ? [0, numbers[0]!] : [numbers[0]!, numbers[1]!]
   const step = numbers[2] ?? 1
   const count = Math.max(0, Math.ceil((to - from) / step))
-  return step === 0 || count > mostNumbers
-    ? unknownValue
-    : list(Array.from({ length: count }, (_, i) => whole(from + i * step)))
+  return step === 0 || count > maxRangeLength
+    ? jinjaUnknownValue
+    : createJinjaList(Array.from({ length: count }, (_, i) => createJinjaInteger(from + i * step)))
 }

@@ -1,115 +1,127 @@
 /**
- * Files of variables (group_vars, host_vars, defaults, vars) as Ansible loads them: YAML 1.1 with `!vault` and
- * `!unsafe`. Each variable is remembered by its own text, so that an edit of one leaves the others the same.
+ * Reads variable files (group_vars, host_vars, defaults, vars) as Ansible loads them: YAML 1.1 with `!vault` and
+ * `!unsafe`. Each variable is cached by its own text, so editing one variable preserves the identity of the others.
  */
-import { readBoolean, readInteger } from '../../../syntax/yaml/snake-yaml.ts'
+
+import type { GenerationalCache } from '../../../cache/generational-cache.ts'
+import { memoize } from '../../../cache/memoize.ts'
+import { createExcerptFactory, type ExcerptFactory } from '../../../source/excerpt.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import { parseYamlBoolean, parseYamlInteger } from '../../../syntax/yaml/snake-yaml.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { type Excerpts, excerptsOf } from '../../../text/excerpt.ts'
-import { memo } from '../../../text/memo.ts'
-import type { Recall } from '../../../text/recall.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
-import { type Span, spanOf } from '../../../text/span.ts'
-import { plainType } from '../jinja/python-yaml.ts'
-import { dictionary, list, nothing, text, truth, unknownValue, type Value, whole } from '../jinja/value.ts'
+import { resolvePyYamlType } from '../jinja/pyyaml-types.ts'
+import {
+  createJinjaDict,
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  type JinjaValue,
+  jinjaBooleanValue,
+  jinjaNoneValue,
+  jinjaUnknownValue,
+} from '../jinja/value.ts'
 
-export interface Variables {
-  readonly values: ReadonlyMap<string, Value>
-  /** Encrypted, or no mapping: any variable may be set there. */
-  readonly isClosed: boolean
+export interface AnsibleVariableSet {
+  readonly values: ReadonlyMap<string, JinjaValue>
+  /** The file is encrypted or is not a mapping, so it may set any variable. */
+  readonly hasUnknownVariables: boolean
 }
 
 const isEncrypted = (file: SourceFile): boolean => file.text.startsWith('$ANSIBLE_VAULT')
 
-export function readVariables(file: SourceFile, memory: Pick<Recall<unknown>, 'recall'>): Variables {
-  return memory.recall(`variables ${file.path}`, [file], () => {
-    if (isEncrypted(file)) return { values: new Map(), isClosed: true }
+export function readVariablesFile(file: SourceFile, cache: GenerationalCache): AnsibleVariableSet {
+  return cache.getOrCompute(`variables ${file.path}`, [file], () => {
+    if (isEncrypted(file)) return { values: new Map(), hasUnknownVariables: true }
     const { root } = parseYamlDocument(file)
-    if (root?.kind !== 'mapping') return { values: new Map(), isClosed: root !== undefined && !isNull(root) }
-    return { values: valuesOf(root, excerptsOf(file, memory)), isClosed: false }
-  }) as Variables
+    if (root?.kind !== 'mapping') return { values: new Map(), hasUnknownVariables: root !== undefined && !isNull(root) }
+    return { values: readVariableMapping(root, createExcerptFactory(file, cache)), hasUnknownVariables: false }
+  })
 }
 
 const isNull = (node: YamlNode): boolean => node.kind === 'scalar' && node.text.trim() === ''
 
-/** Names and values of a mapping, the last of each name. */
-export function valuesOf(mapping: YamlMapping, excerpt: Excerpts): ReadonlyMap<string, Value> {
-  const values = new Map<string, Value>()
+/** Reads the variables of a mapping. The last of several entries with the same name wins. */
+export function readVariableMapping(mapping: YamlMapping, excerpt: ExcerptFactory): ReadonlyMap<string, JinjaValue> {
+  const values = new Map<string, JinjaValue>()
   for (const { key, value, span } of mapping.entries) {
     const { start, end } = span
-    const isOwn = key.span.file === span.file && key.span.start === start
-    const part = isOwn && !/(?:^|[\s[{,:-])[*&][\w-]|<<\s*:/.test(span.file.text.slice(start, end))
-    // An alias needs what it names, which stands elsewhere.
-    values.set(key.text, part ? valueOfExcerpt(excerpt(start, end)) : valueOfNode(value))
+    const startsAtKey = key.span.file === span.file && key.span.start === start
+    const isSelfContained = startsAtKey && !/(?:^|[\s[{,:-])[*&][\w-]|<<\s*:/.test(span.file.text.slice(start, end))
+    // An alias depends on an anchor elsewhere in the file, so it cannot be parsed as an excerpt.
+    values.set(key.text, isSelfContained ? parseExcerptValue(excerpt(start, end)) : toJinjaValue(value))
   }
   return values
 }
 
-const valueOfExcerpt = memo((excerpt: SourceFile): Value => {
+const parseExcerptValue = memoize((excerpt: SourceFile): JinjaValue => {
   const { root } = parseYamlDocument(excerpt)
-  return root?.kind === 'mapping' ? valueOfNode(root.entries[0]?.value) : nothing
+  return root?.kind === 'mapping' ? toJinjaValue(root.entries[0]?.value) : jinjaNoneValue
 })
 
-/** What a node of a file of variables means to Ansible. */
-export function valueOfNode(node: YamlNode | undefined): Value {
-  if (!node) return nothing
-  return node.kind === 'scalar' ? scalarValue(node) : valueOfCollection(node)
+/** Converts a YAML node to the value that Ansible loads. */
+export function toJinjaValue(node: YamlNode | undefined): JinjaValue {
+  if (!node) return jinjaNoneValue
+  return node.kind === 'scalar' ? convertScalar(node) : convertCollection(node)
 }
 
-/** Once for each, however many aliases name it. */
-const valueOfCollection = memo((node: YamlMapping | YamlSequence): Value => {
-  if (node.kind === 'sequence') return list(node.items.map(valueOfNode), node.span)
-  const entries = new Map<string, Value>()
-  const keys = new Map<string, Value>()
+/** Memoized, so that a collection is converted once however many aliases refer to it. */
+const convertCollection = memoize((node: YamlMapping | YamlSequence): JinjaValue => {
+  if (node.kind === 'sequence') return createJinjaList(node.items.map(toJinjaValue), node.span)
+  const entries = new Map<string, JinjaValue>()
+  const keys = new Map<string, JinjaValue>()
   for (const { key, value } of node.entries) {
-    keys.set(key.text, key.style === 'plain' ? scalarValue(key) : textValue(key))
-    entries.set(key.text, valueOfNode(value))
+    keys.set(key.text, key.style === 'plain' ? convertScalar(key) : convertString(key))
+    entries.set(key.text, toJinjaValue(value))
   }
-  return dictionary(entries, keys, node.span)
+  return createJinjaDict(entries, keys, node.span)
 })
 
-function scalarValue(scalar: YamlScalar): Value {
+function convertScalar(scalar: YamlScalar): JinjaValue {
   const { style, tag, span } = scalar
-  if (tag === '!vault' || tag === '!vault-encrypted') return { ...unknownValue, at: span }
-  if (tag === '!unsafe') return text(scalar.text, exactSpan(scalar))
-  return style === 'plain' && tag !== '!!str' ? plainValue(scalar) : textValue(scalar)
+  if (tag === '!vault' || tag === '!vault-encrypted') return { ...jinjaUnknownValue, span }
+  if (tag === '!unsafe') return createJinjaString(scalar.text, getContentSpan(scalar))
+  return style === 'plain' && tag !== '!!str' ? convertPlainScalar(scalar) : convertString(scalar)
 }
 
-function plainValue(scalar: YamlScalar): Value {
-  const { text: written, span } = scalar
-  switch (plainType(written)) {
+function convertPlainScalar(scalar: YamlScalar): JinjaValue {
+  const { text, span } = scalar
+  switch (resolvePyYamlType(text)) {
     case 'float':
-      return { kind: 'fraction', value: Number(written.replaceAll('_', '')), at: span }
+      return { kind: 'fraction', value: Number(text.replaceAll('_', '')), span }
     case 'special':
-      return written === '=' ? textValue(scalar) : { ...unknownValue, at: span }
+      return text === '=' ? convertString(scalar) : { ...jinjaUnknownValue, span }
     case 'bool':
-      return truth(readBoolean(written) ?? false, span)
+      return jinjaBooleanValue(parseYamlBoolean(text) ?? false, span)
     case 'null':
-      return { ...nothing, at: span }
+      return { ...jinjaNoneValue, span }
     case 'int': {
-      const number = readInteger(written)
-      return number === undefined ? { ...unknownValue, at: span } : whole(number, span)
+      const number = parseYamlInteger(text)
+      return number === undefined ? { ...jinjaUnknownValue, span } : createJinjaInteger(number, span)
     }
     case 'timestamp':
-      // A day is written as it was; a time is not.
-      return written.length === 10 ? textValue(scalar) : { ...unknownValue, at: span }
+      // A date renders as it was written, but a time does not.
+      return text.length === 10 ? convertString(scalar) : { ...jinjaUnknownValue, span }
     default:
-      return textValue(scalar)
+      return convertString(scalar)
   }
 }
 
-/** What Ansible fills in when it is read, or a text as it is. */
-export function textOrTemplate(written: string, at: Span): Value {
-  if (!/\{[{%#]/.test(written)) return text(written, at)
-  const isExact = at.end - at.start === written.length && at.file.text.startsWith(written, at.start)
-  return { kind: 'template', text: written, at, isExact }
+/**
+ * Returns a template if the text contains Jinja syntax, which Ansible renders on access, and a plain string otherwise.
+ */
+export function toJinjaStringOrTemplate(text: string, span: Span): JinjaValue {
+  if (!/\{[{%#]/.test(text)) return createJinjaString(text, span)
+  const isExact = span.end - span.start === text.length && span.file.text.startsWith(text, span.start)
+  return { kind: 'template', text, span, isExact }
 }
 
-const textValue = (scalar: YamlScalar): Value => textOrTemplate(scalar.text, exactSpan(scalar))
+const convertString = (scalar: YamlScalar): JinjaValue => toJinjaStringOrTemplate(scalar.text, getContentSpan(scalar))
 
-/** The characters alone where they stand as they are, else the whole scalar. */
-function exactSpan({ text: written, span, style }: YamlScalar): Span {
+/** Returns the span of a scalar's content if the content appears verbatim, and of the whole scalar otherwise. */
+function getContentSpan({ text, span, style }: YamlScalar): Span {
   if (style !== 'single-quoted' && style !== 'double-quoted') return span
-  const inner = spanOf(span.file, span.start + 1, Math.max(span.start + 1, span.end - 1))
-  return span.file.text.startsWith(written, inner.start) && inner.end - inner.start === written.length ? inner : span
+  const inner = createSpan(span.file, span.start + 1, Math.max(span.start + 1, span.end - 1))
+  return span.file.text.startsWith(text, inner.start) && inner.end - inner.start === text.length ? inner : span
 }

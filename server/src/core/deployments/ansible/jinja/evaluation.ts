@@ -1,236 +1,282 @@
 /**
- * Expressions of Jinja in three values: what files tell is worked out as Ansible does, what depends on facts, secrets
- * or anything that is not followed here is unknown. Bounded in steps; never throws.
+ * Evaluates Jinja expressions with three-valued logic. Whatever the files determine is evaluated as Ansible does;
+ * anything that depends on facts, secrets or unsupported features is unknown. Evaluation has a step budget and never
+ * throws.
  */
-import { attributeOf, itemOf, keyOf } from './access.ts'
-import type { Argument, Expression } from './expression-tree.ts'
-import { type Evaluation, paidFor } from './filter.ts'
-import { filters } from './filters.ts'
-import { arithmetic, compare, contains } from './operators.ts'
-import { writtenOut } from './python-text.ts'
-import { tests } from './tests.ts'
+
+import { chargeForJinjaValueSize, type JinjaEvaluationContext } from './evaluation-context.ts'
+import type { JinjaArgument, JinjaExpression } from './expression-ast.ts'
+import { jinjaFilters } from './filters.ts'
+import { evaluateJinjaAttribute, evaluateJinjaSubscript, toJinjaDictKey } from './member-access.ts'
+import { applyJinjaArithmetic, applyJinjaComparison, evaluateJinjaIn } from './operators.ts'
+import { toJinjaString } from './python-format.ts'
+import { jinjaTests } from './tests.ts'
 import {
-  dictionary,
-  type Given,
-  joinedText,
-  list,
-  nothing,
-  type Text,
-  text,
-  truth,
-  truthOf,
-  undefinedValue,
-  unknownValue,
-  type Value,
+  concatJinjaStrings,
+  createJinjaDict,
+  createJinjaList,
+  createJinjaString,
+  isJinjaTruthy,
+  type JinjaCallArguments,
+  type JinjaStringValue,
+  type JinjaValue,
+  jinjaBooleanValue,
+  jinjaNoneValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
 } from './value.ts'
 
-/** What is built up deeper than that is not followed. */
-const deepest = 400
+/** Expressions that are nested more deeply evaluate to unknown. */
+const maxDepth = 400
 
-export function evaluate(expression: Expression, evaluation: Evaluation): Value {
-  return paidFor(inOneStep(expression, evaluation), evaluation.budget)
+export function evaluateJinjaExpression(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
+  return chargeForJinjaValueSize(evaluateStep(expression, context), context.budget)
 }
 
-/** To take a member of a list or a dictionary costs the same whatever its size. */
-function ownerOf(expression: Expression, evaluation: Evaluation): Value {
-  const value = inOneStep(expression, evaluation)
-  const isAtHand = value.kind !== 'text' && ['name', 'attribute', 'item'].includes(expression.kind)
-  return isAtHand ? value : paidFor(value, evaluation.budget)
+/**
+ * Evaluates the target of a member access. Reading a member of a list or dictionary costs the same regardless of its
+ * size.
+ */
+function evaluateTarget(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
+  const value = evaluateStep(expression, context)
+  const isReference = value.kind !== 'text' && ['name', 'attribute', 'item'].includes(expression.kind)
+  return isReference ? value : chargeForJinjaValueSize(value, context.budget)
 }
 
-function inOneStep(expression: Expression, evaluation: Evaluation): Value {
-  const { budget } = evaluation
-  if (--budget.steps < 0 || budget.depth > deepest) return unknownValue
+function evaluateStep(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
+  const { budget } = context
+  if (--budget.steps < 0 || budget.depth > maxDepth) return jinjaUnknownValue
   budget.depth++
-  const value = valueOfExpression(expression, evaluation)
+  const value = computeValue(expression, context)
   budget.depth--
   return value
 }
 
-function valueOfExpression(expression: Expression, evaluation: Evaluation): Value {
+function computeValue(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
   switch (expression.kind) {
     case 'constant':
       return expression.value
     case 'name':
-      return evaluation.lookup(expression.name)
+      return context.lookup(expression.name)
     case 'list':
-      return list(expression.items.map(item => evaluate(item, evaluation)))
+      return createJinjaList(expression.items.map(item => evaluateJinjaExpression(item, context)))
     case 'dictionary':
-      return dictionaryOf(expression.entries, evaluation)
+      return evaluateDict(expression.entries, context)
     case 'attribute':
-      return attributeOf(ownerOf(expression.of, evaluation), expression.name)
+      return evaluateJinjaAttribute(evaluateTarget(expression.target, context), expression.name)
     case 'item':
-      return itemOf(ownerOf(expression.of, evaluation), evaluate(expression.key, evaluation))
+      return evaluateJinjaSubscript(
+        evaluateTarget(expression.target, context),
+        evaluateJinjaExpression(expression.key, context),
+      )
     case 'slice':
-      return sliceOf(
-        evaluate(expression.of, evaluation),
-        expression.bounds.map(bound => bound && evaluate(bound, evaluation)),
+      return applySlice(
+        evaluateJinjaExpression(expression.target, context),
+        expression.bounds.map(bound => bound && evaluateJinjaExpression(bound, context)),
       )
     case 'call':
-      return callOf(expression.of, givenOf(expression.arguments, evaluation), evaluation)
+      return evaluateCall(expression.target, evaluateJinjaArguments(expression.arguments, context), context)
     case 'filter':
-      return filterOf(expression, evaluation)
+      return applyFilter(expression, context)
     case 'binary':
-      return binaryOf(expression, evaluation)
+      return evaluateBinary(expression, context)
     case 'condition':
-      return conditionOf(expression, evaluation)
+      return evaluateConditional(expression, context)
     default:
-      return truthValue(decide(expression, evaluation))
+      return toBooleanOrUnknown(evaluateJinjaCondition(expression, context))
   }
 }
 
-/** Whether an expression holds; undefined where files do not tell. */
-export function decide(expression: Expression, evaluation: Evaluation): boolean | undefined {
-  const { budget } = evaluation
-  if (--budget.steps < 0 || budget.depth > deepest) return undefined
+/** Evaluates an expression as a condition. Returns undefined if the files do not determine the result. */
+export function evaluateJinjaCondition(
+  expression: JinjaExpression,
+  context: JinjaEvaluationContext,
+): boolean | undefined {
+  const { budget } = context
+  if (--budget.steps < 0 || budget.depth > maxDepth) return undefined
   budget.depth++
-  const is = truthOfExpression(expression, evaluation)
+  const result = computeTruth(expression, context)
   budget.depth--
-  return is
+  return result
 }
 
-function truthOfExpression(expression: Expression, evaluation: Evaluation): boolean | undefined {
+function computeTruth(expression: JinjaExpression, context: JinjaEvaluationContext): boolean | undefined {
   switch (expression.kind) {
     case 'unary': {
       if (expression.operator !== 'not') break
-      const inner = decide(expression.of, evaluation)
+      const inner = evaluateJinjaCondition(expression.target, context)
       return inner === undefined ? undefined : !inner
     }
     case 'binary': {
       const { operator } = expression
       if (operator !== 'and' && operator !== 'or') break
-      const left = decide(expression.left, evaluation)
-      // What decides alone ends it: `x is defined and x.y` asks no further.
+      const left = evaluateJinjaCondition(expression.left, context)
+      // Short-circuit, so that `x is defined and x.y` does not evaluate `x.y` when `x` is undefined.
       if (left === (operator === 'or')) return left
-      const right = decide(expression.right, evaluation)
+      const right = evaluateJinjaCondition(expression.right, context)
       if (left !== undefined) return right
-      return right === (operator === 'or') && !isUndefined(expression.left, evaluation) ? right : undefined
+      return right === (operator === 'or') && !isUndefined(expression.left, context) ? right : undefined
     }
     case 'test':
-      return testOf(expression, evaluation)
+      return applyTest(expression, context)
     case 'comparison':
-      return comparisonOf(expression, evaluation)
+      return evaluateComparison(expression, context)
   }
-  if (expression.kind === 'unary') return truthOf(signed(expression, evaluation))
-  return truthOf(evaluate(expression, evaluation))
+  if (expression.kind === 'unary') return isJinjaTruthy(evaluateSign(expression, context))
+  return isJinjaTruthy(evaluateJinjaExpression(expression, context))
 }
 
-/** A variable that nobody sets ends the whole template, whatever comes behind it. */
-const isUndefined = (expression: Expression, evaluation: Evaluation): boolean =>
-  ['name', 'attribute', 'item'].includes(expression.kind) && evaluate(expression, evaluation).kind === 'undefined'
+/** An undefined variable aborts the whole template, whatever the right operand is. */
+const isUndefined = (expression: JinjaExpression, context: JinjaEvaluationContext): boolean =>
+  ['name', 'attribute', 'item'].includes(expression.kind) &&
+  evaluateJinjaExpression(expression, context).kind === 'undefined'
 
-const truthValue = (value: boolean | undefined): Value => (value === undefined ? unknownValue : truth(value))
+const toBooleanOrUnknown = (value: boolean | undefined): JinjaValue =>
+  value === undefined ? jinjaUnknownValue : jinjaBooleanValue(value)
 
-function signed(expression: Expression & { readonly kind: 'unary' }, evaluation: Evaluation): Value {
-  const zero: Value = { kind: 'whole', value: 0n }
-  return arithmetic(expression.operator === '-' ? '-' : '+', zero, evaluate(expression.of, evaluation))
+function evaluateSign(
+  expression: JinjaExpression & { readonly kind: 'unary' },
+  context: JinjaEvaluationContext,
+): JinjaValue {
+  const zero: JinjaValue = { kind: 'whole', value: 0n }
+  return applyJinjaArithmetic(
+    expression.operator === '-' ? '-' : '+',
+    zero,
+    evaluateJinjaExpression(expression.target, context),
+  )
 }
 
-function dictionaryOf(entries: readonly (readonly [Expression, Expression])[], evaluation: Evaluation): Value {
-  const values = new Map<string, Value>()
-  const keys = new Map<string, Value>()
+function evaluateDict(
+  entries: readonly (readonly [JinjaExpression, JinjaExpression])[],
+  context: JinjaEvaluationContext,
+): JinjaValue {
+  const values = new Map<string, JinjaValue>()
+  const keys = new Map<string, JinjaValue>()
   for (const [key, value] of entries) {
-    const name = evaluate(key, evaluation)
-    const written = keyOf(name)
-    if (written === undefined) return unknownValue
-    keys.set(written, name)
-    values.set(written, evaluate(value, evaluation))
+    const name = evaluateJinjaExpression(key, context)
+    const keyText = toJinjaDictKey(name)
+    if (keyText === undefined) return jinjaUnknownValue
+    keys.set(keyText, name)
+    values.set(keyText, evaluateJinjaExpression(value, context))
   }
-  return dictionary(values, keys)
+  return createJinjaDict(values, keys)
 }
 
-function sliceOf(value: Value, bounds: readonly (Value | undefined)[]): Value {
-  if (value.kind !== 'list' && value.kind !== 'text') return unknownValue
+function applySlice(value: JinjaValue, bounds: readonly (JinjaValue | undefined)[]): JinjaValue {
+  if (value.kind !== 'list' && value.kind !== 'text') return jinjaUnknownValue
   const numbers = bounds.map(bound => (bound?.kind === 'whole' ? Number(bound.value) : undefined))
-  if (bounds.some((bound, i) => bound && bound.kind !== 'nothing' && numbers[i] === undefined)) return unknownValue
+  if (bounds.some((bound, i) => bound && bound.kind !== 'nothing' && numbers[i] === undefined)) return jinjaUnknownValue
   const [from, to, step = 1] = numbers
-  if (step === 0) return undefinedValue
-  const pick = <T>(all: readonly T[]): readonly T[] => {
-    if (step === 1) return all.slice(from, to)
-    if (step > 0) return all.slice(from, to).filter((_, i) => i % step === 0)
-    const clip = (bound: number | undefined, usual: number) => {
-      if (bound === undefined) return usual
-      return Math.min(all.length - 1, bound < 0 ? Math.max(-1, bound + all.length) : bound)
+  if (step === 0) return jinjaUndefinedValue
+  const pick = <T>(items: readonly T[]): readonly T[] => {
+    if (step === 1) return items.slice(from, to)
+    if (step > 0) return items.slice(from, to).filter((_, i) => i % step === 0)
+    const clamp = (bound: number | undefined, fallback: number) => {
+      if (bound === undefined) return fallback
+      return Math.min(items.length - 1, bound < 0 ? Math.max(-1, bound + items.length) : bound)
     }
     const picked: T[] = []
-    for (let i = clip(from, all.length - 1); i > clip(to, -1); i += step) picked.push(all[i]!)
+    for (let i = clamp(from, items.length - 1); i > clamp(to, -1); i += step) picked.push(items[i]!)
     return picked
   }
-  return value.kind === 'list' ? list(pick(value.items)) : text(pick([...value.text]).join(''), value.at)
+  return value.kind === 'list'
+    ? createJinjaList(pick(value.items))
+    : createJinjaString(pick([...value.text]).join(''), value.span)
 }
 
-export function givenOf(given: readonly Argument[], evaluation: Evaluation): Given {
-  const named = new Map<string, Value>()
-  const positional: Value[] = []
-  for (const { name, value } of given) {
-    const evaluated = evaluate(value, evaluation)
+export function evaluateJinjaArguments(
+  args: readonly JinjaArgument[],
+  context: JinjaEvaluationContext,
+): JinjaCallArguments {
+  const named = new Map<string, JinjaValue>()
+  const positional: JinjaValue[] = []
+  for (const { name, value } of args) {
+    const evaluated = evaluateJinjaExpression(value, context)
     if (name === undefined) positional.push(evaluated)
     else named.set(name, evaluated)
   }
   return { positional, named }
 }
 
-function callOf(of: Expression, given: Given, evaluation: Evaluation): Value {
-  const called = evaluate(of, evaluation)
-  return called.kind === 'routine' ? called.call(given) : unknownValue
+function evaluateCall(callee: JinjaExpression, args: JinjaCallArguments, context: JinjaEvaluationContext): JinjaValue {
+  const fn = evaluateJinjaExpression(callee, context)
+  return fn.kind === 'routine' ? fn.call(args) : jinjaUnknownValue
 }
 
-/** Ansible's own may be called by their full names. */
-const shortName = (name: string): string => name.replace(/^ansible\.builtin\./, '')
+/** Strips the prefix of a fully qualified name, which Ansible's built-in filters and tests may be called by. */
+const stripBuiltinPrefix = (name: string): string => name.replace(/^ansible\.builtin\./, '')
 
-function filterOf(expression: Expression & { readonly kind: 'filter' }, evaluation: Evaluation): Value {
-  const name = shortName(expression.name)
-  const filter = Object.hasOwn(filters, name) ? filters[name] : undefined
-  const value = evaluate(expression.of, evaluation)
-  if (!filter) return unknownValue
-  return filter(value, givenOf(expression.arguments, evaluation), evaluation)
+function applyFilter(
+  expression: JinjaExpression & { readonly kind: 'filter' },
+  context: JinjaEvaluationContext,
+): JinjaValue {
+  const name = stripBuiltinPrefix(expression.name)
+  const filter = Object.hasOwn(jinjaFilters, name) ? jinjaFilters[name] : undefined
+  const value = evaluateJinjaExpression(expression.target, context)
+  if (!filter) return jinjaUnknownValue
+  return filter(value, evaluateJinjaArguments(expression.arguments, context), context)
 }
 
-function testOf(expression: Expression & { readonly kind: 'test' }, evaluation: Evaluation): boolean | undefined {
-  const name = shortName(expression.name)
-  const test = Object.hasOwn(tests, name) ? tests[name] : undefined
-  return test?.(evaluate(expression.of, evaluation), givenOf(expression.arguments, evaluation))
-}
-
-function comparisonOf(
-  { first, others }: Expression & { readonly kind: 'comparison' },
-  evaluation: Evaluation,
+function applyTest(
+  expression: JinjaExpression & { readonly kind: 'test' },
+  context: JinjaEvaluationContext,
 ): boolean | undefined {
-  let left = evaluate(first, evaluation)
-  let answer: boolean | undefined = true
-  for (const [operator, expression] of others) {
-    const right = evaluate(expression, evaluation)
-    const holds = operator === 'in' || operator === 'not in' ? contains(right, left) : compare(operator, left, right)
-    const is = operator === 'not in' && holds !== undefined ? !holds : holds
-    if (is === false) return false
-    if (is === undefined) answer = undefined
+  const name = stripBuiltinPrefix(expression.name)
+  const test = Object.hasOwn(jinjaTests, name) ? jinjaTests[name] : undefined
+  return test?.(
+    evaluateJinjaExpression(expression.target, context),
+    evaluateJinjaArguments(expression.arguments, context),
+  )
+}
+
+function evaluateComparison(
+  { first, rest }: JinjaExpression & { readonly kind: 'comparison' },
+  context: JinjaEvaluationContext,
+): boolean | undefined {
+  let left = evaluateJinjaExpression(first, context)
+  let chainResult: boolean | undefined = true
+  for (const [operator, expression] of rest) {
+    const right = evaluateJinjaExpression(expression, context)
+    const matches =
+      operator === 'in' || operator === 'not in'
+        ? evaluateJinjaIn(right, left)
+        : applyJinjaComparison(operator, left, right)
+    const result = operator === 'not in' && matches !== undefined ? !matches : matches
+    if (result === false) return false
+    if (result === undefined) chainResult = undefined
     left = right
   }
-  return answer
+  return chainResult
 }
 
-function binaryOf(expression: Expression & { readonly kind: 'binary' }, evaluation: Evaluation): Value {
+function evaluateBinary(
+  expression: JinjaExpression & { readonly kind: 'binary' },
+  context: JinjaEvaluationContext,
+): JinjaValue {
   const { operator } = expression
-  const left = evaluate(expression.left, evaluation)
+  const left = evaluateJinjaExpression(expression.left, context)
   if (operator === 'and' || operator === 'or') {
-    const is = truthOf(left)
-    if (is === undefined) return unknownValue
-    return is === (operator === 'or') ? left : evaluate(expression.right, evaluation)
+    const isLeftTruthy = isJinjaTruthy(left)
+    if (isLeftTruthy === undefined) return jinjaUnknownValue
+    return isLeftTruthy === (operator === 'or') ? left : evaluateJinjaExpression(expression.right, context)
   }
-  const right = evaluate(expression.right, evaluation)
-  if (operator !== '~') return arithmetic(operator, left, right)
-  const parts = [writtenOut(left), writtenOut(right)]
-  return parts.every(part => part !== undefined) ? joinedText(parts) : unknownValue
+  const right = evaluateJinjaExpression(expression.right, context)
+  if (operator !== '~') return applyJinjaArithmetic(operator, left, right)
+  const parts = [toJinjaString(left), toJinjaString(right)]
+  return parts.every(part => part !== undefined) ? concatJinjaStrings(parts) : jinjaUnknownValue
 }
 
-function conditionOf(expression: Expression & { readonly kind: 'condition' }, evaluation: Evaluation): Value {
-  const is = decide(expression.test, evaluation)
-  if (is === undefined) return unknownValue
-  if (is) return evaluate(expression.then, evaluation)
-  return expression.otherwise ? evaluate(expression.otherwise, evaluation) : nothing
+function evaluateConditional(
+  expression: JinjaExpression & { readonly kind: 'condition' },
+  context: JinjaEvaluationContext,
+): JinjaValue {
+  const result = evaluateJinjaCondition(expression.test, context)
+  if (result === undefined) return jinjaUnknownValue
+  if (result) return evaluateJinjaExpression(expression.then, context)
+  return expression.otherwise ? evaluateJinjaExpression(expression.otherwise, context) : jinjaNoneValue
 }
 
-/** A value as a template puts it into a text: as Python writes it, but nothing for None. */
-export function textOf(value: Value): Text | undefined {
-  return value.kind === 'nothing' ? text('', value.at) : writtenOut(value)
+/** Converts a value to the text that a template outputs: Python's `str()`, except that None is empty. */
+export function toJinjaOutputString(value: JinjaValue): JinjaStringValue | undefined {
+  return value.kind === 'nothing' ? createJinjaString('', value.span) : toJinjaString(value)
 }

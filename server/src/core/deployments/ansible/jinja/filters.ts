@@ -1,154 +1,175 @@
-/** Jinja's and Ansible's filters that templates of Cassandra and WireGuard use. Any other gives something unknown. */
-import { argument, type Filter, known, paidFor } from './filter.ts'
-import { dictionaryFilters } from './filters-of-dictionaries.ts'
-import { attributePath, type ListFilter, listFilters, ofItems, withoutFirst } from './filters-of-lists.ts'
-import { textFilters } from './filters-of-texts.ts'
-import { writtenOut } from './python-text.ts'
-import { isOpen, list, numberOf, text, truth, truthOf, undefinedValue, unknownValue, whole } from './value.ts'
+/** The Jinja and Ansible filters that Cassandra and WireGuard templates use. Any other filter evaluates to unknown. */
 
-/** `default(other)`, and `default(other, true)` for what is empty, too. */
-const defaulted: Filter = (value, given) => {
-  const other = argument(given, 0, 'default_value') ?? text('')
-  if (value.kind === 'undefined') return other
-  const alsoForEmpty = argument(given, 1, 'boolean')
-  if (!alsoForEmpty || truthOf(alsoForEmpty) === false) return value
-  const is = truthOf(value)
-  if (is === undefined || truthOf(alsoForEmpty) === undefined) return unknownValue
-  return is ? value : other
+import { dictFilters } from './dict-filters.ts'
+import { chargeForJinjaValueSize, defineJinjaFilter, getJinjaArgument, type JinjaFilter } from './evaluation-context.ts'
+import {
+  defineJinjaListFilter,
+  dropJinjaArguments,
+  type JinjaListFilter,
+  jinjaListFilters,
+  resolveJinjaAttributePath,
+} from './list-filters.ts'
+import { toJinjaString } from './python-format.ts'
+import { jinjaStringFilters } from './string-filters.ts'
+import {
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  isIndeterminateJinjaValue,
+  isJinjaTruthy,
+  jinjaBooleanValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
+  toPythonNumber,
+} from './value.ts'
+
+/** `default(other)` replaces an undefined value; `default(other, true)` also replaces a falsy one. */
+const defaultFilter: JinjaFilter = (value, args) => {
+  const fallback = getJinjaArgument(args, 0, 'default_value') ?? createJinjaString('')
+  if (value.kind === 'undefined') return fallback
+  const replacesFalsy = getJinjaArgument(args, 1, 'boolean')
+  if (!replacesFalsy || isJinjaTruthy(replacesFalsy) === false) return value
+  const truthy = isJinjaTruthy(value)
+  if (truthy === undefined || isJinjaTruthy(replacesFalsy) === undefined) return jinjaUnknownValue
+  return truthy ? value : fallback
 }
 
-const toTruth = known(value => {
+const boolFilter = defineJinjaFilter(value => {
   if (value.kind === 'truth') return value
   if (value.kind === 'nothing') return value
-  if (value.kind === 'text') return truth(/^(?:yes|on|1|true)$/i.test(value.text), value.at)
-  const number = numberOf(value)
-  return number === undefined ? unknownValue : truth(Number(number) === 1, value.at)
+  if (value.kind === 'text') return jinjaBooleanValue(/^(?:yes|on|1|true)$/i.test(value.text), value.span)
+  const number = toPythonNumber(value)
+  return number === undefined ? jinjaUnknownValue : jinjaBooleanValue(Number(number) === 1, value.span)
 })
 
-const toWhole = known((value, given) => {
-  const number = numberOf(value)
-  if (number !== undefined) return whole(typeof number === 'bigint' ? number : Math.trunc(number), value.at)
-  const base = argument(given, 1, 'base')
-  if (base && !(base.kind === 'whole' && base.value === 10n)) return unknownValue
-  const written = value.kind === 'text' ? value.text.trim().replace(/(?<=\d)_(?=\d)/g, '') : ''
-  if (/^[-+]?\d+$/.test(written)) return whole(BigInt(written.replace('+', '')), value.at)
-  if (/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(written)) return whole(Math.trunc(Number(written)), value.at)
-  return argument(given, 0, 'default') ?? whole(0)
+const intFilter = defineJinjaFilter((value, args) => {
+  const number = toPythonNumber(value)
+  if (number !== undefined)
+    return createJinjaInteger(typeof number === 'bigint' ? number : Math.trunc(number), value.span)
+  const base = getJinjaArgument(args, 1, 'base')
+  if (base && !(base.kind === 'whole' && base.value === 10n)) return jinjaUnknownValue
+  const text = value.kind === 'text' ? value.text.trim().replace(/(?<=\d)_(?=\d)/g, '') : ''
+  if (/^[-+]?\d+$/.test(text)) return createJinjaInteger(BigInt(text.replace('+', '')), value.span)
+  if (/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text))
+    return createJinjaInteger(Math.trunc(Number(text)), value.span)
+  return getJinjaArgument(args, 0, 'default') ?? createJinjaInteger(0)
 })
 
-const toFraction = known((value, given) => {
-  const number = numberOf(value)
-  const written = value.kind === 'text' ? value.text.trim() : ''
-  if (number === undefined && !/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(written))
-    return argument(given, 0, 'default') ?? { kind: 'fraction', value: 0 }
-  return { kind: 'fraction', value: Number(number ?? written), at: value.at }
+const floatFilter = defineJinjaFilter((value, args) => {
+  const number = toPythonNumber(value)
+  const text = value.kind === 'text' ? value.text.trim() : ''
+  if (number === undefined && !/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text))
+    return getJinjaArgument(args, 0, 'default') ?? { kind: 'fraction', value: 0 }
+  return { kind: 'fraction', value: Number(number ?? text), span: value.span }
 })
 
-/** To the even neighbour, as Python does. */
-const rounded = known((value, given) => {
-  const number = numberOf(value)
-  const precision = argument(given, 0, 'precision')
-  const method = argument(given, 1, 'method')
-  if (number === undefined || (precision && (precision.kind !== 'whole' || precision.value !== 0n))) return unknownValue
-  if (typeof number === 'bigint') return whole(number, value.at)
-  const how = method?.kind === 'text' ? method.text : 'common'
+/** Rounds half to even, as Python does. */
+const roundFilter = defineJinjaFilter((value, args) => {
+  const number = toPythonNumber(value)
+  const precision = getJinjaArgument(args, 0, 'precision')
+  const method = getJinjaArgument(args, 1, 'method')
+  if (number === undefined || (precision && (precision.kind !== 'whole' || precision.value !== 0n)))
+    return jinjaUnknownValue
+  if (typeof number === 'bigint') return createJinjaInteger(number, value.span)
+  const mode = method?.kind === 'text' ? method.text : 'common'
   const floor = Math.floor(number)
-  const half = number - floor
-  const up = how === 'ceil' ? half > 0 : how === 'common' && (half > 0.5 || (half === 0.5 && floor % 2 !== 0))
-  return { kind: 'fraction', value: up ? floor + 1 : floor, at: value.at }
+  const fraction = number - floor
+  const roundsUp =
+    mode === 'ceil' ? fraction > 0 : mode === 'common' && (fraction > 0.5 || (fraction === 0.5 && floor % 2 !== 0))
+  return { kind: 'fraction', value: roundsUp ? floor + 1 : floor, span: value.span }
 })
 
-const absolute = known(value => {
-  const number = numberOf(value)
-  if (number === undefined) return unknownValue
-  if (typeof number === 'bigint') return whole(number < 0n ? -number : number, value.at)
-  return { kind: 'fraction', value: Math.abs(number), at: value.at }
+const absFilter = defineJinjaFilter(value => {
+  const number = toPythonNumber(value)
+  if (number === undefined) return jinjaUnknownValue
+  if (typeof number === 'bigint') return createJinjaInteger(number < 0n ? -number : number, value.span)
+  return { kind: 'fraction', value: Math.abs(number), span: value.span }
 })
 
 /** `condition | ternary(yes, no, none)` */
-const ternary = known((value, given) => {
-  const none = argument(given, 2, 'none_val')
+const ternary = defineJinjaFilter((value, args) => {
+  const none = getJinjaArgument(args, 2, 'none_val')
   if (value.kind === 'nothing' && none && none.kind !== 'nothing') return none
-  const is = truthOf(value)
-  const chosen = is ? argument(given, 0, 'true_val') : argument(given, 1, 'false_val')
-  return is === undefined ? unknownValue : (chosen ?? unknownValue)
+  const truthy = isJinjaTruthy(value)
+  const branch = truthy ? getJinjaArgument(args, 0, 'true_val') : getJinjaArgument(args, 1, 'false_val')
+  return truthy === undefined ? jinjaUnknownValue : (branch ?? jinjaUnknownValue)
 })
 
-const toText = known(value => writtenOut(value) ?? unknownValue)
+const stringFilter = defineJinjaFilter(value => toJinjaString(value) ?? jinjaUnknownValue)
 
-const length = known(value => {
-  if (value.kind === 'text') return whole([...value.text].length)
-  if (value.kind === 'list') return whole(value.items.length)
-  if (value.kind === 'dictionary') return whole(value.entries.size)
-  return value.kind === 'thing' ? whole(value.names().length) : unknownValue
+const length = defineJinjaFilter(value => {
+  if (value.kind === 'text') return createJinjaInteger([...value.text].length)
+  if (value.kind === 'list') return createJinjaInteger(value.items.length)
+  if (value.kind === 'dictionary') return createJinjaInteger(value.entries.size)
+  return value.kind === 'thing' ? createJinjaInteger(value.names().length) : jinjaUnknownValue
 })
 
-/** `%s` and `%d` with the values behind it. */
-const formatted = known((value, { positional, named }) => {
-  if (value.kind !== 'text' || named.size > 0) return unknownValue
-  let next = 0
-  let isFollowed = true
-  const filled = value.text.replace(/%(?:(%)|(0?)(\d{0,3})([sd])|)/g, (...found) => {
-    const [, percent, zero, width, kind] = found
+/** Replaces `%s` and `%d` with the filter's arguments. */
+const formatFilter = defineJinjaFilter((value, { positional, named }) => {
+  if (value.kind !== 'text' || named.size > 0) return jinjaUnknownValue
+  let argIndex = 0
+  let isSupported = true
+  const formatted = value.text.replace(/%(?:(%)|(0?)(\d{0,3})([sd])|)/g, (...match) => {
+    const [, percent, zero, width, kind] = match
     if (percent) return '%'
-    const given = positional[next++]
-    const number = given && numberOf(given)
-    const written = kind === 's' ? given && writtenOut(given)?.text : number?.toString()
-    if (!given || isOpen(given) || written === undefined || typeof number === 'number') isFollowed = false
-    return String(written).padStart(Number(width), zero && kind === 'd' ? '0' : ' ')
+    const arg = positional[argIndex++]
+    const number = arg && toPythonNumber(arg)
+    const text = kind === 's' ? arg && toJinjaString(arg)?.text : number?.toString()
+    if (!arg || isIndeterminateJinjaValue(arg) || text === undefined || typeof number === 'number') isSupported = false
+    return String(text).padStart(Number(width), zero && kind === 'd' ? '0' : ' ')
   })
-  return isFollowed && next === positional.length ? text(filled, value.at) : unknownValue
+  return isSupported && argIndex === positional.length ? createJinjaString(formatted, value.span) : jinjaUnknownValue
 })
 
-const mapped: ListFilter = (items, given, evaluation) => {
-  const attribute = given.named.get('attribute')
+const mapFilter: JinjaListFilter = (items, args, context) => {
+  const attribute = args.named.get('attribute')
   if (attribute) {
-    const otherwise = given.named.get('default')
-    return list(
+    const fallback = args.named.get('default')
+    return createJinjaList(
       items.map(item => {
-        const value = attributePath(item, attribute)
-        return value.kind === 'undefined' && otherwise ? otherwise : value
+        const value = resolveJinjaAttributePath(item, attribute)
+        return value.kind === 'undefined' && fallback ? fallback : value
       }),
     )
   }
-  const [name] = given.positional
-  const filter = name?.kind === 'text' ? filterCalled(name.text) : undefined
-  if (!filter) return unknownValue
-  return list(
+  const [name] = args.positional
+  const filter = name?.kind === 'text' ? findFilter(name.text) : undefined
+  if (!filter) return jinjaUnknownValue
+  return createJinjaList(
     items.map(item =>
-      --evaluation.budget.steps < 0
-        ? unknownValue
-        : paidFor(filter(item, withoutFirst(given, 1), evaluation), evaluation.budget),
+      --context.budget.steps < 0
+        ? jinjaUnknownValue
+        : chargeForJinjaValueSize(filter(item, dropJinjaArguments(args, 1), context), context.budget),
     ),
   )
 }
 
-function filterCalled(name: string): Filter | undefined {
-  const short = name.replace(/^ansible\.builtin\./, '')
-  return Object.hasOwn(filters, short) ? filters[short] : undefined
+function findFilter(name: string): JinjaFilter | undefined {
+  const shortName = name.replace(/^ansible\.builtin\./, '')
+  return Object.hasOwn(jinjaFilters, shortName) ? jinjaFilters[shortName] : undefined
 }
 
-const general: { readonly [name: string]: Filter } = {
-  default: defaulted,
-  d: defaulted,
-  mandatory: value => (value.kind === 'undefined' ? undefinedValue : value),
-  bool: toTruth,
-  int: toWhole,
-  float: toFraction,
-  round: rounded,
-  abs: absolute,
-  string: toText,
+const generalFilters: { readonly [name: string]: JinjaFilter } = {
+  default: defaultFilter,
+  d: defaultFilter,
+  mandatory: value => (value.kind === 'undefined' ? jinjaUndefinedValue : value),
+  bool: boolFilter,
+  int: intFilter,
+  float: floatFilter,
+  round: roundFilter,
+  abs: absFilter,
+  string: stringFilter,
   ternary,
   length,
   count: length,
-  format: formatted,
+  format: formatFilter,
   safe: value => value,
 }
 
-export const filters: { readonly [name: string]: Filter } = {
-  ...general,
-  ...textFilters,
-  ...listFilters,
-  ...dictionaryFilters,
-  map: ofItems(mapped),
+export const jinjaFilters: { readonly [name: string]: JinjaFilter } = {
+  ...generalFilters,
+  ...jinjaStringFilters,
+  ...jinjaListFilters,
+  ...dictFilters,
+  map: defineJinjaListFilter(mapFilter),
 }

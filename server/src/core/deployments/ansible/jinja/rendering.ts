@@ -1,59 +1,63 @@
 /**
- * Templates filled in, statement by statement. What files decide is decided; a condition or a loop that they do not
- * tell stays in the text as it is, so that whoever reads it knows that it may or may not be there.
+ * Renders Jinja templates statement by statement. A condition or loop that the files do not determine stays in the
+ * output verbatim, so that parsers of the output know that its content may or may not be present.
  */
-import type { Span } from '../../../text/span.ts'
-import { changesIn } from './changes-in-place.ts'
-import { decide, evaluate, textOf } from './evaluation.ts'
-import type { JinjaSource } from './expression-tokens.ts'
-import type { Expression } from './expression-tree.ts'
-import { type Evaluation, paidFor } from './filter.ts'
-import { itemsOf } from './filters-of-lists.ts'
-import { namesSetIn } from './template-parser.ts'
-import type { Branch, Extent, Statement } from './template-tree.ts'
+import type { Span } from '../../../source/span.ts'
+import { evaluateJinjaCondition, evaluateJinjaExpression, toJinjaOutputString } from './evaluation.ts'
+import { chargeForJinjaValueSize, type JinjaEvaluationContext } from './evaluation-context.ts'
+import type { JinjaExpression } from './expression-ast.ts'
+import type { JinjaSource } from './expression-lexer.ts'
+import { getIterableItems } from './list-filters.ts'
+import { findJinjaMutations } from './mutations.ts'
+import type { JinjaIfBranch, JinjaStatement, JinjaTemplateRange } from './template-ast.ts'
+import { listJinjaAssignedNames } from './template-parser.ts'
 import {
-  dictionary,
-  joinedText,
-  list,
-  nothing,
-  type Text,
-  text,
-  truth,
-  undefinedValue,
-  unknownValue,
-  type Value,
-  whole,
+  concatJinjaStrings,
+  createJinjaDict,
+  createJinjaInteger,
+  createJinjaList,
+  createJinjaString,
+  type JinjaStringValue,
+  type JinjaValue,
+  jinjaBooleanValue,
+  jinjaNoneValue,
+  jinjaUndefinedValue,
+  jinjaUnknownValue,
 } from './value.ts'
 
-/** Where the text goes. */
-export interface RenderedOutput {
-  /** Characters of the template as they are. */
-  data(extent: Extent): void
-  /** What an expression comes to. */
-  value(value: Text, through: Span): void
-  /** A part of the template that files do not decide. */
-  undecided(extent: Extent): void
+/** Receives the output of a template. */
+export interface JinjaOutputSink {
+  /** Receives literal text of the template. */
+  data(range: JinjaTemplateRange): void
+  /** Receives the value of an expression, with the span of that expression. */
+  value(value: JinjaStringValue, expressionSpan: Span): void
+  /** Receives a part of the template that the files do not determine. */
+  undecided(range: JinjaTemplateRange): void
 }
 
-type Names = Map<string, Value>
+type Scope = Map<string, JinjaValue>
 
-interface Rendering extends Evaluation {
+interface RenderContext extends JinjaEvaluationContext {
   readonly source: JinjaSource
-  readonly output: RenderedOutput
-  /** Names of the template itself, the innermost last. */
-  readonly scopes: Names[]
+  readonly output: JinjaOutputSink
+  /** The template's local variables, with the innermost scope last. */
+  readonly scopes: Scope[]
 }
 
-export interface Template {
+export interface JinjaTemplate {
   readonly source: JinjaSource
-  readonly statements: readonly Statement[]
+  readonly statements: readonly JinjaStatement[]
 }
 
-/** Fills a template in with variables. */
-export function render(template: Template, output: RenderedOutput, { lookup, budget }: Evaluation): void {
+/** Renders a template to `output` with the given variables. */
+export function renderJinjaTemplate(
+  template: JinjaTemplate,
+  output: JinjaOutputSink,
+  { lookup, budget }: JinjaEvaluationContext,
+): void {
   const { source, statements } = template
-  const scopes: Names[] = [new Map()]
-  const rendering: Rendering = {
+  const scopes: Scope[] = [new Map()]
+  const context: RenderContext = {
     source,
     output,
     scopes,
@@ -63,219 +67,245 @@ export function render(template: Template, output: RenderedOutput, { lookup, bud
         const value = scopes[i]!.get(name)
         if (value) return value
       }
-      return name === 'namespace' ? makesNamespace : lookup(name)
+      return name === 'namespace' ? namespaceFunction : lookup(name)
     },
   }
-  renderAll(statements, rendering)
+  renderStatements(statements, context)
 }
 
-function renderAll(statements: readonly Statement[], rendering: Rendering): void {
+function renderStatements(statements: readonly JinjaStatement[], context: RenderContext): void {
   for (const statement of statements) {
-    if (--rendering.budget.steps < 0) rendering.output.undecided(statement)
-    else renderOne(statement, rendering)
+    if (--context.budget.steps < 0) context.output.undecided(statement)
+    else renderStatement(statement, context)
   }
 }
 
-function renderOne(statement: Statement, rendering: Rendering): void {
-  const { output } = rendering
+function renderStatement(statement: JinjaStatement, context: RenderContext): void {
+  const { output } = context
   switch (statement.kind) {
     case 'data':
       output.data(statement)
       return
     case 'output':
-      renderExpression(statement.expression, statement, rendering)
+      renderExpression(statement.expression, statement, context)
       return
     case 'if':
-      renderCondition(statement.branches, statement.close, rendering)
+      renderIf(statement.branches, statement.close, context)
       return
     case 'for':
-      renderLoop(statement, rendering)
+      renderLoop(statement, context)
       return
     case 'set':
-      assign(rendering, statement.names, change(statement.value, rendering) ?? evaluate(statement.value, rendering))
+      assign(
+        context,
+        statement.names,
+        applyMutations(statement.value, context) ?? evaluateJinjaExpression(statement.value, context),
+      )
       return
     case 'set-attribute':
-      setAttribute(rendering, statement.of, statement.name, evaluate(statement.value, rendering))
+      setAttribute(context, statement.iterable, statement.name, evaluateJinjaExpression(statement.value, context))
       return
     case 'set-body':
-      assign(rendering, [statement.name], textOfBody(statement.body, rendering))
+      assign(context, [statement.name], renderToString(statement.body, context))
       return
     case 'other':
       output.undecided(statement)
-      forget(rendering, statement.sets)
+      markUnknown(context, statement.assignedNames)
   }
 }
 
-function renderExpression(expression: Expression | undefined, extent: Extent, rendering: Rendering): void {
-  // What they answer is nothing.
-  if (expression && change(expression, rendering)) return
-  const value = expression && textOf(evaluate(expression, rendering))
-  if (value) rendering.output.value(value, expression.span)
-  else rendering.output.undecided(extent)
+function renderExpression(
+  expression: JinjaExpression | undefined,
+  range: JinjaTemplateRange,
+  context: RenderContext,
+): void {
+  // A mutating call returns None, so it outputs nothing.
+  if (expression && applyMutations(expression, context)) return
+  const value = expression && toJinjaOutputString(evaluateJinjaExpression(expression, context))
+  if (value) context.output.value(value, expression.span)
+  else context.output.undecided(range)
 }
 
-/** Does what the calls of an expression change in place, and gives their answer; undefined where there are none. */
-function change(expression: Expression, rendering: Rendering): Value | undefined {
-  const changes = changesIn(expression)
-  for (const { name, added } of changes) {
-    const { scopes, lookup } = rendering
+/**
+ * Applies the mutating calls of an expression and returns their result, None. Returns undefined if there are no such
+ * calls.
+ */
+function applyMutations(expression: JinjaExpression, context: RenderContext): JinjaValue | undefined {
+  const mutations = findJinjaMutations(expression)
+  for (const { name, appended } of mutations) {
+    const { scopes, lookup } = context
     const scope = scopes.findLast(scope => scope.has(name)) ?? scopes[0]!
-    const before = paidFor(lookup(name), rendering.budget)
-    const isKnown = added && before.kind === 'list'
-    scope.set(name, isKnown ? list([...before.items, evaluate(added, rendering)], before.at) : unknownValue)
+    const previous = chargeForJinjaValueSize(lookup(name), context.budget)
+    const isKnown = appended && previous.kind === 'list'
+    scope.set(
+      name,
+      isKnown
+        ? createJinjaList([...previous.items, evaluateJinjaExpression(appended, context)], previous.span)
+        : jinjaUnknownValue,
+    )
   }
-  return changes.length > 0 ? nothing : undefined
+  return mutations.length > 0 ? jinjaNoneValue : undefined
 }
 
-function renderCondition(branches: readonly Branch[], close: Extent, rendering: Rendering): void {
-  const left: Branch[] = []
+function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange, context: RenderContext): void {
+  const candidates: JinjaIfBranch[] = []
   for (const branch of branches) {
-    if (branch.test && change(branch.test, rendering)) continue
-    const is = branch.test ? decide(branch.test, rendering) : true
-    if (is === false) continue
-    if (is && left.length === 0) {
-      renderAll(branch.body, rendering)
+    if (branch.test && applyMutations(branch.test, context)) continue
+    const result = branch.test ? evaluateJinjaCondition(branch.test, context) : true
+    if (result === false) continue
+    if (result && candidates.length === 0) {
+      renderStatements(branch.body, context)
       return
     }
-    left.push(branch)
-    if (is) break
+    candidates.push(branch)
+    if (result) break
   }
-  if (left.length === 0) return
-  const { output } = rendering
+  if (candidates.length === 0) return
+  const { output } = context
   const [first] = branches
-  for (const [i, branch] of left.entries()) {
-    // What cannot be is left out; the first that can takes the place of the first.
+  for (const [i, branch] of candidates.entries()) {
+    // Impossible branches are omitted, so the first possible branch takes over the opening tag.
     output.undecided(i === 0 ? first!.tag : branch.tag)
-    const before = new Map(rendering.scopes.at(-1)!)
-    renderAll(branch.body, rendering)
-    rendering.scopes[rendering.scopes.length - 1] = before
+    const savedScope = new Map(context.scopes.at(-1)!)
+    renderStatements(branch.body, context)
+    context.scopes[context.scopes.length - 1] = savedScope
   }
   output.undecided(close)
-  forget(
-    rendering,
-    left.flatMap(({ body }) => namesSetIn(body)),
+  markUnknown(
+    context,
+    candidates.flatMap(({ body }) => listJinjaAssignedNames(body)),
   )
 }
 
-/** Their values depend on what is not decided. */
-function forget(rendering: Rendering, names: readonly string[]): void {
+/** Marks variables as unknown, because their values depend on an undecided statement. */
+function markUnknown(context: RenderContext, names: readonly string[]): void {
   for (const name of names) {
-    const scope = rendering.scopes.findLast(scope => scope.has(name)) ?? rendering.scopes.at(-1)!
-    scope.set(name, unknownValue)
+    const scope = context.scopes.findLast(scope => scope.has(name)) ?? context.scopes.at(-1)!
+    scope.set(name, jinjaUnknownValue)
   }
 }
 
-function assign({ scopes }: Rendering, names: readonly string[], value: Value): void {
+function assign({ scopes }: RenderContext, names: readonly string[], value: JinjaValue): void {
   const scope = scopes.at(-1)!
   if (names.length === 1) {
     scope.set(names[0]!, value)
     return
   }
-  const items = itemsOf(value)
-  for (const [i, name] of names.entries()) scope.set(name, items?.length === names.length ? items[i]! : unknownValue)
+  const items = getIterableItems(value)
+  for (const [i, name] of names.entries())
+    scope.set(name, items?.length === names.length ? items[i]! : jinjaUnknownValue)
 }
 
-function renderLoop(loop: Statement & { readonly kind: 'for' }, rendering: Rendering): void {
-  const all = itemsOf(evaluate(loop.of, rendering))
-  const chosen = all && chosenItems(loop, all, rendering)
-  if (!chosen) {
-    rendering.output.undecided(loop)
-    forget(rendering, namesSetIn(loop.body))
+function renderLoop(loop: JinjaStatement & { readonly kind: 'for' }, context: RenderContext): void {
+  const items = getIterableItems(evaluateJinjaExpression(loop.iterable, context))
+  const selected = items && filterLoopItems(loop, items, context)
+  if (!selected) {
+    context.output.undecided(loop)
+    markUnknown(context, listJinjaAssignedNames(loop.body))
     return
   }
-  if (chosen.length === 0) renderAll(loop.otherwise, rendering)
-  for (const [i, item] of chosen.entries()) {
-    if (rendering.budget.steps < 0) {
-      rendering.output.undecided(loop)
+  if (selected.length === 0) renderStatements(loop.otherwise, context)
+  for (const [i, item] of selected.entries()) {
+    if (context.budget.steps < 0) {
+      context.output.undecided(loop)
       return
     }
-    rendering.scopes.push(new Map([['loop', loopThing(i, chosen)]]))
-    assign(rendering, loop.names, item)
-    renderAll(loop.body, rendering)
-    rendering.scopes.pop()
+    context.scopes.push(new Map([['loop', createLoopObject(i, selected)]]))
+    assign(context, loop.names, item)
+    renderStatements(loop.body, context)
+    context.scopes.pop()
   }
 }
 
-/** Those that the loop's `if` takes; undefined where it does not tell. */
-function chosenItems(
-  { names, filter }: Statement & { readonly kind: 'for' },
-  items: readonly Value[],
-  rendering: Rendering,
-): readonly Value[] | undefined {
+/** Returns the items that pass the loop's `if` filter, or undefined if the filter is undecided for any item. */
+function filterLoopItems(
+  { names, filter }: JinjaStatement & { readonly kind: 'for' },
+  items: readonly JinjaValue[],
+  context: RenderContext,
+): readonly JinjaValue[] | undefined {
   if (!filter) return items
-  const answers = items.map(item => {
-    rendering.scopes.push(new Map())
-    assign(rendering, names, item)
-    const is = decide(filter, rendering)
-    rendering.scopes.pop()
-    return is
+  const results = items.map(item => {
+    context.scopes.push(new Map())
+    assign(context, names, item)
+    const result = evaluateJinjaCondition(filter, context)
+    context.scopes.pop()
+    return result
   })
-  return answers.includes(undefined) ? undefined : items.filter((_, i) => answers[i])
+  return results.includes(undefined) ? undefined : items.filter((_, i) => results[i])
 }
 
-function loopThing(i: number, items: readonly Value[]): Value {
-  const facts: { readonly [name: string]: () => Value } = {
-    index: () => whole(i + 1),
-    index0: () => whole(i),
-    revindex: () => whole(items.length - i),
-    revindex0: () => whole(items.length - i - 1),
-    first: () => truth(i === 0),
-    last: () => truth(i === items.length - 1),
-    length: () => whole(items.length),
-    previtem: () => items[i - 1] ?? undefinedValue,
-    nextitem: () => items[i + 1] ?? undefinedValue,
-    cycle: () => ({ kind: 'routine', call: ({ positional }) => positional[i % positional.length] ?? unknownValue }),
+function createLoopObject(i: number, items: readonly JinjaValue[]): JinjaValue {
+  const attributes: { readonly [name: string]: () => JinjaValue } = {
+    index: () => createJinjaInteger(i + 1),
+    index0: () => createJinjaInteger(i),
+    revindex: () => createJinjaInteger(items.length - i),
+    revindex0: () => createJinjaInteger(items.length - i - 1),
+    first: () => jinjaBooleanValue(i === 0),
+    last: () => jinjaBooleanValue(i === items.length - 1),
+    length: () => createJinjaInteger(items.length),
+    previtem: () => items[i - 1] ?? jinjaUndefinedValue,
+    nextitem: () => items[i + 1] ?? jinjaUndefinedValue,
+    cycle: () => ({
+      kind: 'routine',
+      call: ({ positional }) => positional[i % positional.length] ?? jinjaUnknownValue,
+    }),
   }
   return {
     kind: 'thing',
-    names: () => Object.keys(facts),
-    get: name => (Object.hasOwn(facts, name) ? facts[name]!() : unknownValue),
+    names: () => Object.keys(attributes),
+    get: name => (Object.hasOwn(attributes, name) ? attributes[name]!() : jinjaUnknownValue),
   }
 }
 
-/** `namespace(a=1)`: keeps what loops set. */
-const makesNamespace: Value = {
+/** `namespace(a=1)` creates an object whose attributes persist across loop iterations. */
+const namespaceFunction: JinjaValue = {
   kind: 'routine',
-  call: ({ named }) => dictionary(new Map(named)),
+  call: ({ named }) => createJinjaDict(new Map(named)),
 }
 
-function setAttribute(rendering: Rendering, of: string, name: string, value: Value): void {
-  const scope = rendering.scopes.findLast(scope => scope.has(of))
-  const space = scope?.get(of)
-  if (scope && space?.kind === 'dictionary')
-    scope.set(of, dictionary(new Map(space.entries).set(name, value), space.keys))
-  else forget(rendering, [of])
+function setAttribute(context: RenderContext, target: string, name: string, value: JinjaValue): void {
+  const scope = context.scopes.findLast(scope => scope.has(target))
+  const namespace = scope?.get(target)
+  if (scope && namespace?.kind === 'dictionary')
+    scope.set(target, createJinjaDict(new Map(namespace.entries).set(name, value), namespace.keys))
+  else markUnknown(context, [target])
 }
 
-/** The text that a body comes to; unknown where a part is. */
-function textOfBody(body: readonly Statement[], rendering: Rendering): Value {
-  const { text: all, spanOf } = rendering.source
-  const collected = collector(({ start, end }) => text(all.slice(start, end), spanOf(start, end)))
-  renderAll(body, { ...rendering, output: collected.output })
-  return collected.value()
+/** Renders a body to a string. The result is unknown if any part is unknown. */
+function renderToString(body: readonly JinjaStatement[], context: RenderContext): JinjaValue {
+  const { text: sourceText, getSpan } = context.source
+  const collector = createJinjaStringCollector(({ start, end }) =>
+    createJinjaString(sourceText.slice(start, end), getSpan(start, end)),
+  )
+  renderStatements(body, { ...context, output: collector.output })
+  return collector.getValue()
 }
 
-export interface Collected {
-  readonly output: RenderedOutput
-  readonly value: () => Value
+export interface JinjaStringCollector {
+  readonly output: JinjaOutputSink
+  readonly getValue: () => JinjaValue
 }
 
-/** Gathers a text that is no file: `dataOf` gives characters of the template. */
-export function collector(dataOf: (extent: Extent) => Value): Collected {
-  const parts: Text[] = []
+/**
+ * Creates an output that collects a string value instead of a file. `getLiteral` returns literal text of the template.
+ */
+export function createJinjaStringCollector(
+  getLiteral: (range: JinjaTemplateRange) => JinjaValue,
+): JinjaStringCollector {
+  const parts: JinjaStringValue[] = []
   let isKnown = true
-  const add = (value: Value) => {
+  const add = (value: JinjaValue) => {
     if (value.kind === 'text') parts.push(value)
     else isKnown = false
   }
   return {
     output: {
-      data: extent => add(dataOf(extent)),
+      data: range => add(getLiteral(range)),
       value: add,
       undecided() {
         isKnown = false
       },
     },
-    value: () => (isKnown ? joinedText(parts) : unknownValue),
+    getValue: () => (isKnown ? concatJinjaStrings(parts) : jinjaUnknownValue),
   }
 }

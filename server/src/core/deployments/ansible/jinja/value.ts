@@ -1,166 +1,174 @@
 /**
- * What a variable or an expression of Ansible comes to. Values know where they are written, so that the texts made of
- * them do. `undefined` is what no file sets; `unknown` is what files cannot tell: facts, secrets, results of tasks.
+ * The values of Ansible variables and Jinja expressions. Each value records its span, so that rendered text can be
+ * mapped to its source. `undefined` means that no file sets the value; `unknown` means that the files cannot determine
+ * it, as for facts, secrets and task results.
  */
-import type { Span } from '../../../text/span.ts'
+import type { Span } from '../../../source/span.ts'
 
-interface Placed {
-  /** Where it is written: in a file of variables, an inventory, a template. Missing for what is computed. */
-  readonly at?: Span | undefined
+interface BaseValue {
+  /** The location in a variables file, inventory or template. Undefined for a computed value. */
+  readonly span?: Span | undefined
 }
 
-export interface Text extends Placed {
+export interface JinjaStringValue extends BaseValue {
   readonly kind: 'text'
   readonly text: string
-  /** What it is put together from, in order; each has its own place. */
-  readonly parts?: readonly Text[] | undefined
-  /** Placeholders stand in it for what is not known: it may be written, but nothing may be concluded from it. */
+  /** The strings that this one was concatenated from, in order. Each has its own span. */
+  readonly parts?: readonly JinjaStringValue[] | undefined
+  /** The string contains placeholders for unknown parts. It may be output, but nothing may be concluded from it. */
   readonly isPartial?: boolean | undefined
 }
-/** A text of a variable that Ansible fills in when the variable is read. */
-export interface TextTemplate extends Placed {
+/** A string with Jinja syntax, which Ansible renders when its variable is read. */
+export interface JinjaTemplateValue extends BaseValue {
   readonly kind: 'template'
   readonly text: string
-  /** The very characters: offsets in the text are offsets from here. */
-  readonly at: Span
+  /**
+   * If `isExact` is set, the span covers exactly the characters of `text`, so offsets in `text` are relative to its
+   * start.
+   */
+  readonly span: Span
   readonly isExact: boolean
 }
-export interface Whole extends Placed {
+export interface JinjaIntegerValue extends BaseValue {
   readonly kind: 'whole'
   readonly value: bigint
 }
-export interface Fraction extends Placed {
+export interface JinjaFloatValue extends BaseValue {
   readonly kind: 'fraction'
   readonly value: number
 }
-export interface Truth extends Placed {
+export interface JinjaBooleanValue extends BaseValue {
   readonly kind: 'truth'
   readonly value: boolean
 }
-export interface Nothing extends Placed {
+export interface JinjaNoneValue extends BaseValue {
   readonly kind: 'nothing'
 }
-/** How much a list or a dictionary holds, and how deep: one may stand in another many times over. */
-interface Extents {
+/** The total size and depth of a list or dictionary, which may contain the same value many times. */
+interface CollectionSize {
   readonly size: number
   readonly depth: number
 }
 
-export interface List extends Placed, Extents {
+export interface JinjaListValue extends BaseValue, CollectionSize {
   readonly kind: 'list'
-  readonly items: readonly Value[]
+  readonly items: readonly JinjaValue[]
 }
-export interface Dictionary extends Placed, Extents {
+export interface JinjaDictValue extends BaseValue, CollectionSize {
   readonly kind: 'dictionary'
-  readonly entries: ReadonlyMap<string, Value>
-  /** Where the keys are written. */
-  readonly keys?: ReadonlyMap<string, Value> | undefined
+  readonly entries: ReadonlyMap<string, JinjaValue>
+  /** The keys as values, with their spans. */
+  readonly keys?: ReadonlyMap<string, JinjaValue> | undefined
 }
-/** Answers by name without being a dictionary: `hostvars`, a host, `loop`. */
-export interface Thing extends Placed {
+/** An object that has attributes but is not a dictionary: `hostvars`, a host or `loop`. */
+export interface JinjaObjectValue extends BaseValue {
   readonly kind: 'thing'
-  readonly get: (name: string) => Value
+  readonly get: (name: string) => JinjaValue
   readonly names: () => readonly string[]
 }
-export interface Routine extends Placed {
+export interface JinjaFunctionValue extends BaseValue {
   readonly kind: 'routine'
-  readonly call: (given: Given) => Value
+  readonly call: (args: JinjaCallArguments) => JinjaValue
 }
-export interface Undefined extends Placed {
+export interface JinjaUndefinedValue extends BaseValue {
   readonly kind: 'undefined'
 }
-export interface Unknown extends Placed {
+export interface JinjaUnknownValue extends BaseValue {
   readonly kind: 'unknown'
-  /** Why it may not be there at all: a machine may lack the fact, a file that cannot be read may not set it. */
-  readonly doubt?: 'fact' | 'file'
+  /** Why the value may be undefined: a machine may lack the fact, or an unreadable file may not set the variable. */
+  readonly maybeUndefined?: 'fact' | 'file'
 }
 
-export type Value =
-  | Text
-  | TextTemplate
-  | Whole
-  | Fraction
-  | Truth
-  | Nothing
-  | List
-  | Dictionary
-  | Thing
-  | Routine
-  | Undefined
-  | Unknown
+export type JinjaValue =
+  | JinjaStringValue
+  | JinjaTemplateValue
+  | JinjaIntegerValue
+  | JinjaFloatValue
+  | JinjaBooleanValue
+  | JinjaNoneValue
+  | JinjaListValue
+  | JinjaDictValue
+  | JinjaObjectValue
+  | JinjaFunctionValue
+  | JinjaUndefinedValue
+  | JinjaUnknownValue
 
-/** What a filter, a test or a routine is called with. */
-export interface Given {
-  readonly positional: readonly Value[]
-  readonly named: ReadonlyMap<string, Value>
+/** The arguments of a filter, test or function. */
+export interface JinjaCallArguments {
+  readonly positional: readonly JinjaValue[]
+  readonly named: ReadonlyMap<string, JinjaValue>
 }
 
-export const unknownValue: Unknown = { kind: 'unknown' }
-export const undefinedValue: Undefined = { kind: 'undefined' }
-export const nothing: Nothing = { kind: 'nothing' }
+export const jinjaUnknownValue: JinjaUnknownValue = { kind: 'unknown' }
+export const jinjaUndefinedValue: JinjaUndefinedValue = { kind: 'undefined' }
+export const jinjaNoneValue: JinjaNoneValue = { kind: 'nothing' }
 
-export const text = (value: string, at?: Span): Text => ({ kind: 'text', text: value, at })
-export const whole = (value: bigint | number, at?: Span): Whole => ({ kind: 'whole', value: BigInt(value), at })
-export const truth = (value: boolean, at?: Span): Truth => ({ kind: 'truth', value, at })
+export const createJinjaString = (value: string, span?: Span): JinjaStringValue => ({ kind: 'text', text: value, span })
+export const createJinjaInteger = (value: bigint | number, span?: Span): JinjaIntegerValue => ({
+  kind: 'whole',
+  value: BigInt(value),
+  span,
+})
+export const jinjaBooleanValue = (value: boolean, span?: Span): JinjaBooleanValue => ({ kind: 'truth', value, span })
 
-const most = { size: 200_000, depth: 60, parts: 50_000 }
+const limits = { size: 200_000, depth: 60, parts: 50_000 }
 
-/** Undefined for more than anybody means to write. */
-function extentsOf(values: Iterable<Value>): Extents | undefined {
+/** Measures a collection. Returns undefined if it is larger or deeper than any real configuration. */
+function measureCollection(values: Iterable<JinjaValue>): CollectionSize | undefined {
   let [size, depth] = [1, 0]
   for (const value of values) {
-    const isWhole = value.kind === 'list' || value.kind === 'dictionary'
-    size += isWhole ? value.size : 1 + (value.kind === 'text' ? value.text.length >> 6 : 0)
-    depth = Math.max(depth, isWhole ? value.depth : 0)
+    const isCollection = value.kind === 'list' || value.kind === 'dictionary'
+    size += isCollection ? value.size : 1 + (value.kind === 'text' ? value.text.length >> 6 : 0)
+    depth = Math.max(depth, isCollection ? value.depth : 0)
   }
-  return size > most.size || depth >= most.depth ? undefined : { size, depth: depth + 1 }
+  return size > limits.size || depth >= limits.depth ? undefined : { size, depth: depth + 1 }
 }
 
-export function list(items: readonly Value[], at?: Span): List | Unknown {
-  const extents = extentsOf(items)
-  return extents ? { kind: 'list', items, at, ...extents } : unknownValue
+export function createJinjaList(items: readonly JinjaValue[], span?: Span): JinjaListValue | JinjaUnknownValue {
+  const measured = measureCollection(items)
+  return measured ? { kind: 'list', items, span, ...measured } : jinjaUnknownValue
 }
 
-export function dictionary(
-  entries: ReadonlyMap<string, Value>,
-  keys?: ReadonlyMap<string, Value>,
-  at?: Span,
-): Dictionary | Unknown {
-  const extents = extentsOf(entries.values())
-  return extents ? { kind: 'dictionary', entries, keys, at, ...extents } : unknownValue
+export function createJinjaDict(
+  entries: ReadonlyMap<string, JinjaValue>,
+  keys?: ReadonlyMap<string, JinjaValue>,
+  span?: Span,
+): JinjaDictValue | JinjaUnknownValue {
+  const measured = measureCollection(entries.values())
+  return measured ? { kind: 'dictionary', entries, keys, span, ...measured } : jinjaUnknownValue
 }
 
-/** Longer texts are not made: whoever asks for them means harm. */
-export const longestText = 1_000_000
+/** The maximum length of a computed string. Only malicious input exceeds it. */
+export const maxJinjaStringLength = 1_000_000
 
-/** A text of others behind one another. */
-export function joinedText(parts: readonly Text[]): Value {
-  if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > most.parts) return unknownValue
-  const kept = parts.flatMap(part => part.parts ?? (part.text === '' ? [] : [part]))
-  if (kept.length < 2) return kept[0] ?? text('')
+/** Concatenates strings, keeping the span of each part. */
+export function concatJinjaStrings(parts: readonly JinjaStringValue[]): JinjaValue {
+  if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > limits.parts) return jinjaUnknownValue
+  const flatParts = parts.flatMap(part => part.parts ?? (part.text === '' ? [] : [part]))
+  if (flatParts.length < 2) return flatParts[0] ?? createJinjaString('')
   let length = 0
-  for (const part of kept) length += part.text.length
-  if (length > longestText) return unknownValue
-  const isPartial = kept.some(part => part.isPartial) || undefined
-  return { kind: 'text', text: kept.map(part => part.text).join(''), parts: kept, isPartial }
+  for (const part of flatParts) length += part.text.length
+  if (length > maxJinjaStringLength) return jinjaUnknownValue
+  const isPartial = flatParts.some(part => part.isPartial) || undefined
+  return { kind: 'text', text: flatParts.map(part => part.text).join(''), parts: flatParts, isPartial }
 }
 
-/** As Python's `replace`. */
-export function replacedText(value: Text, old: string, next: string): Value {
-  if ((value.text.split(old).length - 1) * next.length > longestText) return unknownValue
-  return text(
-    value.text.replaceAll(old, () => next),
-    value.at,
+/** Replaces all occurrences of a substring, like Python's `replace`. */
+export function replaceJinjaSubstring(value: JinjaStringValue, old: string, replacement: string): JinjaValue {
+  if ((value.text.split(old).length - 1) * replacement.length > maxJinjaStringLength) return jinjaUnknownValue
+  return createJinjaString(
+    value.text.replaceAll(old, () => replacement),
+    value.span,
   )
 }
 
-/** Neither known nor decidedly absent: nothing may be concluded from it. */
-export function isOpen(value: Value): boolean {
+/** Checks whether a value is unknown, undefined or only partly known, so that nothing may be concluded from it. */
+export function isIndeterminateJinjaValue(value: JinjaValue): boolean {
   return value.kind === 'unknown' || value.kind === 'undefined' || (value.kind === 'text' && value.isPartial === true)
 }
 
-/** Whether Python takes it for true; undefined where that is not known. */
-export function truthOf(value: Value): boolean | undefined {
+/** Returns Python's truth value, or undefined if it is unknown. */
+export function isJinjaTruthy(value: JinjaValue): boolean | undefined {
   switch (value.kind) {
     case 'text':
       return value.text !== ''
@@ -184,46 +192,49 @@ export function truthOf(value: Value): boolean | undefined {
   }
 }
 
-/** Whether Python's `==` holds; undefined where that is not known. */
-export function isEqual(a: Value, b: Value): boolean | undefined {
-  if (isOpen(a) || isOpen(b) || a.kind === 'template' || b.kind === 'template') return undefined
-  const [x, y] = [numberOf(a), numberOf(b)]
+/** Evaluates Python's `==`. Returns undefined if the result is unknown. */
+export function areJinjaValuesEqual(a: JinjaValue, b: JinjaValue): boolean | undefined {
+  if (isIndeterminateJinjaValue(a) || isIndeterminateJinjaValue(b) || a.kind === 'template' || b.kind === 'template')
+    return undefined
+  const [x, y] = [toPythonNumber(a), toPythonNumber(b)]
   if (x !== undefined && y !== undefined) return typeof x === typeof y ? x === y : Number(x) === Number(y)
   if (a.kind !== b.kind) return false
-  if (a.kind === 'text') return a.text === (b as Text).text
+  if (a.kind === 'text') return a.text === (b as JinjaStringValue).text
   if (a.kind === 'nothing') return true
-  if (a.kind === 'list') return areEqual(a.items, (b as List).items)
+  if (a.kind === 'list') return areItemsEqual(a.items, (b as JinjaListValue).items)
   if (a.kind !== 'dictionary') return undefined
-  const other = (b as Dictionary).entries
-  if (a.entries.size !== other.size) return false
+  const otherEntries = (b as JinjaDictValue).entries
+  if (a.entries.size !== otherEntries.size) return false
   const keys = [...a.entries.keys()]
-  if (keys.some(key => !other.has(key))) return false
-  return areEqual(
+  if (keys.some(key => !otherEntries.has(key))) return false
+  return areItemsEqual(
     [...a.entries.values()],
-    keys.map(key => other.get(key)!),
+    keys.map(key => otherEntries.get(key)!),
   )
 }
 
-function areEqual(a: readonly Value[], b: readonly Value[]): boolean | undefined {
+function areItemsEqual(a: readonly JinjaValue[], b: readonly JinjaValue[]): boolean | undefined {
   if (a.length !== b.length) return false
-  let answer: boolean | undefined = true
+  let result: boolean | undefined = true
   for (const [i, value] of a.entries()) {
-    const same = isEqual(value, b[i]!)
-    if (same === false) return false
-    if (same === undefined) answer = undefined
+    const equal = areJinjaValuesEqual(value, b[i]!)
+    if (equal === false) return false
+    if (equal === undefined) result = undefined
   }
-  return answer
+  return result
 }
 
-/** Numbers and truth values, as Python counts with them. */
-export function numberOf(value: Value): bigint | number | undefined {
+/** Returns the numeric value of a number or boolean, as Python uses it in arithmetic. */
+export function toPythonNumber(value: JinjaValue): bigint | number | undefined {
   if (value.kind === 'whole' || value.kind === 'fraction') return value.value
   return value.kind === 'truth' ? BigInt(value.value) : undefined
 }
 
-/** Whether something unknown stands anywhere in it. */
-export function holdsUnknown(value: Value): boolean {
-  if (value.kind === 'list') return value.items.some(holdsUnknown)
-  if (value.kind === 'dictionary') return [...value.entries.values()].some(holdsUnknown)
-  return isOpen(value) || value.kind === 'thing' || value.kind === 'routine' || value.kind === 'template'
+/** Checks whether a value contains an unknown part at any depth. */
+export function containsUnknownJinjaValue(value: JinjaValue): boolean {
+  if (value.kind === 'list') return value.items.some(containsUnknownJinjaValue)
+  if (value.kind === 'dictionary') return [...value.entries.values()].some(containsUnknownJinjaValue)
+  return (
+    isIndeterminateJinjaValue(value) || value.kind === 'thing' || value.kind === 'routine' || value.kind === 'template'
+  )
 }

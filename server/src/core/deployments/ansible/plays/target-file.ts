@@ -1,19 +1,19 @@
-/** Which file of a node a task writes, by the name that it gets there. */
+/** Identifies which configuration file of a node a task writes, by the name of its destination. */
 
-import { textOrTemplate } from '../inventory/variables-file.ts'
-import { filled } from '../jinja/filling.ts'
-import type { Evaluation } from '../jinja/filter.ts'
-import type { Value } from '../jinja/value.ts'
+import { toJinjaStringOrTemplate } from '../inventory/variables-file.ts'
+import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
+import type { JinjaValue } from '../jinja/value.ts'
+import { renderJinjaValue } from '../jinja/value-rendering.ts'
 
-export type TargetKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
+export type AnsibleDestinationKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
 
-export interface Target {
-  readonly kind: TargetKind
-  /** As parsers know it. */
+export interface AnsibleDestinationFile {
+  readonly kind: AnsibleDestinationKind
+  /** The canonical file name, which parsers recognize. */
   readonly name: string
 }
 
-const kinds: readonly (readonly [RegExp, TargetKind, string?])[] = [
+const targetPatterns: readonly (readonly [RegExp, AnsibleDestinationKind, string?])[] = [
   [/^cassandra(?:[_-](?:latest|[\d.x]+))?\.ya?ml$/i, 'yaml', 'cassandra.yaml'],
   [/rackdc/i, 'rackdc', 'cassandra-rackdc.properties'],
   [/topology\.properties$/i, 'topology', 'cassandra-topology.properties'],
@@ -22,31 +22,35 @@ const kinds: readonly (readonly [RegExp, TargetKind, string?])[] = [
   [/^(?:wg|wireguard)[\w.-]*\.conf$/i, 'wireguard'],
 ]
 
-export function targetNamed(name: string): Target | undefined {
-  const found = kinds.find(([pattern]) => pattern.test(name))
-  return found && { kind: found[1], name: found[2] ?? name }
+export function matchAnsibleTargetFile(name: string): AnsibleDestinationFile | undefined {
+  const match = targetPatterns.find(([pattern]) => pattern.test(name))
+  return match && { kind: match[1], name: match[2] ?? name }
 }
 
-/** Whether a task may write a file of a node, before anything is filled in. */
-export function mayBeTarget(...names: readonly Value[]): boolean {
+/** Checks whether a task may write a configuration file of a node, without rendering its paths. */
+export function mayWriteNodeConfigFile(...names: readonly JinjaValue[]): boolean {
   return names.some(name => {
     if (name.kind !== 'text' && name.kind !== 'template') return name.kind !== 'nothing'
-    const last = lastPart(name.text)
-    return last.includes('{{') || /\.conf$/.test(last) || targetNamed(last.replace(/\.j2$/, '')) !== undefined
+    const fileName = getLastComponent(name.text)
+    return (
+      fileName.includes('{{') ||
+      /\.conf$/.test(fileName) ||
+      matchAnsibleTargetFile(fileName.replace(/\.j2$/, '')) !== undefined
+    )
   })
 }
 
-/** Behind the last slash that stands in no expression. */
-function lastPart(path: string): string {
-  const bare = path.replace(/\{\{[^{}]*\}\}/g, found => 'x'.repeat(found.length))
-  return path.slice(bare.lastIndexOf('/', bare.length - 2) + 1)
+/** Returns the part of a path after the last slash that is not inside an expression. */
+function getLastComponent(path: string): string {
+  const masked = path.replace(/\{\{[^{}]*\}\}/g, match => 'x'.repeat(match.length))
+  return path.slice(masked.lastIndexOf('/', masked.length - 2) + 1)
 }
 
-/** The last part of a path, filled in; undefined where files do not tell. */
-export function nameOf(path: Value, evaluation: Evaluation): string | undefined {
+/** Renders the last component of a path. Returns undefined if the files do not determine it. */
+export function renderJinjaFileName(path: JinjaValue, context: JinjaEvaluationContext): string | undefined {
   if (path.kind !== 'text' && path.kind !== 'template') return undefined
-  const last = lastPart(path.text)
-  if (!last.includes('{{')) return last
-  const value = filled(textOrTemplate(last, path.at!), evaluation)
+  const fileName = getLastComponent(path.text)
+  if (!fileName.includes('{{')) return fileName
+  const value = renderJinjaValue(toJinjaStringOrTemplate(fileName, path.span!), context)
   return value.kind === 'text' ? value.text.slice(value.text.lastIndexOf('/') + 1) : undefined
 }

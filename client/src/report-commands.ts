@@ -1,0 +1,67 @@
+/** Commands that show a report page for a keyspace or a rule. */
+import * as vscode from 'vscode'
+import type { BaseLanguageClient } from 'vscode-languageclient'
+import type { MarkdownReportViewer } from './report-documents.ts'
+import { requestClusterTree, requestRulePage, requestSimulation, type SimulateParams } from './server-requests.ts'
+
+export async function showKeyspace(
+  client: BaseLanguageClient,
+  reports: MarkdownReportViewer,
+  initialParams: Partial<SimulateParams> | undefined,
+): Promise<void> {
+  let params: Partial<SimulateParams> | undefined = initialParams
+  if (!params?.keyspace) {
+    const { clusters } = await requestClusterTree(client)
+    const keyspaces = clusters.flatMap(cluster => cluster.children.filter(child => child.kind === 'keyspace'))
+    const picked = await vscode.window.showQuickPick(
+      keyspaces.map(({ name, detail, cluster }) => ({
+        label: `$(database) ${name}`,
+        description: cluster,
+        detail,
+        keyspace: name,
+        cluster,
+      })),
+      {
+        title: 'Show the failures that a keyspace tolerates',
+        placeHolder: keyspaces.length ? 'Select a keyspace' : 'No keyspace is defined in this workspace',
+      },
+    )
+    params = picked
+  }
+  if (!params?.keyspace) return
+  const { keyspace, cluster } = params
+  await showReportOrWarning(
+    reports,
+    `Failure tolerance of ${keyspace}`,
+    await requestSimulation(client, { lose: [], keyspace, ...(cluster ? { cluster } : {}) }),
+  )
+}
+
+async function showReportOrWarning(
+  reports: MarkdownReportViewer,
+  title: string,
+  result: { readonly problem?: string; readonly markdown: string },
+): Promise<void> {
+  if (result.problem !== undefined) void vscode.window.showWarningMessage(result.problem)
+  else await reports.show(title, result.markdown)
+}
+
+export async function explainRule(
+  client: BaseLanguageClient,
+  reports: MarkdownReportViewer,
+  initialRuleId: string | undefined,
+): Promise<void> {
+  let ruleId = initialRuleId
+  if (ruleId === undefined) {
+    const { rules } = await requestRulePage(client, '')
+    const picked = await vscode.window.showQuickPick(
+      rules.map(({ id, title }) => ({ label: id, description: title })),
+      { title: 'Select a rule to explain', placeHolder: 'Search by rule ID or title', matchOnDescription: true },
+    )
+    ruleId = picked?.label
+  }
+  if (ruleId === undefined) return
+  const { markdown } = await requestRulePage(client, ruleId)
+  if (markdown === '') void vscode.window.showWarningMessage(`Unknown rule "${ruleId}".`)
+  else await reports.show(ruleId, markdown)
+}

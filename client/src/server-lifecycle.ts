@@ -1,0 +1,60 @@
+/** Lifecycle of the language server, which starts on demand and restarts on request. */
+import * as vscode from 'vscode'
+import { type BaseLanguageClient, State } from 'vscode-languageclient'
+import type { WorkspaceStatus } from './server-requests.ts'
+
+export type LanguageServerState =
+  | { readonly kind: 'idle' | 'starting' | 'failed' }
+  | { readonly kind: 'ready'; readonly status: WorkspaceStatus }
+
+export interface LanguageServerController extends vscode.Disposable {
+  readonly client: BaseLanguageClient
+  readonly onDidChangeState: vscode.Event<LanguageServerState>
+  /** Starts the server unless it was already started. Rejects if it fails to start. */
+  ensureStarted(): Promise<void>
+  restart(): Promise<void>
+}
+
+export function createLanguageServerController(
+  client: BaseLanguageClient,
+  onStatus: vscode.Event<WorkspaceStatus>,
+): LanguageServerController {
+  const changed = new vscode.EventEmitter<LanguageServerState>()
+  let startPromise: Promise<void> | undefined
+  const subscriptions = [
+    onStatus(status => changed.fire({ kind: 'ready', status })),
+    client.onDidChangeState(({ newState }) => {
+      if (newState === State.Starting) changed.fire({ kind: 'starting' })
+      else if (newState !== State.Running) changed.fire({ kind: 'failed' })
+    }),
+  ]
+  const start = async () => {
+    changed.fire({ kind: 'starting' })
+    try {
+      await client.start()
+      await vscode.commands.executeCommand('setContext', 'foretell.started', true)
+    } catch (error) {
+      startPromise = undefined
+      changed.fire({ kind: 'failed' })
+      throw error
+    }
+  }
+  const ensureStarted = () => {
+    startPromise ??= start()
+    return startPromise
+  }
+  return {
+    client,
+    onDidChangeState: changed.event,
+    ensureStarted,
+    async restart() {
+      if (client.isRunning()) await client.stop()
+      startPromise = undefined
+      await ensureStarted()
+    },
+    dispose() {
+      for (const subscription of subscriptions) subscription.dispose()
+      changed.dispose()
+    },
+  }
+}

@@ -1,0 +1,18 @@
+/** The state that the steps of `foretell check` share once the files are read. */
+
+import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { CheckRequest } from './check-request.ts'
+import type { CliHost } from './host.ts'
+import type { LoadedWorkspace } from './load-workspace.ts'
+
+/** A check request with its loaded workspace, which is all that the later steps need. */
+export interface CheckRun {
+  readonly request: CheckRequest
+  readonly workspace: LoadedWorkspace
+  /** The snapshot after fixes were applied. */
+  readonly snapshot: Snapshot
+  /** The number of fixes that were applied. */
+  readonly fixCount: number
+  readonly host: CliHost
+  formatPath(path: string): string
+}

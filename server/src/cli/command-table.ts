@@ -1,0 +1,373 @@
+/** Every command and its options. Argument parsing, `--help` and shell completion are all derived from this table. */
+import { calculationNames, describeCalculations } from '../core/calculator/run-calculation.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { listRuleEntries } from '../core/help/rule-list.ts'
+import { allProcedures } from '../core/plans/all-procedures.ts'
+import type { CliOptionSpecs, CommandSpec, HelpSection } from './command-spec.ts'
+
+/** Severities from most to least severe, then `never`. */
+export const severityThresholds = ['error', 'warning', 'info', 'hint', 'never'] as const
+export const completionShells = ['bash', 'zsh', 'fish'] as const
+export const defaultBaselinePath = '.foretell-baseline.json'
+
+const flag = (description: string) => ({ type: 'boolean', description }) as const
+
+const value = (placeholder: string, description: string) => ({ type: 'string', placeholder, description }) as const
+
+const integer = (min: number, max: number, description: string) => ({ ...value('N', description), range: { min, max } })
+
+/** Defines an option with a fixed set of values. The first choice is the default. */
+function choice<const Choice extends string>(placeholder: string, description: string, choices: readonly Choice[]) {
+  return { ...value(placeholder, description), choices, defaultValue: choices[0]! }
+}
+
+const format = <const Format extends string>(...formats: Format[]) => choice('FORMAT', 'Output format', formats)
+
+const outputFile = value('FILE', 'Write to this file instead of standard output')
+
+const workspaceOptions = {
+  cassandra: {
+    ...value('VERSION', 'Cassandra version to assume, either exact (such as 4.1.10) or a release series'),
+    suggestions: allVersionSeries,
+  },
+  config: value('FILE', 'Use this foretell.yaml instead of searching for one'),
+  cluster: value('NAME', 'Only this cluster'),
+} as const satisfies CliOptionSpecs
+
+export const scenarioOptions = {
+  replication: value(
+    'SPEC',
+    'Replication to assume instead of the one in the schema, such as "dc1:3,dc2:2", ' +
+      '"3" (RF 3 in every datacenter) or "SimpleStrategy:3"',
+  ),
+  keyspace: value('NAME', 'Only this keyspace'),
+  level: value('LEVEL', 'Only this consistency level'),
+  operation: {
+    ...value('OPERATION', 'Only this operation'),
+    suggestions: ['read', 'write', 'lwt', 'counter', 'batch', 'scan'],
+  },
+  'client-dc': value('DC', 'Only clients in this datacenter'),
+  verbose: flag('Show all consistency levels, keyspaces and clients'),
+  format: format('pretty', 'json', 'markdown'),
+  ...workspaceOptions,
+} as const satisfies CliOptionSpecs
+
+const checkSections: readonly HelpSection[] = [
+  {
+    title: 'Exit status',
+    rows: [
+      ['0', 'No findings at or above --fail-on'],
+      ['1', 'Findings at or above --fail-on'],
+      ['2', 'Usage error, unreadable path, or nothing to check'],
+    ],
+  },
+  {
+    title: 'Environment',
+    rows: [
+      ['NO_COLOR', 'Turn colors off'],
+      ['FORCE_COLOR', 'Use colors even if the output is not a terminal'],
+      ['COLUMNS', 'Line width if the output is not a terminal'],
+    ],
+  },
+]
+
+function listProcedures(): readonly HelpSection[] {
+  const rows = allProcedures.map(({ name, summary, usage }) => [name, `${summary}\n${usage}`.trimEnd()] as const)
+  return [{ title: 'Procedures', rows }]
+}
+
+function listCalculations(): readonly HelpSection[] {
+  const formatInputs = (label: string, names: readonly string[]) =>
+    names.length > 0 ? `\n${label}: ${names.join(', ')}` : ''
+  const rows = describeCalculations().map(
+    ({ name, summary, required, optional }) =>
+      [name, summary + formatInputs('Required', required) + formatInputs('Optional', optional)] as const,
+  )
+  return [{ title: 'Calculations and their inputs', rows }]
+}
+
+export const commandTable = {
+  check: {
+    synopsis: '[PATH…]',
+    summary: 'Report problems in the configuration',
+    description:
+      'Reports configuration problems, their effects, and how to fix them.\n\n' +
+      'Foretell reads the whole workspace, but shows only the findings in the given paths. ' +
+      'The workspace is the nearest parent directory with a foretell.yaml. ' +
+      'If there is none, it is the working directory.',
+    maxPositionals: Number.POSITIVE_INFINITY,
+    options: {
+      format: format('pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'),
+      'output-file': outputFile,
+      quiet: { ...flag('Print findings without the summary'), short: 'q' },
+      select: { ...value('RULE,…', 'Only these rules or groups, such as seeds,mtu/left-to-chance'), multiple: true },
+      ignore: { ...value('RULE,…', 'Skip these rules or groups'), multiple: true },
+      'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', severityThresholds),
+      fix: flag('Apply safe fixes, then report the remaining findings'),
+      diff: flag('With --fix, print a patch instead of changing files'),
+      baseline: value('FILE', 'Hide the known findings that --update-baseline saved in this file'),
+      'update-baseline': flag(`Save all current findings in the --baseline file (default: ${defaultBaselinePath})`),
+      ...workspaceOptions,
+      stdin: flag('Read one file from standard input'),
+      'stdin-filename': value('NAME', 'File path to assume for the text from --stdin'),
+      isolated: flag('Check each file on its own, without the rest of the workspace'),
+      'allow-empty': flag('Succeed even if there is nothing to check'),
+    },
+    listSections: () => checkSections,
+    examples: [
+      'foretell check',
+      'foretell check hosts/db1 schema.cql --fail-on warning',
+      'foretell check --format sarif --output-file foretell.sarif',
+      'foretell check --select security,wireguard --format concise',
+    ],
+  },
+  nodes: {
+    synopsis: '[PATH]',
+    summary: 'List clusters, nodes and keyspaces',
+    description: 'Lists the clusters, nodes and keyspaces in your files. Also lists each skipped file with the reason.',
+    maxPositionals: 1,
+    options: {
+      settings: {
+        ...value('KEY,…', 'Also show these settings and where each node sets them. Use dots for nested settings'),
+        multiple: true,
+      },
+      verbose: flag('List every file of every node'),
+      format: format('pretty', 'json'),
+      ...workspaceOptions,
+    },
+    examples: ['foretell nodes --settings num_tokens,server_encryption_options.enabled'],
+  },
+  simulate: {
+    synopsis: '[PATH]',
+    summary: 'Show which requests fail during an outage',
+    description:
+      'Shows which reads, writes and logins succeed during an outage, and what to do afterward. ' +
+      'Without a schema, it assumes a keyspace with RF 3 per datacenter.',
+    // Further targets of --lose are positional, so the command counts its paths itself.
+    maxPositionals: Number.POSITIVE_INFINITY,
+    options: {
+      lose: {
+        ...value(
+          'TARGET',
+          'What is down: node:NAME, rack:DC/RACK, dc:NAME, gateway:NAME, or tunnel:A/B for the tunnel between ' +
+            'hosts A and B. You can omit the prefix if the name is unique',
+        ),
+        multiple: true,
+      },
+      for: value('DURATION', 'How long the outage lasts, such as 90s, 30m, 6h or 10d'),
+      ...scenarioOptions,
+    },
+    examples: [
+      'foretell simulate --lose db1',
+      'foretell simulate --lose rack:east/r1 --lose tunnel:db1/db4 --for 4h',
+      'foretell simulate --lose dc:east --replication east:3,west:2',
+    ],
+  },
+  resilience: {
+    synopsis: '[PATH]',
+    summary: 'Show how many failures each keyspace tolerates',
+    description:
+      'Shows how many node, rack and datacenter failures each keyspace tolerates at each consistency level, ' +
+      'and which nodes can be restarted together.',
+    maxPositionals: 1,
+    options: scenarioOptions,
+    examples: ['foretell resilience --keyspace shop --replication east:3,west:3'],
+  },
+  replicas: {
+    synopsis: '[PATH]',
+    summary: 'Show which nodes store a key or token range',
+    description: 'Shows which nodes store a partition key, or each token range of the ring.',
+    maxPositionals: 1,
+    options: {
+      keyspace: value('NAME', 'Keyspace to look up. Required if there are several'),
+      key: { ...value('VALUE', 'Partition key. For a composite key, repeat --key for each column'), multiple: true },
+      type: { ...value('TYPE', 'CQL type of each --key, such as text, int, bigint or uuid'), multiple: true },
+      format: format('pretty', 'json'),
+      ...workspaceOptions,
+    },
+    examples: ['foretell replicas --keyspace shop --key 42 --type int'],
+  },
+  plan: {
+    synopsis: 'PROCEDURE [PATH]',
+    summary: 'Plan a change to a running cluster',
+    description:
+      'Prints a step-by-step procedure for your cluster. Each step lists its file edits, commands and conditions. ' +
+      'A simulation shows which client requests will succeed after the step.',
+    maxPositionals: 2,
+    requiredArgument: 'procedure',
+    listFirstArguments: () => allProcedures.map(({ name }) => name),
+    options: {
+      to: value('VALUE', 'New value, such as a version or a port. Each procedure below shows an example'),
+      dc: value('NAME', 'Datacenter to change'),
+      node: value('NAME', 'Node to change'),
+      keyspace: value('NAME', 'Keyspace to change'),
+      new: {
+        ...value(
+          'HOST',
+          'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. NAME is your name for the host. ' +
+            'ADDRESS is its IP address in the cluster (with WireGuard, its tunnel address). ' +
+            'RACK is its Cassandra rack, left empty for add-site. ' +
+            'ENDPOINT is optional: the address outside the tunnels that WireGuard peers connect to, without a port',
+        ),
+        multiple: true,
+      },
+      format: format('pretty', 'markdown', 'json'),
+      ...workspaceOptions,
+    },
+    listSections: listProcedures,
+    examples: ['foretell plan upgrade --to 5.0 --format markdown'],
+  },
+  tokens: {
+    synopsis: '--nodes N',
+    summary: 'Plan the tokens of a new ring',
+    description:
+      'Allocates tokens for a new ring and shows how evenly the nodes share it. ' +
+      'Uses the algorithm of Cassandra 4.0 and later, and assumes that nodes join from each rack in turn.',
+    maxPositionals: 0,
+    options: {
+      nodes: { ...integer(1, 1000, 'Number of nodes in the datacenter'), required: true },
+      racks: integer(1, 1000, 'Number of racks. Defaults to the replication factor, or the number of nodes if lower'),
+      'num-tokens': { ...integer(1, 1536, 'Tokens per node'), defaultValue: 16 },
+      factor: { ...integer(1, 100, 'Replication factor in the datacenter'), defaultValue: 3 },
+      dc: { ...value('NAME', 'Name of the datacenter'), defaultValue: 'dc1' },
+      seed: {
+        ...integer(0, Number.MAX_SAFE_INTEGER, 'Seed of the random number generator that picks the first tokens'),
+        defaultValue: 1,
+      },
+      format: format('pretty', 'json'),
+    },
+    examples: ['foretell tokens --nodes 6 --racks 3 --num-tokens 8'],
+  },
+  diff: {
+    synopsis: '--base REF|DIR [PATH]',
+    summary: 'Show how an edit affects running clusters',
+    description:
+      'Shows how an edit affects running clusters: which nodes will not start, what clients and other nodes will ' +
+      'notice, which failures are no longer tolerated, and which data has to move. No files are changed.',
+    maxPositionals: 1,
+    options: {
+      base: { ...value('REF|DIR', 'Branch, tag, commit or directory to compare PATH with'), required: true },
+      format: format('pretty', 'json', 'markdown', 'sarif', 'github'),
+      'output-file': outputFile,
+      'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', severityThresholds),
+      ...workspaceOptions,
+      cluster: value('NAME', 'Has no effect, because all clusters are compared'),
+    },
+    examples: [
+      'foretell diff --base main',
+      'foretell diff --base origin/main --format markdown --fail-on never',
+      'foretell diff --base ../before hosts',
+    ],
+  },
+  calculate: {
+    synopsis: 'NAME --input FILE',
+    summary: 'Calculate latencies, loads and sizes',
+    description: 'Calculates latencies, durations, loads and sizes from inputs in JSON. Reads no configuration files.',
+    maxPositionals: 1,
+    requiredArgument: 'calculation',
+    listFirstArguments: () => calculationNames,
+    options: {
+      input: { ...value('FILE', 'JSON file with the inputs, or - for standard input'), required: true },
+      format: format('pretty', 'json'),
+    },
+    listSections: listCalculations,
+    examples: [`echo '{"phi": 12}' | foretell calculate notice --input -`],
+  },
+  report: {
+    synopsis: '-o FILE.html [PATH]',
+    summary: 'Write a self-contained HTML report',
+    description:
+      'Writes an HTML page that works offline. It shows the cluster map, the effect of each single failure, ' +
+      'the findings, and the results of your own checks (assertions) from foretell.yaml. ' +
+      'The page also contains the same data as JSON.',
+    maxPositionals: 1,
+    options: {
+      output: { ...value('FILE', 'File to write'), short: 'o', required: true },
+      base: value('REF|DIR', 'Also show the changes since this revision or directory, as foretell diff does'),
+      cassandra: workspaceOptions.cassandra,
+      config: workspaceOptions.config,
+    },
+    examples: ['foretell report -o cluster.html'],
+  },
+  explain: {
+    synopsis: 'RULE|"ERROR TEXT"',
+    summary: 'Explain a rule, or find the rules for an error message',
+    description:
+      'Shows what a rule checks, why it matters, how to fix it, an example and its sources.\n\n' +
+      'If you pass other text instead of a rule id, Foretell searches the error messages, ids and titles of all ' +
+      'rules. You can paste a whole log line, in quotes. ' +
+      'The exit status is 0 for a rule id or a matching error message, and 2 otherwise.',
+    maxPositionals: 1,
+    listFirstArguments: () => listRuleEntries().map(({ id }) => id),
+    options: { format: format('pretty', 'markdown') },
+    examples: [
+      'foretell explain seeds/too-few',
+      'foretell explain "Unable to gossip with any peers"',
+      'foretell explain keepalive',
+    ],
+  },
+  rules: {
+    synopsis: '',
+    summary: 'List all rules',
+    description: 'Lists all rules. Use foretell explain RULE to read about one of them.',
+    maxPositionals: 0,
+    options: { format: format('pretty', 'json', 'markdown') },
+    examples: [],
+  },
+  schema: {
+    synopsis: '[VERSION]',
+    summary: 'Print a JSON Schema for editors',
+    description:
+      'Prints the JSON Schema of cassandra.yaml for a Cassandra version. ' +
+      'Without a version, prints the schema of foretell.yaml.',
+    maxPositionals: 1,
+    listFirstArguments: () => allVersionSeries,
+    options: {},
+    examples: ['foretell schema 5.0 > cassandra.schema.json'],
+  },
+  init: {
+    synopsis: '[PATH]',
+    summary: 'Generate a foretell.yaml',
+    description: 'Prints a foretell.yaml for the clusters and keyspaces that were found.',
+    maxPositionals: 1,
+    options: {
+      write: flag('Save the output as foretell.yaml in PATH, unless that file exists'),
+      cassandra: workspaceOptions.cassandra,
+    },
+    examples: [],
+  },
+  completion: {
+    synopsis: 'SHELL',
+    summary: 'Print a shell completion script',
+    description: `Prints a completion script for a shell: ${completionShells.join(', ')}. Its header says where to save it.`,
+    maxPositionals: 1,
+    requiredArgument: 'shell',
+    listFirstArguments: () => completionShells,
+    options: {},
+    examples: ['source <(foretell completion bash)'],
+  },
+  lsp: {
+    synopsis: '--stdio',
+    summary: 'Start the language server',
+    description: 'Starts the language server for any editor that supports the Language Server Protocol.',
+    maxPositionals: 0,
+    options: { stdio: flag('Communicate over standard input and output') },
+    examples: [],
+  },
+  mcp: {
+    synopsis: '[DIR]',
+    summary: 'Start the MCP server for agents',
+    description:
+      'Starts a Model Context Protocol server on standard input and output. It only reads files under DIR, ' +
+      'which defaults to the working directory, and writes no files.',
+    maxPositionals: 1,
+    options: {},
+    examples: [],
+  },
+} as const satisfies Readonly<Record<string, CommandSpec>>
+
+export type CliCommandName = keyof typeof commandTable
+
+export const cliCommands = Object.keys(commandTable) as readonly CliCommandName[]
+
+export const isCliCommandName = (name: string): name is CliCommandName => Object.hasOwn(commandTable, name)

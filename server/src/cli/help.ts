@@ -1,0 +1,80 @@
+/** The `--help` pages, generated from the command table. */
+import { getOnlineUrl } from '../core/help/documentation-url.ts'
+import { type CliOptionSpec, type CommandSpec, type HelpSection, listCliOptionValues } from './command-spec.ts'
+import { type CliCommandName, cliCommands, commandTable } from './command-table.ts'
+import { formatLabeledLines, wordWrap } from './terminal-text.ts'
+
+const pageWidth = 80
+
+const introduction =
+  'Foretell checks the configuration of Apache Cassandra clusters and the WireGuard mesh between their datacenters, ' +
+  'and simulates failures.'
+
+export function formatCliHelpOverview(): string {
+  const rows = cliCommands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
+  const documentation = getOnlineUrl('docs') ?? 'the docs folder of the foretell package'
+  return joinParagraphs([
+    wordWrap(introduction, pageWidth),
+    formatSection({ title: 'Commands', rows }),
+    formatSection({
+      title: 'Options',
+      rows: [
+        ['-h, --help', 'Show this page. After a command, show its arguments and options'],
+        ['-V, --version', 'Show the version of Foretell'],
+      ],
+    }),
+    [
+      'To get started, run: foretell check',
+      'To read about a rule, run: foretell explain RULE',
+      `Documentation: ${documentation}`,
+    ],
+  ])
+}
+
+export function formatCommandHelp(command: CliCommandName): string {
+  const { description, options, listSections, examples }: CommandSpec = commandTable[command]
+  const rows = Object.entries(options).map(
+    ([name, spec]) => [formatOptionLabel(name, spec), describeOption(spec)] as const,
+  )
+  return joinParagraphs([
+    [formatUsage(command)],
+    wordWrap(description, pageWidth),
+    ...[{ title: 'Options', rows }, ...(listSections?.() ?? [])].map(formatSection),
+    examples.length > 0 ? ['Examples:', ...examples.map(example => `  ${example}`)] : [],
+  ])
+}
+
+export function formatUsage(command: CliCommandName): string {
+  return `Usage: foretell ${command} ${commandTable[command].synopsis}`.trimEnd()
+}
+
+function formatOptionLabel(name: string, spec: CliOptionSpec): string {
+  const short = spec.short === undefined ? '' : `-${spec.short}, `
+  return `${short}--${name}${spec.type === 'string' ? ` ${spec.placeholder}` : ''}`
+}
+
+function describeOption(spec: CliOptionSpec): string {
+  if (spec.type === 'boolean') return spec.description
+  const values = listCliOptionValues(spec)
+  return [
+    spec.description,
+    values.length > 0 ? `: ${values.join(', ')}` : '',
+    spec.defaultValue === undefined ? '' : ` (default: ${spec.defaultValue})`,
+    spec.required ? ' (required)' : '',
+    spec.multiple ? ' (repeatable)' : '',
+  ].join('')
+}
+
+function formatSection({ title, rows }: HelpSection): readonly string[] {
+  if (rows.length === 0) return []
+  const labelWidth = Math.max(...rows.map(([label]) => label.length)) + 2
+  const column = { width: pageWidth, labelWidth, paint: (label: string) => label }
+  return [`${title}:`, ...rows.flatMap(([label, text]) => formatLabeledLines(label, text, column))]
+}
+
+function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
+  return paragraphs
+    .filter(lines => lines.length > 0)
+    .map(lines => lines.join('\n'))
+    .join('\n\n')
+}

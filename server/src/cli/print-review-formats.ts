@@ -1,0 +1,67 @@
+/** Output formats for code review: GitHub Actions workflow commands, and Markdown for a pull request comment. */
+
+import type { Finding } from '../core/findings/finding.ts'
+import { escapeWorkflowData, escapeWorkflowProperty, formatCodeSpan } from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { formatRuleReference } from '../core/help/documentation-url.ts'
+import { renderMarkdown } from '../core/reports/document.ts'
+import type { Severity } from '../core/rules/rule.ts'
+import { toOneBasedRange } from '../core/source/one-based-range.ts'
+import { type CheckSummary, describeCheckScope } from './print-json.ts'
+import { replaceControlCharacters } from './terminal-text.ts'
+
+const workflowCommands: { readonly [S in Severity]: string } = {
+  error: 'error',
+  warning: 'warning',
+  info: 'notice',
+  hint: 'notice',
+}
+
+/** Prints one GitHub Actions workflow command per finding. */
+export function printGithub(findings: readonly Finding[], formatPath: (path: string) => string): string {
+  return findings
+    .map(({ span, severity, rule, message }) => {
+      const { start, end } = toOneBasedRange(span)
+      const properties = [
+        `file=${escapeWorkflowProperty(formatPath(span.file.path))}`,
+        `line=${start.line}`,
+        `endLine=${end.line}`,
+        // Columns are valid only if the range starts and ends on the same line.
+        ...(start.line === end.line ? [`col=${start.column}`, `endColumn=${end.column}`] : []),
+        `title=${escapeWorkflowProperty(rule)}`,
+      ]
+      return `::${workflowCommands[severity]} ${properties.join(',')}::${escapeWorkflowData(replaceControlCharacters(message))}\n`
+    })
+    .join('')
+}
+
+/** Renders a message like the text of a report: code in backticks stays code, and everything else is escaped. */
+const renderMessage = (message: string): string =>
+  renderMarkdown([{ kind: 'footnote', text: replaceControlCharacters(message) }]).trimEnd()
+
+export function printMarkdownFindings(
+  findings: readonly Finding[],
+  summary: CheckSummary,
+  formatPath: (path: string) => string,
+): string {
+  const scope = describeCheckScope(summary)
+  if (findings.length === 0 && summary.requestedFiles === 0)
+    return '### Foretell\n\nNo Cassandra or WireGuard configuration was found.\n'
+  if (findings.length === 0) return `### Foretell\n\nNo problems found in ${scope}.\n`
+  const severities: readonly Severity[] = ['error', 'warning', 'info', 'hint']
+  const counts = severities.map(
+    severity => [severity, findings.filter(finding => finding.severity === severity).length] as const,
+  )
+  const total = counts.flatMap(([severity, number]) => (number > 0 ? [pluralize(number, severity)] : [])).join(', ')
+  const rows = severities.flatMap(severity => findings.filter(finding => finding.severity === severity))
+  const maxRows = 200
+  const table = rows.slice(0, maxRows).map(finding => {
+    const { start } = toOneBasedRange(finding.span)
+    const location = formatCodeSpan(`${formatPath(finding.span.file.path)}:${start.line}`)
+    const rule = formatRuleReference(finding.rule)
+    return `| ${finding.severity} | ${location} | ${renderMessage(finding.message)} | ${rule} |`
+  })
+  const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
+  const header = `### Foretell\n\n${total} in ${scope}.\n\n| Severity | Location | Problem | Rule |\n|---|---|---|---|`
+  return `${header}\n${table.join('\n')}\n${omittedNote}`
+}

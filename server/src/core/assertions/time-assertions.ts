@@ -1,0 +1,121 @@
+/**
+ * Evaluates assertions about time: that requests stay in their datacenter, that hints are delivered in time, and that a
+ * datacenter is rebuilt in time. Only a lower bound is known for delivery and rebuild times, so those assertions can be
+ * refuted but never proven.
+ */
+
+import { computeMinLatency } from '../analysis/estimates/minimum-latency.ts'
+import { resolveFailureUnits } from '../analysis/network/reachability.ts'
+import { getSerialReadLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { formatEstimate } from '../format/estimate.ts'
+import { code } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import type { HintDeliveryAssertion, LocalityAssertion, RebuildAssertion } from '../model/project-config/assertion.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { forecastHints } from '../simulation/estimates/hint-forecast.ts'
+import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
+import { forecastRebuild } from '../simulation/estimates/streaming-forecast.ts'
+import { requestOperationNouns } from '../simulation/operation-nouns.ts'
+import type { ClientRequest } from '../simulation/workload-requests.ts'
+import { listAssertedRequests } from './asserted-requests.ts'
+import {
+  type AssertionResult,
+  createUndecidedResult,
+  passedAssertionResult,
+  toFailureUnit,
+} from './assertion-result.ts'
+
+const createFailedResult = (reason: string, datacenters: readonly string[], keyspace?: string): AssertionResult => ({
+  kind: 'failed',
+  size: 0,
+  reason,
+  datacenters,
+  ...(keyspace === undefined ? {} : { keyspace }),
+})
+
+const formatLowerBound = (seconds: number) => formatEstimate({ value: seconds, unit: 's', relation: 'atLeast' })
+
+export function evaluateHintDeliveryAssertion(
+  cluster: Cluster,
+  { failure, outageSeconds, withinSeconds }: HintDeliveryAssertion,
+): AssertionResult {
+  const { topology, network } = getClusterAnalysisInput(cluster)
+  const units = failure.named.map(({ unit, name }) => toFailureUnit(unit, name.value))
+  const result = forecastHints(cluster, resolveFailureUnits(topology, network, units).failure, outageSeconds)
+  if (!result.ok) return createUndecidedResult(`the files do not state ${formatList(result.error)}`)
+  const forecast = result.value
+  if (!forecast) return createUndecidedResult('no workload in foretell.yaml has writesPerSecond and meanWriteSize')
+  const { backlog, datacenter } = forecast
+  if (backlog.needsRepair)
+    return createFailedResult('some writes during the outage will get no hints, so a repair will be needed', [
+      datacenter,
+    ])
+  if (backlog.rate === undefined) return createUndecidedResult('the files state no limit on the speed of hint delivery')
+  const time = `hint delivery will take ${formatLowerBound(backlog.deliverySeconds)}`
+  return backlog.deliverySeconds > withinSeconds
+    ? createFailedResult(time, [datacenter])
+    : { kind: 'unrefuted', detail: time }
+}
+
+const streamingLimitNames = {
+  throttle: 'streaming throttle',
+  link: 'link between the datacenters',
+  interface: 'network interfaces of the nodes',
+} as const
+
+export function evaluateRebuildAssertion(
+  cluster: Cluster,
+  { failure, withinSeconds }: RebuildAssertion,
+): AssertionResult {
+  const name = failure.named[0]!.name.value
+  const datacenter = cluster.datacenters.find(candidate => candidate.name === name)!
+  const forecast = forecastRebuild(cluster, datacenter)
+  if (!forecast)
+    return createUndecidedResult(
+      `foretell.yaml does not state the load of datacenter ${name}, or no other datacenter is known`,
+    )
+  const { minSeconds, limitedBy } = forecast
+  if (limitedBy === 'nothing known') return createUndecidedResult('the files state no limit on the speed of streaming')
+  const time = `the rebuild will take ${formatLowerBound(minSeconds)}, limited by the ${streamingLimitNames[limitedBy]}`
+  return minSeconds > withinSeconds ? createFailedResult(time, [name]) : { kind: 'unrefuted', detail: time }
+}
+
+/**
+ * Evaluates an assertion that requests stay in the client's datacenter. Only local consistency levels guarantee that.
+ * At other levels a coordinator may contact any replica.
+ */
+export function evaluateLocalityAssertion(
+  cluster: Cluster,
+  keyspace: Keyspace,
+  assertion: LocalityAssertion,
+): AssertionResult {
+  const replication = getRingReplication(keyspace)
+  if (!replication) return createUndecidedResult(`the replication of keyspace ${code(keyspace)} is unknown`)
+  const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
+  if (!requests.ok) return createUndecidedResult(requests.error)
+  if (cluster.datacenters.length === 1) return passedAssertionResult
+  const nonLocal = requests.value.find(request => !isLocalRequest(request))
+  if (!nonLocal) return passedAssertionResult
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
+  const timed = toTimedRequest(nonLocal, paxos)
+  const time =
+    timed &&
+    replication.kind === 'networkTopology' &&
+    computeMinLatency(
+      { replication, failedReplicas: new Map(), localMillis: 0, getRoundTrip: () => 1, tokenAware: true },
+      timed,
+    )
+  const description = `${requestOperationNouns[nonLocal.operation]} at ${nonLocal.level} from datacenter ${nonLocal.client}`
+  if (time && time.minMillis > 0)
+    return createFailedResult(`${description} will wait for another datacenter`, [nonLocal.client], keyspace.name)
+  return createUndecidedResult(
+    `${description} may be answered by another datacenter (only LOCAL_* levels always stay local)`,
+  )
+}
+
+function isLocalRequest({ level, commitLevel }: ClientRequest): boolean {
+  if (level === 'LOCAL_SERIAL') return isLocalLevel(commitLevel ?? getSerialReadLevel(level))
+  return isLocalLevel(level)
+}

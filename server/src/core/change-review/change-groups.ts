@@ -1,0 +1,228 @@
+/**
+ * Groups a change report for review: one row per cause, grouped by when the change takes effect on a running cluster,
+ * with the most serious group first. A change that has a finding is shown as that finding. Any other change is shown
+ * with its old and new value.
+ */
+
+import { type ChangeEffect, changeEffects, type RevisionChange } from '../changes/change.ts'
+import type { MovedData } from '../changes/moved-data.ts'
+import { groupBy } from '../collections/group-by.ts'
+import type { Finding, FindingOccurrence } from '../findings/finding.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
+import { formatDecimal } from '../format/text-format.ts'
+import type { Node } from '../model/node/node.ts'
+import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
+import { offsetToPosition } from '../source/line-index.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+import type { Span } from '../source/span.ts'
+import type { ChangeReport } from './change-report.ts'
+
+export interface ChangeReportRow {
+  /** Absent if no rule reports the change. */
+  readonly finding?: Finding
+  /** The finding's message, or else the difference: `phi_convict_threshold: 12 → 6 on db1 and db2`. */
+  readonly text: string
+  readonly span: Span
+}
+
+export interface ChangeGroup {
+  /** The `state` group holds findings that no change explains. */
+  readonly kind: ChangeEffect | 'state'
+  readonly title: string
+  readonly rows: readonly ChangeReportRow[]
+}
+
+const groupTitles: { readonly [T in ChangeEffect]: string } = {
+  refused: 'Rejected at the next start',
+  'loses-data': 'May lose data',
+  ordered: 'Needs a specific rollout order',
+  'moves-data': 'Moves data',
+  restart: 'Takes effect at the next restart',
+  live: 'Can be applied without a restart',
+  ignored: 'Has no effect on existing nodes',
+}
+
+/**
+ * Groups the changes and new findings of a report. Empty groups are omitted, and findings that no change explains come
+ * last.
+ */
+export function groupChanges({ changes, added }: ChangeReport): readonly ChangeGroup[] {
+  const reported = new Set<RevisionChange>()
+  const groups = new Map<ChangeEffect | 'state', ChangeReportRow[]>(
+    [...changeEffects, 'state' as const].map(key => [key, []]),
+  )
+  const byLine = groupBy(changes, ({ span }) => getLineKey(span))
+  const bySection = groupBy(changes, change => getSection(change))
+  const membershipChanges = changes.filter(({ kind }) => kind === 'node-added' || kind === 'node-removed')
+  for (const finding of added) {
+    const related = [
+      ...finding.occurrences.flatMap(({ span }) => byLine.get(getLineKey(span)) ?? []),
+      ...listTopLevelSettings(finding).flatMap(name => bySection.get(name) ?? []),
+      ...membershipChanges.filter(({ nodes }) => nodes.some(node => refersToNode(finding, node))),
+    ]
+    for (const change of related) reported.add(change)
+    const group = chooseGroup(finding, related[0])
+    const command = group === 'live' ? related[0]?.command : undefined
+    const text = joinSentences(finding.message, command !== undefined && describeLiveCommand(command))
+    groups.get(group)!.push({ finding, text, span: finding.span })
+  }
+  const unreported = groupBy(
+    changes.filter(change => !reported.has(change)),
+    change => JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
+  )
+  for (const similar of unreported.values())
+    groups.get(similar[0]!.takesEffect)!.push({ text: describeChanges(similar), span: similar[0]!.span })
+  return [...groups].flatMap(([group, rows]) =>
+    rows.length === 0 ? [] : [{ kind: group, title: group === 'state' ? 'New findings' : groupTitles[group], rows }],
+  )
+}
+
+const sectionNames: { readonly [K in RevisionChange['kind']]?: string } = {
+  wireguard: 'WireGuard settings',
+  'java-option': 'JVM options',
+}
+
+/**
+ * Returns the top-level setting that contains a change, or the program that the change configures. Any other change is
+ * its own section.
+ */
+const getSection = ({ kind, key }: RevisionChange) =>
+  kind === 'setting' ? key.split('.')[0]! : (sectionNames[kind] ?? `${kind} ${key}`)
+
+function refersToNode({ rule, occurrences }: Finding, node: Node): boolean {
+  return (
+    rule.startsWith('change/') &&
+    occurrences.some(({ entities, relatedEntities }) => [...entities, ...relatedEntities].includes(node))
+  )
+}
+
+/** Lists the top-level settings that a finding refers to. */
+function listTopLevelSettings({ occurrences }: Finding): readonly string[] {
+  const allEntities = occurrences.flatMap(({ entities, relatedEntities }) => [...entities, ...relatedEntities])
+  return [...new Set(allEntities.flatMap(entity => (entity.kind === 'setting' ? [entity.name.split('.')[0]!] : [])))]
+}
+
+function chooseGroup({ rule, effect, severity }: Finding, change: RevisionChange | undefined): ChangeEffect | 'state' {
+  if (effect === 'refuses') return 'refused'
+  if (!rule.startsWith('change/')) return 'state'
+  if (effect === 'loses-data') return 'loses-data'
+  const changeEffect = change?.takesEffect ?? 'ordered'
+  // A change with a warning is not listed among those that take effect without further care.
+  const isRoutine = changeEffect === 'restart' || changeEffect === 'live' || changeEffect === 'ignored'
+  return isRoutine && severity === 'warning' ? 'ordered' : changeEffect
+}
+
+function getLineKey(span: Span): string {
+  const { file, start } = resolveOrigin(span)
+  return `${offsetToPosition(file, start).line} ${file.path}`
+}
+
+/**
+ * Describes changes to one section on the same nodes. A single change is described in full, and several are listed by
+ * name.
+ */
+function describeChanges(changes: readonly RevisionChange[]): string {
+  const [first] = changes as readonly [RevisionChange]
+  if (changes.length === 1) return describeChange(first)
+  const names = changes.map(({ kind, key }) => (kind === 'setting' ? key.slice(key.indexOf('.') + 1) : key))
+  return msg`Changes to ${getSection(first)}${formatOnNodes(first)}: ${names}.`
+}
+
+const formatOnNodes = ({ nodes }: RevisionChange): string => (nodes.length > 0 ? msg` on [node|nodes] ${nodes}` : '')
+
+/**
+ * Describes one change, such as `max_hint_window: 3h → 30m on db1 and 5 more`, with the command that applies it sooner.
+ */
+function describeChange(change: RevisionChange): string {
+  const { kind, key, before, after, command } = change
+  switch (kind) {
+    case 'node-added':
+      return `Node ${key} will join the cluster.`
+    case 'node-removed':
+      return `Node ${key} is no longer in the files.`
+    case 'keyspace-removed':
+      return `Keyspace ${code(key)} is no longer defined in the files.`
+    case 'keyspace-added':
+      return `Keyspace ${code(key)} is new${after === undefined ? '' : `, with RF ${after}`}.`
+    case 'replication':
+      return `Keyspace ${code(key)} goes from RF ${before} to RF ${after}.`
+    default:
+      return joinSentences(describeValueChange(change), command !== undefined && describeLiveCommand(command))
+  }
+}
+
+function describeValueChange(change: RevisionChange): string {
+  const { kind, before, after } = change
+  const [subject, onNodes] = [formatChangeKey(change), formatOnNodes(change)]
+  if (before === after) return `${subject} changes${onNodes}. The values are not shown.`
+  // A peer, or a JVM flag without a value, is either present or absent.
+  const isPresenceOnly =
+    (kind === 'wireguard' || kind === 'java-option') && [before, after].every(value => (value ?? 'set') === 'set')
+  if (isPresenceOnly) return `${subject} is ${after === undefined ? 'removed' : 'added'}${onNodes}.`
+  return `${subject}: ${before ?? 'not set'} → ${after ?? 'not set'}${onNodes}.`
+}
+
+function formatChangeKey({ kind, key }: RevisionChange): string {
+  if (kind === 'release') return 'Cassandra version'
+  if (kind !== 'table-option') return key
+  const separator = key.lastIndexOf(' ')
+  return `${key.slice(separator + 1)} of table ${code(key.slice(0, separator))}`
+}
+
+/** Describes how to use a `RevisionChange.command`, which is a nodetool command, a JMX operation or a CQL statement. */
+function describeLiveCommand(command: string): string {
+  const jmxPrefix = 'JMX: '
+  if (command.startsWith(jmxPrefix))
+    return `To apply the change without a restart, call ${code(command.slice(jmxPrefix.length))} over JMX on each node.`
+  return command.startsWith('nodetool')
+    ? `To apply the change without a restart, use ${code(command)} on each node.`
+    : `Apply the change with ${code(command)}.`
+}
+
+/** Returns true if the report has nothing to show. */
+export function isEmptyChangeReport({ added, fixed, changes, resilience }: ChangeReport): boolean {
+  return [added, fixed, changes, resilience].every(list => list.length === 0)
+}
+
+/**
+ * Summarizes the effect of the edit in one sentence. An all-clear claims only what was compared, because an edit can do
+ * harm in ways that Foretell does not model.
+ */
+export function summarizeChangeReport(report: ChangeReport): string {
+  const { added, resilience, procedures } = report
+  const rejected = added.filter(({ effect }) => effect === 'refuses')
+  const nodes = listAffectedNodes(
+    rejected.flatMap(({ rule, occurrences }) => (rule.startsWith('change/') ? occurrences : [])),
+  )
+  const [errors, warnings] = (['error', 'warning'] as const).map(
+    severity => added.filter(finding => finding.severity === severity).length,
+  ) as [number, number]
+  if (nodes.length > 0) return msg`[Node|Nodes] ${nodes} will not start after this edit.`
+  if (rejected.length > 0) return msg`${rejected.length} [part|parts] of this edit will be rejected.`
+  if (errors > 0) return msg`This edit causes ${errors} new [error|errors].`
+  if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
+    return 'This edit skips or combines steps that must be done in order.'
+  if (warnings > 0) return msg`This edit causes ${warnings} new [warning|warnings].`
+  if (isEmptyChangeReport(report)) return 'No changes to the configuration that Foretell reads.'
+  const regressions = summarizeToleranceChanges(resilience).filter(({ isRegression }) => isRegression)
+  if (regressions.some(({ changesAvailability }) => changesAvailability))
+    return 'After this edit, some reads will fail even with all nodes up.'
+  return regressions.length > 0
+    ? 'After this edit, the cluster will tolerate fewer failures.'
+    : 'No new errors or warnings in the configuration that Foretell reads.'
+}
+
+/** Lists the names of the nodes that the given occurrences of findings refer to. */
+export function listAffectedNodes(occurrences: readonly FindingOccurrence[]): readonly string[] {
+  const allEntities = occurrences.flatMap(({ entities, relatedEntities }) => [...entities, ...relatedEntities])
+  return [...new Set(allEntities.flatMap(entity => (entity.kind === 'node' ? [entity.name as string] : [])))]
+}
+
+/**
+ * Describes how much of a keyspace has to stream: `39 % of its data`, `3 times its data`. Returns undefined if the
+ * amount is negligible or unknown.
+ */
+export function describeStreamedAmount({ copies }: MovedData): string | undefined {
+  if (copies === null || copies < 0.005) return undefined
+  return copies < 0.995 ? `${Math.round(copies * 100)} % of its data` : `${formatDecimal(copies)} times its data`
+}

@@ -1,0 +1,46 @@
+/**
+ * The change report, which `foretell diff` prints in every format. It describes the effect of an edit on running
+ * clusters: the changes and when they take effect, new and fixed findings, changes in failure tolerance, and the data
+ * that has to move.
+ */
+
+import type { RevisionChange } from '../changes/change.ts'
+import { listRevisionChanges } from '../changes/list-changes.ts'
+import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
+import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
+import type { Finding } from '../findings/finding.ts'
+import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
+import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
+import { getClusterAnalysisInput, type MissingFact } from '../simulation/cluster-projection.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+import { compareRevisions } from '../workspace/compare-revisions.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+export interface ChangeReport {
+  readonly changes: readonly RevisionChange[]
+  readonly added: readonly Finding[]
+  readonly fixed: readonly Finding[]
+  readonly resilience: readonly ResilienceChange[]
+  readonly moved: readonly MovedData[]
+  /** The procedures that the edit is a step of. */
+  readonly procedures: readonly RecognizedProcedure[]
+  readonly unknown: readonly MissingFact[]
+}
+
+/** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
+export function buildChangeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
+  const { comparison, added, fixed } = compareRevisions(before, after, today)
+  const { clusters } = comparison
+  return {
+    changes: listRevisionChanges(comparison).map(change => ({ ...change, span: resolveOrigin(change.span) })),
+    added: added.map(finding => {
+      const effect = getEffectOnRunningNode(finding)
+      return effect === finding.effect ? finding : { ...finding, effect }
+    }),
+    fixed,
+    resilience: clusters.flatMap(listResilienceChanges),
+    moved: clusters.flatMap(computeMovedData),
+    procedures: recognizeProcedures(before, after, comparison),
+    unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
+  }
+}

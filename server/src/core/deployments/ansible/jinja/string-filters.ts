@@ -1,0 +1,136 @@
+/** Jinja filters for strings. */
+
+import { replacePythonRegexMatches } from '../python-regex.ts'
+import { defineJinjaFilter, getJinjaArgument, type JinjaFilter } from './evaluation-context.ts'
+import { capitalizeString, splitJinjaString, toTitleCase } from './methods.ts'
+import { toJinjaString } from './python-format.ts'
+import { compilePythonRegexForText } from './python-regex.ts'
+import {
+  concatJinjaStrings,
+  createJinjaString,
+  isIndeterminateJinjaValue,
+  isJinjaTruthy,
+  type JinjaStringValue,
+  type JinjaValue,
+  jinjaUnknownValue,
+  maxJinjaStringLength,
+  replaceJinjaSubstring,
+} from './value.ts'
+
+/** Creates a filter that transforms a string. As in Jinja, any other value is converted to a string first. */
+const createStringFilter = (transform: (value: string) => string): JinjaFilter =>
+  defineJinjaFilter(value => {
+    const input = toJinjaString(value)
+    return input ? createJinjaString(transform(input.text), input.span) : jinjaUnknownValue
+  })
+
+const getKnownString = (value: JinjaValue | undefined): string | undefined =>
+  value?.kind === 'text' && !isIndeterminateJinjaValue(value) ? value.text : undefined
+
+const trimFilter = defineJinjaFilter((value, args) => {
+  const characters = getJinjaArgument(args, 0, 'chars')
+  const input = toJinjaString(value)
+  if (!input || (characters && characters.kind !== 'nothing')) return jinjaUnknownValue
+  const trimmed = input.text.trim()
+  // An unchanged string keeps the spans of its parts.
+  return trimmed === input.text ? input : createJinjaString(trimmed, input.span)
+})
+
+const replaceFilter = defineJinjaFilter((value, args) => {
+  const input = toJinjaString(value)
+  const [old, replacement] = [
+    getKnownString(getJinjaArgument(args, 0, 'old')),
+    getKnownString(getJinjaArgument(args, 1, 'new')),
+  ]
+  if (!input || old === undefined || replacement === undefined || args.positional.length > 2) return jinjaUnknownValue
+  return replaceJinjaSubstring(input, old, replacement)
+})
+
+/** Indents all lines except the first line and empty lines. Also works on strings that contain placeholders. */
+const indentFilter: JinjaFilter = (value, args) => {
+  const width = getJinjaArgument(args, 0, 'width')
+  const [first, blank] = [getJinjaArgument(args, 1, 'first'), getJinjaArgument(args, 2, 'blank')]
+  if (value.kind !== 'text' || (width && width.kind !== 'whole' && width.kind !== 'text')) return jinjaUnknownValue
+  const indent = width?.kind === 'text' ? width.text : ' '.repeat(Math.min(200, Number(width?.value ?? 4n)))
+  const indentsFirst = first !== undefined && isJinjaTruthy(first) === true
+  const indentsBlank = blank !== undefined && isJinjaTruthy(blank) === true
+  let isAtLineStart = true
+  const parts = (value.parts ?? [value]).flatMap((part): JinjaStringValue[] =>
+    part.text.split(/(?<=\n)/).map((line, i) => {
+      const startsLine = i > 0 || isAtLineStart
+      const isInner = i > 0 || part !== (value.parts ?? [value])[0]
+      isAtLineStart = line.endsWith('\n')
+      const isIndented = startsLine && (isInner ? indentsBlank || !/^\n?$/.test(line) : indentsFirst)
+      if (i === 0 && !isIndented && line === part.text) return part
+      return { ...part, parts: undefined, text: (isIndented ? indent : '') + line }
+    }),
+  )
+  return concatJinjaStrings(parts)
+}
+
+/** Quotes a string for a shell. */
+const quoteFilter = createStringFilter(value => {
+  if (value === '') return "''"
+  return /[^\w@%+=:,./-]/.test(value) ? `'${value.replaceAll("'", `'"'"'`)}'` : value
+})
+
+const commentFilter = defineJinjaFilter((value, args) => {
+  if (value.kind !== 'text' || args.named.size > 0 || args.positional.length > 1) return jinjaUnknownValue
+  const style = getKnownString(args.positional[0]) ?? 'plain'
+  const marker = { plain: '#', erlang: '%', c: '//' }[style]
+  if (!marker) return jinjaUnknownValue
+  const lines = value.text.split('\n').map(line => (line === '' ? marker : `${marker} ${line}`))
+  return createJinjaString([marker, ...lines, marker].join('\n'), value.span)
+})
+
+const regexReplaceFilter = defineJinjaFilter((value, args) => {
+  const input = toJinjaString(value)
+  const pattern = getKnownString(getJinjaArgument(args, 0, 'pattern'))
+  const replacement = getKnownString(getJinjaArgument(args, 1, 'replacement')) ?? ''
+  if (!input || pattern === undefined || args.positional.length > 2 || args.named.size > 0) return jinjaUnknownValue
+  const regex = compilePythonRegexForText(pattern, input.text)
+  if (!regex || input.text.length * replacement.length > maxJinjaStringLength || /\\[^\d]/.test(replacement))
+    return jinjaUnknownValue
+  const expandReplacement = (groups: readonly string[]) =>
+    replacement.replace(/\\(\d)/g, (_, group) => groups[group] ?? '')
+  return createJinjaString(replacePythonRegexMatches(regex, input.text, expandReplacement), input.span)
+})
+
+/** Extracts the address or the prefix length from CIDR notation. Other `ipaddr` queries are not supported. */
+const ipaddrFilter = defineJinjaFilter((value, args) => {
+  const query = args.positional.length === 1 ? getKnownString(args.positional[0]) : ''
+  if (value.kind !== 'text' || query === undefined) return jinjaUnknownValue
+  const parts = /^((?:\d{1,3}\.){3}\d{1,3})(?:\/(\d{1,2}))?$/.exec(value.text)
+  if (!parts) return jinjaUnknownValue
+  if (query === '') return value
+  if (query === 'address') return createJinjaString(parts[1]!, value.span)
+  return query === 'prefix' && parts[2]
+    ? { kind: 'whole', value: BigInt(parts[2]), span: value.span }
+    : jinjaUnknownValue
+})
+
+const getBasename = (value: string): string => value.slice(value.lastIndexOf('/') + 1)
+
+export const jinjaStringFilters: { readonly [name: string]: JinjaFilter } = {
+  lower: createStringFilter(value => value.toLowerCase()),
+  upper: createStringFilter(value => value.toUpperCase()),
+  capitalize: createStringFilter(capitalizeString),
+  title: createStringFilter(toTitleCase),
+  trim: trimFilter,
+  replace: replaceFilter,
+  indent: indentFilter,
+  quote: quoteFilter,
+  comment: commentFilter,
+  regex_replace: regexReplaceFilter,
+  basename: createStringFilter(getBasename),
+  dirname: createStringFilter(
+    value => value.slice(0, Math.max(0, value.lastIndexOf('/'))) || (value[0] === '/' ? '/' : ''),
+  ),
+  split: defineJinjaFilter((value, args) =>
+    value.kind === 'text' ? splitJinjaString(value, args) : jinjaUnknownValue,
+  ),
+  ipaddr: ipaddrFilter,
+  'ansible.utils.ipaddr': ipaddrFilter,
+  'ansible.netcommon.ipaddr': ipaddrFilter,
+  ipv4: ipaddrFilter,
+}

@@ -1,0 +1,77 @@
+/** Renders the templates inside a variable's value, as Ansible does each time the variable is read. */
+import { memoize } from '../../../cache/memoize.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import { evaluateJinjaExpression } from './evaluation.ts'
+import type { JinjaEvaluationContext } from './evaluation-context.ts'
+import { createJinjaStringCollector, type JinjaTemplate, renderJinjaTemplate } from './rendering.ts'
+import { countTrailingNewlines, stripFinalNewline } from './template-file.ts'
+import { parseJinjaTemplate } from './template-parser.ts'
+import {
+  concatJinjaStrings,
+  createJinjaDict,
+  createJinjaList,
+  createJinjaString,
+  type JinjaTemplateValue,
+  type JinjaValue,
+  jinjaNoneValue,
+  jinjaUnknownValue,
+} from './value.ts'
+
+/** Checks whether a value contains a template at any depth. */
+const containsTemplate = memoize((value: JinjaValue): boolean => {
+  if (value.kind === 'list') return value.items.some(containsTemplate)
+  if (value.kind === 'dictionary') return [...value.entries.values()].some(containsTemplate)
+  return value.kind === 'template'
+})
+
+export function renderJinjaValue(value: JinjaValue, context: JinjaEvaluationContext): JinjaValue {
+  if (!containsTemplate(value)) return value
+  if (--context.budget.steps < 0) return jinjaUnknownValue
+  if (value.kind === 'list')
+    return createJinjaList(
+      value.items.map(item => renderJinjaValue(item, context)),
+      value.span,
+    )
+  if (value.kind === 'dictionary')
+    return createJinjaDict(
+      new Map([...value.entries].map(([key, item]) => [key, renderJinjaValue(item, context)])),
+      value.keys,
+      value.span,
+    )
+  return value.kind === 'template' ? renderTemplateValue(value, context) : value
+}
+
+const parseTemplateValue = memoize(({ text, span, isExact }: JinjaTemplateValue): JinjaTemplate => {
+  const getSpan = (start: number, end: number): Span =>
+    isExact ? createSpan(span.file, span.start + start, span.start + end) : span
+  const source = { text: stripFinalNewline(text), getSpan }
+  return { source, statements: parseJinjaTemplate(source) }
+})
+
+/**
+ * Renders a template string. A template that is a single expression keeps that expression's type, so a list stays a
+ * list.
+ */
+function renderTemplateValue(template: JinjaTemplateValue, context: JinjaEvaluationContext): JinjaValue {
+  const { source, statements } = parseTemplateValue(template)
+  const [first] = statements
+  if (statements.length === 1 && first?.kind === 'output')
+    return restoreTrailingNewlines(
+      first.expression ? evaluateJinjaExpression(first.expression, context) : jinjaUnknownValue,
+      template,
+    )
+  const { output, getValue } = createJinjaStringCollector(({ start, end }) =>
+    createJinjaString(source.text.slice(start, end), source.getSpan(start, end)),
+  )
+  renderJinjaTemplate({ source, statements }, output, context)
+  const rendered = getValue()
+  // Empty output is None, not an empty string.
+  return rendered.kind === 'text' && rendered.text === '' ? jinjaNoneValue : restoreTrailingNewlines(rendered, template)
+}
+
+function restoreTrailingNewlines(value: JinjaValue, { text }: JinjaTemplateValue): JinjaValue {
+  const missing = value.kind === 'text' ? countTrailingNewlines(text) - countTrailingNewlines(value.text) : 0
+  return missing > 0 && value.kind === 'text'
+    ? concatJinjaStrings([value, createJinjaString('\n'.repeat(missing))])
+    : value
+}

@@ -1,0 +1,257 @@
+/**
+ * Hover for the key or value of a cassandra.yaml setting. Shows the description, type and unit, default, valid range,
+ * versions and other names, and the values on the cluster's nodes. Never shows the value of a secret.
+ */
+
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import {
+  findClassParameterDescription,
+  findFreeFormSettingDescription,
+  findNestedSettingDescription,
+} from '../../catalog/nested-settings-prose.ts'
+import {
+  findSettingNameInSeries,
+  getLatestSettingName,
+  listSettingAliases,
+  type ResolvedSettingSchema,
+  rootConfigClass,
+} from '../../catalog/settings-catalog.ts'
+import { findSettingDoc } from '../../catalog/settings-prose.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
+import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
+import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
+import { settingRanges } from '../../validation/cassandra-yaml/startup/ranges.ts'
+import { describeSettingRange } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Hover } from '../editor-types.ts'
+import { describeComputedDefault } from './computed-defaults.ts'
+import { resolveFileCassandraVersion } from './file-version.ts'
+import {
+  findSettingAtOffset,
+  type ResolvedSettingPath,
+  resolveSettingKeyPath,
+  type SettingKeyPathSegment,
+  translateSettingKeyPath,
+} from './key-path.ts'
+import { describeSettingOnNodes } from './node-values.ts'
+import { describeSettingDefault, describeSettingType, isSecretSetting } from './setting-messages.ts'
+
+/** Returns the hover at an offset, or undefined outside keys and values and for keys that no Cassandra version has. */
+export function getCassandraYamlHover(
+  snapshot: Snapshot,
+  yaml: ParsedCassandraYaml,
+  offset: number,
+): Hover | undefined {
+  const match = findSettingAtOffset(yaml, offset)
+  if (!match || match.entry.key.placeholder) return undefined
+  const version = resolveFileCassandraVersion(snapshot, yaml)
+  // Other products have keys of their own, so do not tell their users that Cassandra rejects a key.
+  const docs = buildSettingDocs(match.keys, version, version.stated || detectOtherProduct(yaml) === undefined)
+  if (docs === undefined) return undefined
+  const nodeValues = describeSettingOnNodes(snapshot, yaml, match.keys)
+  return {
+    span: match.span,
+    markdown: [docs.heading, ...docs.description, ...nodeValues, ...docs.facts, ...docs.source].join('\n\n'),
+  }
+}
+
+/** Renders the documentation of a setting in a version, without the values on nodes. Used for completion items. */
+export function renderSettingDocs(
+  keys: readonly SettingKeyPathSegment[],
+  version: CassandraVersion,
+): string | undefined {
+  const docs = buildSettingDocs(keys, version)
+  return docs && [...docs.description, ...docs.facts, ...docs.source].join('\n\n')
+}
+
+/**
+ * Checks whether a default is a sentinel that makes Cassandra compute the value at startup. Applies only to settings
+ * with a computed default.
+ */
+function isComputedSentinel(value: unknown): boolean {
+  return value === 0 || value === -1
+}
+
+interface SettingDocs {
+  readonly heading: string
+  readonly description: readonly string[]
+  readonly facts: readonly string[]
+  readonly source: readonly string[]
+}
+
+/** A setting, resolved in the version series that its documentation describes. */
+interface DocumentedSetting {
+  readonly keys: readonly SettingKeyPathSegment[]
+  readonly key: string
+  readonly series: VersionSeries
+  /** Every version series that has the setting. */
+  readonly supportedSeries: readonly VersionSeries[]
+  /** Whether the version that the file is checked against has the setting. */
+  readonly isSupported: boolean
+  /** Whether this is a top-level setting under its own name, without dots. */
+  readonly isTopLevel: boolean
+  readonly resolved: ResolvedSettingPath
+}
+
+function buildSettingDocs(
+  keys: readonly SettingKeyPathSegment[],
+  version: CassandraVersion,
+  isValidated = true,
+): SettingDocs | undefined {
+  const supportedSeries = allVersionSeries.filter(candidate => resolveSettingKeyPath(candidate, keys))
+  const isSupported = supportedSeries.includes(version.series)
+  const candidateSeries = version.candidates.find(candidate => supportedSeries.includes(candidate))
+  const series = isSupported ? version.series : (candidateSeries ?? supportedSeries.at(-1))
+  const resolved = series && resolveSettingKeyPath(series, keys)
+  if (!series || !resolved) return undefined
+  const { definition } = resolved
+  const isTopLevel = keys.length === 1 && resolved.names.length === 1
+  const setting = { keys, key: keys.at(-1)!.key, series, supportedSeries, isSupported, isTopLevel, resolved }
+  const prose = getDescription(resolved, keys)
+  const facts = definition ? listSettingFacts(setting, definition) : []
+  if (!isSupported)
+    facts.unshift(
+      candidateSeries || !isValidated
+        ? describeAvailability(supportedSeries)
+        : describeUnsupportedKey(keys, version.series, supportedSeries),
+    )
+  return {
+    heading: `**${keys.map(segment => segment.key).join('.')}**${definition ? ` · ${describeSettingType(series, definition)}` : ''}`,
+    description: prose.description,
+    facts: facts.length > 0 ? [facts.map(fact => `${fact}.`).join('  \n')] : [],
+    source: prose.source === undefined ? [] : [`_Source: ${prose.source}_`],
+  }
+}
+
+/** Lists the default, valid range, versions, other names and deprecation, in display order. */
+function listSettingFacts(setting: DocumentedSetting, found: ResolvedSettingSchema): string[] {
+  const { key, series, supportedSeries, isSupported } = setting
+  const defaultText = describeDefault(setting, found)
+  const validRange = describeValidRange(setting)
+  const { deprecated } = found.property
+  const facts: string[] = []
+  if (defaultText !== undefined) facts.push(`Default in ${series}: ${defaultText}`)
+  if (validRange !== undefined) facts.push(`Must be ${validRange}`)
+  if (isSupported) facts.push(describeAvailability(supportedSeries))
+  facts.push(...describeNameHistory(setting, found))
+  if (deprecated !== undefined && !found.renamed)
+    facts.push(`Deprecated${typeof deprecated === 'string' ? ` since ${deprecated}` : ''}`)
+  if (isSecretSetting(key)) facts.push('The value is a secret, so Foretell never shows it')
+  return facts
+}
+
+/** Describes the default. Where 0 or −1 means "compute at startup", describes the computed default instead. */
+function describeDefault(
+  { key, isTopLevel, resolved }: DocumentedSetting,
+  found: ResolvedSettingSchema,
+): string | undefined {
+  const computed = isTopLevel ? describeComputedDefault(getLatestSettingName(key)) : undefined
+  const staticDefault = describeSettingDefault(found, key)
+  if (computed !== undefined && (staticDefault === undefined || isComputedSentinel(found.property.default)))
+    return computed
+  return staticDefault ?? (resolved.block ? undefined : 'none')
+}
+
+/** Describes the range that Cassandra enforces at startup. Omits the 32-bit integer limit, which is not informative. */
+function describeValidRange({ series, resolved }: DocumentedSetting): string | undefined {
+  const path = toNewestPath(resolved.names)
+  const range = settingRanges.find(candidate => candidate.setting === path && candidate.series.includes(series))
+  const text = range && describeSettingRange(range)
+  return text?.includes('2147483647') ? undefined : text
+}
+
+function describeNameHistory(
+  { keys, key, isTopLevel }: DocumentedSetting,
+  found: ResolvedSettingSchema,
+): readonly string[] {
+  if (found.renamed && found.renamed.by !== key)
+    return [`Renamed to \`${found.name}\` in ${findFirstSeriesWithName(keys, found.name)}`]
+  return isTopLevel ? describeOtherNames(key) : []
+}
+
+function getDescription(
+  resolved: ResolvedSettingPath,
+  keys: readonly SettingKeyPathSegment[],
+): { readonly description: readonly string[]; readonly source?: string } {
+  const { owner, names } = resolved
+  const key = names.at(-1)!
+  if (owner.kind === 'parameters') {
+    const text = owner.ownerClass === undefined ? undefined : findClassParameterDescription(owner.ownerClass, key)
+    const reader = owner.ownerClass === undefined ? 'the class' : `\`${owner.ownerClass}\``
+    return {
+      description: [text ?? `A parameter that is passed to ${reader}.`],
+      source: `Cassandra: ${owner.ownerClass ?? 'ParameterizedClass'}`,
+    }
+  }
+  if (owner.kind === 'map') {
+    const text = findFreeFormSettingDescription(names)
+    return {
+      description: [
+        text ??
+          `An entry of \`${keys
+            .slice(0, -1)
+            .map(segment => segment.key)
+            .join('.')}\`.`,
+      ],
+    }
+  }
+  if (owner.className === rootConfigClass) {
+    const prose = findSettingDoc(getLatestSettingName(key))
+    if (prose)
+      return {
+        description: [prose.advice ? `${prose.description} ${prose.advice}` : prose.description],
+        ...(prose.source ? { source: prose.source } : {}),
+      }
+    return { description: [] }
+  }
+  const text = findNestedSettingDescription(owner.className, key)
+  return { description: text === undefined ? [] : [text], source: `Cassandra: ${owner.className}` }
+}
+
+function toNewestPath(names: readonly string[]): string {
+  const [first = '', ...rest] = names
+  return [getLatestSettingName(first), ...rest].join('.')
+}
+
+/** Formats a range of versions, such as `4.1 and later`, `3.11 and 4.0` or `all versions since 3.11`. */
+function formatSeriesRange(seriesList: readonly VersionSeries[]): string {
+  if (seriesList.length === allVersionSeries.length) return 'all versions since 3.11'
+  const last = seriesList.at(-1)!
+  if (seriesList.length === 1) return last === allVersionSeries.at(-1) ? `${last} and later` : `${last} only`
+  if (last === allVersionSeries.at(-1)) return `${seriesList[0]} and later`
+  return seriesList.length === 2 ? `${seriesList[0]} and ${last}` : `${seriesList[0]} to ${last}`
+}
+
+function describeAvailability(supportedSeries: readonly VersionSeries[]): string {
+  return `Available in ${formatSeriesRange(supportedSeries)}`
+}
+
+function describeUnsupportedKey(
+  keys: readonly SettingKeyPathSegment[],
+  series: VersionSeries,
+  supportedSeries: readonly VersionSeries[],
+): string {
+  const translatedKeys = translateSettingKeyPath(series, keys)
+  const nameInSeries = translatedKeys?.map(({ key }) => key).join('.')
+  const replacement = nameInSeries === undefined ? '' : ` In ${series}, it is called \`${nameInSeries}\`.`
+  return `**Cassandra ${series} rejects this setting.**${replacement} ${describeAvailability(supportedSeries)}`
+}
+
+/** Finds the first version series that has the last key of a path under its new name. */
+function findFirstSeriesWithName(keys: readonly SettingKeyPathSegment[], name: string): VersionSeries {
+  const renamed = [...keys.slice(0, -1), { key: name, siblingClassName: undefined }]
+  return allVersionSeries.find(
+    series =>
+      resolveSettingKeyPath(series, renamed)?.definition?.name === name &&
+      !resolveSettingKeyPath(series, renamed)?.definition?.renamed,
+  )!
+}
+
+/** Describes which versions use each other name of a renamed setting. */
+function describeOtherNames(key: string): readonly string[] {
+  const otherNames = listSettingAliases(key).filter(name => name !== key)
+  return otherNames.flatMap(name => {
+    const seriesList = allVersionSeries.filter(series => findSettingNameInSeries(series, name) === name)
+    return seriesList.length > 0 ? [`Called \`${name}\` in ${formatSeriesRange(seriesList)}`] : []
+  })
+}

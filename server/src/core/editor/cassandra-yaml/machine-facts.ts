@@ -1,0 +1,46 @@
+/**
+ * Known facts about a node's machine: heap size (configured, or derived from its memory), cores and data directories.
+ */
+import { computeDefaultHeap } from '../../analysis/failure/heap-sizing.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import type { MachineFacts } from './computed-defaults.ts'
+
+const MiB = 1048576
+
+export const getMachineFacts: (node: Node) => MachineFacts = memoize(node => {
+  const { cores } = node.config
+  const heapBytes = getHeapBytes(node)
+  const dataDirectories = countDataDirectories(node)
+  const segmentBytes = knownValue(getNumberSetting(node, 'commitlog_segment_size'))
+  return {
+    ...(heapBytes === undefined ? {} : { heapBytes }),
+    ...(dataDirectories === undefined ? {} : { dataDirectories }),
+    ...(cores === undefined ? {} : { cores }),
+    ...(segmentBytes === undefined ? {} : { segmentBytes }),
+  }
+})
+
+/**
+ * Returns the heap size that the node's files set, or else the size that cassandra-env.sh computes from the memory and
+ * cores in the project config.
+ */
+function getHeapBytes(node: Node): number | undefined {
+  const configured = getJvmFacts(node).maxHeapBytes
+  if (configured.kind !== 'absent') return knownValue(configured)
+  const { memoryBytes, cores } = node.config
+  if (memoryBytes === undefined || cores === undefined) return undefined
+  return computeDefaultHeap(Math.floor(memoryBytes / MiB), cores).heap * MiB
+}
+
+/** Counts the data directories. Without `data_file_directories` there is one. */
+function countDataDirectories({ yaml }: Node): number | undefined {
+  if (!yaml?.root || yaml.keysMayBeElsewhere) return undefined
+  const directories = findYamlEntry(yaml.root, 'data_file_directories')?.value
+  if (directories === undefined) return 1
+  return directories.kind === 'sequence' ? directories.items.length : undefined
+}

@@ -1,0 +1,67 @@
+/** Completion entry point: dispatches to the provider for each kind of file. */
+
+import { containsRedactedKey, redactWireGuardKeysInName } from '../source/redact-secrets.ts'
+import { mapEditToSource } from '../source/rendered-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { getCassandraYamlCompletions } from './cassandra-yaml/completion.ts'
+import { getCqlCompletions } from './cql/completion.ts'
+import { getContainerVariableCompletions } from './deployments/variable-completion.ts'
+import type { CompletionItem } from './editor-types.ts'
+import { getProjectConfigCompletions } from './foretell-yaml/completion.ts'
+import { getJavaOptionCompletions } from './jvm/java-options.ts'
+import { getSnitchPropertyCompletions } from './properties/snitch-properties.ts'
+import { queryRenderedFiles } from './rendered-file-query.ts'
+import { getSuppressionCompletions } from './suppression-comments.ts'
+import { getWireGuardCompletions } from './wireguard/completion.ts'
+
+export function getCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
+  // An incomplete `dc=` declares a datacenter with an empty name.
+  return collectCompletions(snapshot, path, offset).filter(
+    ({ label }) => label !== '' && !containsRedactedKey(redactWireGuardKeysInName(label)),
+  )
+}
+
+function collectCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
+  const parsed = snapshot.parsed.get(path)
+  const directItems = parsed ? completeInFile(snapshot, parsed, offset) : []
+  if (directItems.length > 0) return directItems
+  const renderedItems = queryRenderedFiles(snapshot, path, offset, (file, renderedOffset) =>
+    completeInRenderedFile(snapshot, file, renderedOffset),
+  )
+  return (
+    renderedItems ??
+    (parsed?.kind === 'unrecognised' ? getContainerVariableCompletions(snapshot, parsed.file, offset) : [])
+  )
+}
+
+/** Completes in a rendered file, and keeps only the items that replace text that appears verbatim in the workspace. */
+function completeInRenderedFile(snapshot: Snapshot, file: ParsedFile, offset: number): CompletionItem[] | undefined {
+  const items = completeInFile(snapshot, file, offset).flatMap(item => {
+    const edit = mapEditToSource({ span: item.replace, newText: '' })
+    return edit ? [{ ...item, replace: edit.span }] : []
+  })
+  return items.length > 0 ? items : undefined
+}
+
+function completeInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number): readonly CompletionItem[] {
+  const { path } = parsed.file
+  const suppression = getSuppressionCompletions(snapshot, parsed, offset)
+  if (suppression) return suppression
+  switch (parsed.kind) {
+    case 'foretell-yaml':
+      return getProjectConfigCompletions(snapshot, parsed, offset)
+    case 'wireguard':
+      return getWireGuardCompletions(snapshot, path, offset)
+    case 'cassandra-yaml':
+      return getCassandraYamlCompletions(snapshot, parsed, offset)
+    case 'rackdc':
+    case 'topology':
+      return getSnitchPropertyCompletions(snapshot, parsed, offset)
+    case 'jvm-options':
+    case 'cassandra-env':
+      return getJavaOptionCompletions(snapshot, parsed, offset)
+    default:
+      return getCqlCompletions(snapshot, path, offset)
+  }
+}

@@ -1,0 +1,78 @@
+/** Hovers for CQL other than keyspace and datacenter names, such as consistency levels and replication factors. */
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { formatBold } from '../../format/escape.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
+import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Hover } from '../editor-types.ts'
+import { findCqlStatementAtOffset, findKeyspaceAtOffset } from './cursor-context.ts'
+import { getCqlPropertyHover, getTableHover } from './schema-hover.ts'
+
+/** Based on org.apache.cassandra.db.ConsistencyLevel. */
+const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {
+  ANY: 'A write succeeds once any node has stored it, even if only as a hint. Reads cannot use this level.',
+  ONE: 'One replica in any datacenter must respond.',
+  TWO: 'Two replicas in any datacenters must respond.',
+  THREE: 'Three replicas in any datacenters must respond.',
+  QUORUM: 'A majority of all replicas, counted across all datacenters, must respond.',
+  ALL: 'Every replica must respond. The request fails if any replica is down.',
+  LOCAL_QUORUM: 'A majority of the replicas in the datacenter of the coordinator must respond.',
+  EACH_QUORUM: 'A majority of the replicas in each datacenter must respond.',
+  SERIAL: 'For lightweight transactions. A majority of all replicas, counted across all datacenters, must agree.',
+  LOCAL_SERIAL:
+    'For lightweight transactions. A majority of the replicas in the datacenter of the coordinator must agree.',
+  LOCAL_ONE: 'One replica in the datacenter of the coordinator must respond.',
+}
+
+/** The maximum number of keyspaces that the hover of a consistency level lists. */
+const maxListedKeyspaces = 6
+
+export function renderConsistencyLevelHover({ keyspaces }: Snapshot, level: ConsistencyLevel): string {
+  const userKeyspaces = keyspaces.filter(({ isSystem }) => !isSystem)
+  const lines = userKeyspaces.slice(0, maxListedKeyspaces).flatMap(keyspace => {
+    const details = describeLevelRequirements(keyspace, level)
+    return details.length > 0 ? [`- Keyspace ${formatBold(keyspace.name)}: ${details.join('; ')}`] : []
+  })
+  return [`**${level}**`, levelDescriptions[level], lines.join('\n')].filter(Boolean).join('\n\n')
+}
+
+export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
+  const statement = findCqlStatementAtOffset(parsed, offset) ?? findCqlStatementAtOffset(parsed, offset - 1)
+  const touchesOffset = ({ start, end }: { readonly start: number; readonly end: number }) =>
+    start <= offset && offset <= end
+  if (statement?.kind === 'cqlsh') {
+    const { level } = statement
+    if (!level || !touchesOffset(level.span) || !isConsistencyLevel(level.value)) return undefined
+    return { span: level.span, markdown: renderConsistencyLevelHover(snapshot, level.value) }
+  }
+  const wordHover = getTableHover(snapshot, parsed, offset) ?? (statement && getCqlPropertyHover(statement, offset))
+  if (wordHover) return wordHover
+  if (statement?.kind !== 'create-keyspace' && statement?.kind !== 'alter-keyspace') return undefined
+  const entries = statement.properties.flatMap(({ name, value }) =>
+    name.value === 'replication' && value?.kind === 'map' ? value.entries : [],
+  )
+  const entry = entries.find(({ value }) => value && touchesOffset(value.span))
+  const markdown = entry && renderReplicationFactorHover(snapshot, parsed, entry)
+  return markdown === undefined ? undefined : { span: entry!.value!.span, markdown }
+}
+
+function renderReplicationFactorHover(
+  snapshot: Snapshot,
+  { file }: ParsedCql,
+  { key, value }: CqlMapEntry,
+): string | undefined {
+  const rf = /^\d{1,4}$/.test(value?.text ?? '') ? Number(value!.text) : 0
+  if (rf === 0 || key.placeholder) return undefined
+  const cluster = findKeyspaceAtOffset(snapshot, file.path, key.span.start)?.cluster
+  const datacenter = cluster?.datacenters.find(({ name }) => name === key.text)
+  const quorum = computeQuorum(rf)
+  const replicas = `**${pluralize(rf, 'replica')}** of each row`
+  const nodes = datacenter && pluralize(datacenter.nodes.length, 'node')
+  const racks = datacenter && pluralize(datacenter.racks.length, 'rack')
+  return [
+    datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${nodes}, ${racks})` : replicas,
+    `A quorum needs ${pluralize(quorum, 'replica')}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
+  ].join('\n\n')
+}

@@ -1,0 +1,59 @@
+/** Go to definition and find references for the name at the cursor. */
+
+import type { Span } from '../source/span.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { findTableOccurrences } from './cql/table-occurrences.ts'
+import type { Definition } from './editor-types.ts'
+import { findOccurrenceAtOffset, getNameOccurrences } from './occurrences/occurrences.ts'
+import { findAddressLiterals } from './rename/address-literals.ts'
+import { listFilesInSameClusters } from './rename/cluster-files.ts'
+import { findEntityReferences, isSameSpan } from './rename/entity.ts'
+import { findWireGuardDefinition, findWireGuardReferences } from './wireguard/definition.ts'
+
+export function findDefinition(snapshot: Snapshot, path: string, offset: number): Definition | undefined {
+  const tunnel = findWireGuardDefinition(snapshot, path, offset)
+  if (tunnel) return tunnel
+  const tables = findTableOccurrences(snapshot, path, offset)
+  if (tables) return createDefinition(tables.current.span, tables.all)
+  const current = findOccurrenceAtOffset(snapshot, path, offset)
+  if (!current) return undefined
+  return createDefinition(
+    current.span,
+    getNameOccurrences(snapshot).filter(occurrence => occurrence.entity === current.entity),
+  )
+}
+
+/** Targets the defining occurrences, or every occurrence if none is a definition. */
+function createDefinition(
+  originSpan: Span,
+  occurrences: readonly { readonly span: Span; readonly isDefinition: boolean }[],
+): Definition {
+  const definitions = occurrences.filter(({ isDefinition }) => isDefinition)
+  return { originSpan, targets: (definitions.length > 0 ? definitions : occurrences).map(({ span }) => span) }
+}
+
+/**
+ * Finds every reference to the entity at the cursor, including the one at the cursor. Addresses are also searched for
+ * in the text of `files`.
+ */
+export function findReferences(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+  files: readonly ParsedFile[] = listFilesInSameClusters(snapshot, path),
+): readonly Span[] {
+  const tunnels = findWireGuardReferences(snapshot, path, offset)
+  if (tunnels.length > 0) return tunnels
+  const tables = findTableOccurrences(snapshot, path, offset)
+  if (tables) return tables.all.map(({ span }) => span)
+  const current = findOccurrenceAtOffset(snapshot, path, offset)
+  if (!current) return []
+  const references = findEntityReferences(snapshot, current.entity, current.name)
+  if (current.entity.kind !== 'address') return references
+  const literals = files.flatMap(file => findAddressLiterals(file, current.name.includes(':') ? 6 : 4))
+  const extraReferences = literals.flatMap(({ address, span }) =>
+    address === current.name && !references.some(reference => isSameSpan(reference, span)) ? span : [],
+  )
+  return [...references, ...extraReferences]
+}

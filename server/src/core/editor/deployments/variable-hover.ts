@@ -1,0 +1,66 @@
+/**
+ * Hover for a variable of a container, resource or inventory: shows the lines that it produces in the rendered files of
+ * the nodes.
+ */
+
+import { addToGroup } from '../../collections/group-by.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../../format/escape.ts'
+import { formatList } from '../../format/text-format.ts'
+import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { redactLine } from '../../source/redact-secrets.ts'
+import { findDerivedOffsets, isRendered, isRenderedFrom, type RenderedFile } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Hover } from '../editor-types.ts'
+import { findVariableAssignment } from './variable-assignment.ts'
+
+const maxListedLines = 8
+
+/**
+ * Returns a hover that lists each rendered line that contains the variable's value, with the nodes that have that line.
+ */
+export function getDeploymentVariableHover(snapshot: Snapshot, file: SourceFile, offset: number): Hover | undefined {
+  const nodes = snapshot.nodes.filter(({ deployed }) => deployed)
+  if (nodes.length === 0) return undefined
+  const assignment = findVariableAssignment(file, offset)
+  if (!assignment) return undefined
+  const nodesByLine = new Map<string, Node[]>()
+  for (const node of nodes)
+    for (const line of new Set(
+      listRenderedFiles(snapshot, node).flatMap(rendered => listRenderedLines(rendered, assignment.value)),
+    ))
+      addToGroup(nodesByLine, line, node)
+  if (nodesByLine.size === 0) return undefined
+  const items = [...nodesByLine].map(
+    ([line, matchingNodes]) => `- ${formatCodeSpan(line)} on ${formatNodeNames(matchingNodes, nodes)}`,
+  )
+  const omittedCount = items.length - maxListedLines
+  return {
+    span: assignment.whole,
+    markdown: [
+      `Variable ${formatCodeSpan(assignment.name)} produces this configuration:`,
+      [...items.slice(0, maxListedLines), ...(omittedCount > 0 ? [`- and ${omittedCount} more`] : [])].join('\n'),
+    ].join('\n\n'),
+  }
+}
+
+function formatNodeNames(matchingNodes: readonly Node[], allNodes: readonly Node[]): string {
+  if (matchingNodes.length === allNodes.length && allNodes.length > 3) return `all ${allNodes.length} nodes`
+  return formatList(matchingNodes.map(({ name }) => escapeMarkdownText(name)))
+}
+
+function listRenderedFiles({ findFile }: Snapshot, node: Node): readonly RenderedFile[] {
+  return [...getNodeFilePaths(node)].flatMap(path => {
+    const file = findFile(path)?.file
+    return file && isRendered(file) ? [file] : []
+  })
+}
+
+function listRenderedLines(rendered: RenderedFile, value: Span): readonly string[] {
+  if (!isRenderedFrom(rendered, value.file)) return []
+  return findDerivedOffsets(rendered, value).map(offset =>
+    redactLine(getLineText(rendered, offsetToPosition(rendered, offset).line).trim().replace(/^- /, '')),
+  )
+}

@@ -1,0 +1,87 @@
+/**
+ * Hover entry point: dispatches to the provider for each kind of file. A keyspace, datacenter or rack has the same
+ * hover in every file format.
+ */
+
+import { renderKeyspaceHover } from '../reports/keyspace-hover.ts'
+import { redactMessage } from '../source/redact-secrets.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { getCassandraYamlHover } from './cassandra-yaml/hover.ts'
+import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
+import { getCqlHover } from './cql/hover.ts'
+import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
+import { getDeploymentVariableHover } from './deployments/variable-hover.ts'
+import type { Hover } from './editor-types.ts'
+import { getProjectConfigHover } from './foretell-yaml/hover.ts'
+import { getJavaOptionHover } from './jvm/java-options.ts'
+import { renderEntityHover } from './occurrences/entity-hover.ts'
+import { findOccurrenceAtOffset, type NameOccurrence } from './occurrences/occurrences.ts'
+import { getSnitchPropertyHover } from './properties/snitch-properties.ts'
+import { queryRenderedFiles } from './rendered-file-query.ts'
+import { getSuppressedRuleHover } from './suppression-comments.ts'
+import { getWireGuardHover } from './wireguard/hover.ts'
+
+/**
+ * Returns the hover at an offset. The text is redacted, because it may quote a secret that was put in the wrong field.
+ */
+export function getHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
+  const hover = findHover(snapshot, path, offset)
+  return hover && { ...hover, markdown: redactMessage(hover.markdown) }
+}
+
+function findHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
+  const parsed = snapshot.parsed.get(path)
+  const declarationHover = getNodeDeclarationHover(snapshot, path, offset)
+  if (declarationHover) return declarationHover
+  const directHover = parsed && (getSuppressedRuleHover(parsed, offset) ?? findHoverInFile(snapshot, parsed, offset))
+  if (directHover) return directHover
+  const renderedHover = queryRenderedFiles(snapshot, path, offset, (file, renderedOffset) =>
+    findHoverInFile(snapshot, file, renderedOffset),
+  )
+  if (renderedHover) return { ...renderedHover, span: resolveOrigin(renderedHover.span) }
+  return parsed && getDeploymentVariableHover(snapshot, parsed.file, offset)
+}
+
+function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
+  const { path } = parsed.file
+  if (parsed.kind === 'wireguard') return getWireGuardHover(snapshot, path, offset)
+  const occurrence = findOccurrenceAtOffset(snapshot, path, offset)
+  const markdown = occurrence && (renderKeyspaceOccurrence(snapshot, occurrence) ?? renderEntityHover(occurrence))
+  const entityHover = occurrence && markdown !== undefined ? { span: occurrence.span, markdown } : undefined
+  if (parsed.kind === 'foretell-yaml') return getProjectConfigHover(snapshot, parsed, offset, entityHover)
+  if (entityHover) return entityHover
+  switch (parsed.kind) {
+    case 'cassandra-yaml':
+      return getInitialTokenHover(snapshot, parsed, offset) ?? getCassandraYamlHover(snapshot, parsed, offset)
+    case 'cql':
+      return getCqlHover(snapshot, parsed, offset)
+    case 'rackdc':
+    case 'topology':
+      return getSnitchPropertyHover(parsed, offset)
+    case 'jvm-options':
+    case 'cassandra-env':
+      return getJavaOptionHover(snapshot, parsed, offset)
+    default:
+      return undefined
+  }
+}
+
+/**
+ * Renders the hover of the keyspace that a name refers to. If only another schema defines that keyspace, uses that
+ * schema's keyspace.
+ */
+function renderKeyspaceOccurrence(
+  { keyspaces, reportingClusters }: Snapshot,
+  { name, entity }: NameOccurrence,
+): string | undefined {
+  if (entity.kind === 'keyspace') {
+    // A schema that several clusters share is shown for the main cluster.
+    const main = reportingClusters.get(entity.nameSpan.file)?.[0]
+    return renderKeyspaceHover(main?.keyspaces.find(keyspace => keyspace.name === entity.name) ?? entity)
+  }
+  if (entity.kind !== 'missing' || entity.expectedKind !== 'keyspace') return undefined
+  const sameName = keyspaces.find(keyspace => keyspace.name === name)
+  return sameName && renderKeyspaceHover(sameName)
+}

@@ -1,0 +1,143 @@
+/** Code actions for findings: their fixes, and comments that suppress them. */
+
+import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
+import type { Fix } from '../rules/rule.ts'
+import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
+import { createSpan } from '../source/span.ts'
+import type { TextEdit } from '../source/text-edit.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import type { QuickFix } from './editor-types.ts'
+
+/**
+ * Returns the quick fixes of the findings, safe ones first. A fix is preferred if it is the only safe fix of its
+ * finding.
+ */
+export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonly QuickFix[] {
+  const fixes = findings.flatMap(finding => {
+    const { rule, span, occurrences, parent } = finding
+    const localFixes = finding.fixes()
+    const safe = localFixes.filter(fix => fix.safe)
+    const toQuickFix = (fix: Fix, title: string, preferred: boolean): QuickFix & { readonly safe: boolean } => ({
+      title,
+      edits: fix.edits,
+      rule,
+      preferred,
+      span,
+      purpose: 'fix',
+      safe: fix.safe,
+    })
+    const globalFixes = occurrences.length > 1 ? parent.fixes() : []
+    return [
+      ...localFixes.map(fix => toQuickFix(fix, fix.title, fix.safe && safe.length === 1)),
+      ...globalFixes.map(fix => toQuickFix(fix, `${fix.title} (all ${occurrences.length} occurrences)`, false)),
+    ]
+  })
+  return [...fixes.filter(fix => fix.safe), ...fixes.filter(fix => !fix.safe)].map(({ safe: _, ...fix }) => fix)
+}
+
+/**
+ * Combines the safe fixes of the findings into one list of non-overlapping edits. If a finding has several safe fixes,
+ * uses the first.
+ */
+export function collectSafeFixEdits(findings: readonly Finding[]): readonly TextEdit[] {
+  const accepted: TextEdit[] = []
+  const acceptedByPath = new Map<string, TextEdit[]>()
+  for (const finding of findings) {
+    const fix = finding.fixes().find(candidate => candidate.safe)
+    if (!fix) continue
+    if (fix.edits.some(edit => hasConflict(edit, acceptedByPath.get(edit.span.file.path) ?? []))) continue
+    for (const edit of fix.edits) {
+      accepted.push(edit)
+      const fileEdits = acceptedByPath.get(edit.span.file.path) ?? []
+      acceptedByPath.set(edit.span.file.path, fileEdits)
+      fileEdits.splice(findLowerBound(fileEdits, edit.span.start), 0, edit)
+    }
+  }
+  return accepted
+}
+
+/** The placeholder reason in a new suppression comment, for the user to replace. */
+export const suppressionReasonPlaceholder = 'because …'
+
+/**
+ * Returns two actions for each rule that has a finding in the file: a suppression comment above the line, and one at
+ * the top for the whole file.
+ */
+export function getSuppressionActions(
+  snapshot: Snapshot,
+  path: string,
+  findings: readonly Finding[],
+): readonly QuickFix[] {
+  const parsed = snapshot.parsed.get(path)
+  if (!parsed || parsed.kind === 'unrecognised') return []
+  const commentMarker = parsed.kind === 'cql' ? '--' : '#'
+  const { file } = parsed
+  const findingsByRule = new Map<string, Finding>()
+  for (const finding of findings) {
+    // Findings about suppressions cannot be suppressed.
+    if (finding.span.file === file && !finding.rule.startsWith('suppressions/') && !findingsByRule.has(finding.rule))
+      findingsByRule.set(finding.rule, finding)
+  }
+  return [...findingsByRule].flatMap(([rule, finding]): QuickFix[] => {
+    const { line } = offsetToPosition(file, finding.span.start)
+    const lineStart = getLineStarts(file)[line]!
+    const indentation = /^[ \t]*/.exec(getLineText(file, line))![0]
+    const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
+    const formatComment = (directive: string) =>
+      `${commentMarker} foretell: ${directive} ${rule} ${suppressionReasonPlaceholder}${lineBreak}`
+    // A shebang or a YAML directive must stay on the first line.
+    const top = /^(?:#!|%YAML)/.test(file.text) ? (getLineStarts(file)[1] ?? file.text.length) : 0
+    return [
+      {
+        title: `Suppress ${rule} for this line`,
+        edits: [{ span: createSpan(file, lineStart, lineStart), newText: indentation + formatComment('ignore') }],
+        rule,
+        preferred: false,
+        span: finding.span,
+        purpose: 'suppress',
+      },
+      {
+        title: `Suppress ${rule} for this file`,
+        edits: [{ span: createSpan(file, top, top), newText: formatComment('ignore-file') }],
+        rule,
+        preferred: false,
+        span: finding.span,
+        purpose: 'suppress',
+      },
+    ]
+  })
+}
+
+/**
+ * Finds, by binary search, the index of the first edit that starts at or after `offset`. The edits must be sorted by
+ * start.
+ */
+function findLowerBound(sortedEdits: readonly TextEdit[], offset: number): number {
+  let low = 0
+  let high = sortedEdits.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (sortedEdits[middle]!.span.start < offset) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+/**
+ * Checks whether an edit overlaps an accepted edit. The accepted edits are sorted and do not overlap, so only the
+ * neighbors need checking.
+ */
+function hasConflict(edit: TextEdit, sortedEdits: readonly TextEdit[]): boolean {
+  for (
+    let i = Math.max(0, findLowerBound(sortedEdits, edit.span.start) - 1);
+    i < sortedEdits.length && sortedEdits[i]!.span.start <= edit.span.end;
+    i++
+  )
+    if (overlaps(edit, sortedEdits[i]!)) return true
+  return false
+}
+
+function overlaps(a: TextEdit, b: TextEdit): boolean {
+  if (a.span.file.path !== b.span.file.path) return false
+  return a.span.start < b.span.end && b.span.start < a.span.end ? true : a.span.start === b.span.start
+}

@@ -1,0 +1,265 @@
+/**
+ * Rename for a cluster, datacenter, rack, keyspace or node, in every file that names it. The rename of a derived name
+ * is rejected with a message that says what the name is derived from.
+ */
+
+import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
+import { findSystemKeyspace, maxKeyspaceNameLength } from '../../catalog/cql-replication.ts'
+import { latestSeries } from '../../catalog/versions/version-series.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { NamedEntity } from '../occurrences/named-entity.ts'
+import { findHostNameInDeployment, isNodeReferableByName } from '../occurrences/named-hosts.ts'
+import {
+  createSchemaNameResolver,
+  findOccurrenceAtOffset,
+  getNameOccurrences,
+  type NameOccurrence,
+} from '../occurrences/occurrences.ts'
+import { findKeyspaceQualifiers } from './keyspace-qualifiers.ts'
+import { formatFileAndLine, type RenameTarget } from './rename-target.ts'
+
+/** Prepares the rename of the entity at an offset. Returns undefined if there is no such name. */
+export function prepareEntityRename(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+): Result<RenameTarget> | undefined {
+  const occurrence = findOccurrenceAtOffset(snapshot, path, offset)
+  if (!occurrence || occurrence.entity.kind === 'address') return undefined
+  const { entity, name, span } = occurrence
+  const reason = explainFixedName(entity, name)
+  if (reason !== undefined) return err(reason)
+  const rename = (newName: string) => renameEntity(snapshot, occurrence, newName)
+  const warning = entity.kind === 'node' ? getNodeRenameWarning(entity) : undefined
+  const kind = getEntityKind(entity) as RenameTarget['kind']
+  return ok({ span, name, kind, scope: getScope(entity), ...(warning ? { warning } : {}), rename })
+}
+
+function getNodeRenameWarning({ deployment }: Node): string | undefined {
+  switch (deployment?.kind) {
+    case 'compose':
+      return 'Compose will create a new container. Data in anonymous volumes will stay with the old container.'
+    case 'ansible':
+      return 'Ansible will connect to the new host name, unless the host has ansible_host set.'
+    default:
+      return undefined
+  }
+}
+
+function getEntityKind(entity: NamedEntity) {
+  return entity.kind === 'missing' ? entity.expectedKind : entity.kind
+}
+
+function getScope(entity: NamedEntity): object | undefined {
+  if (entity.kind === 'rack') return entity.datacenter
+  return 'cluster' in entity ? entity.cluster : undefined
+}
+
+function listNodes(entity: NamedEntity): readonly Node[] {
+  if (entity.kind === 'node') return [entity]
+  return 'nodes' in entity ? entity.nodes : []
+}
+
+const kubernetesOperators = new Set<string>(['k8ssandra', 'cass-operator', 'casskop', 'instaclustr'])
+
+/** Explains why no edit to these files can change a name. Returns undefined if the name can be changed. */
+function explainFixedName(entity: NamedEntity, name: string): string | undefined {
+  if (getEntityKind(entity) === 'keyspace' && findSystemKeyspace(name, latestSeries))
+    return `Keyspace ${code(name)} is a system keyspace and cannot be renamed.`
+  const nodes = listNodes(entity)
+  const managedNode = nodes.find(({ deployment }) => deployment && kubernetesOperators.has(deployment.kind))
+  if (managedNode)
+    return joinSentences(
+      `Cannot rename ${name},`,
+      `because a Kubernetes operator manages this ${entity.kind} (${managedNode.span.file.path}).`,
+      'The operator names pods and services after it, and the running ones would keep the old name.',
+    )
+  if (entity.kind === 'datacenter' || entity.kind === 'rack') return explainFixedLocationName(entity)
+  if (entity.kind !== 'node') return undefined
+  const { deployed, config, files } = entity
+  if (isNodeReferableByName(entity)) return explainFixedHostName(entity)
+  if (deployed)
+    return `Cannot rename node ${name}, because other hosts reach it by the name declared in ${entity.span.file.path}.`
+  if (config.files) return undefined
+  return joinSentences(
+    `Node ${name} is named after its folder (${files[0]?.path ?? ''}).`,
+    'Rename the folder instead, and Foretell will update foretell.yaml.',
+  )
+}
+
+/**
+ * Explains why a host cannot be renamed: one line can generate many hosts, and files can belong to a host through their
+ * file names.
+ */
+function explainFixedHostName(node: Node): string | undefined {
+  const span = resolveOrigin(node.span)
+  if (getSpanText(span) !== node.name)
+    return joinSentences(
+      `Cannot rename node ${node.name},`,
+      `because its name is generated from ${code(getSpanText(span))} in ${formatFileAndLine(span)}.`,
+    )
+  const varsPath = node.deployment && [...node.deployment.usedPaths].find(path => isHostVarsPath(path, node.name))
+  return varsPath && `The path ${varsPath} is named after host ${node.name}. Rename the host and that path manually.`
+}
+
+function isHostVarsPath(path: string, host: string): boolean {
+  const segment = /(?:^|\/)host_vars\/([^/]+)/.exec(path)?.[1]
+  return segment === host || segment?.replace(/\.(?:ya?ml|json)$/, '') === host
+}
+
+function explainFixedLocationName({ kind, name, nodes }: Datacenter | Rack): string | undefined {
+  const sources = new Set(nodes.map(({ location }) => location.source))
+  if (sources.has('simple-snitch')) return `Cannot rename ${kind} ${name}, because SimpleSnitch always uses this name.`
+  if (sources.has('rack-inferring'))
+    return `Cannot rename ${kind} ${name}, because RackInferringSnitch derives the name from the node addresses.`
+  return undefined
+}
+
+function renameEntity(
+  snapshot: Snapshot,
+  { entity, name }: NameOccurrence,
+  newName: string,
+): Result<readonly TextEdit[]> {
+  const nameError =
+    validateNewName(entity, newName) ?? (newName === name ? undefined : checkNameConflict(snapshot, entity, newName))
+  if (nameError !== undefined) return err(nameError)
+  const hostError = entity.kind === 'node' ? checkHostNameConflicts(snapshot, entity, newName) : undefined
+  if (hostError !== undefined) return err(hostError)
+  const edits: TextEdit[] = []
+  for (const span of findEntityReferences(snapshot, entity, name)) {
+    const other = getNameOccurrences(snapshot).find(
+      candidate => candidate.entity !== entity && isSameSpan(candidate.span, span),
+    )
+    if (other && getEntityKind(other.entity) === getEntityKind(entity))
+      return err(
+        joinSentences(
+          `Another ${getEntityKind(entity)} also gets the name ${name} from ${formatFileAndLine(span)}.`,
+          'Define the two names on separate lines first.',
+        ),
+      )
+    if (getSpanText(span) !== name && getSpanText(span).toLowerCase() !== name)
+      return err(`Cannot rename ${name}, because the name is generated from other text in ${formatFileAndLine(span)}.`)
+    edits.push(createRenameEdit(span, entity, newName))
+  }
+  return ok(edits)
+}
+
+/**
+ * Checks for conflicts where other programs refer to a host by name, and where the same word may mean something else.
+ */
+function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string): string | undefined {
+  const conflict = findHostNameInDeployment(snapshot, node, newName).find(({ meaning }) => meaning === 'host')
+  if (conflict && newName !== node.name)
+    return `The name ${newName} is already used in ${formatFileAndLine(conflict.span)}.`
+  const spans = getNameOccurrences(snapshot).flatMap(({ entity, span }) => (entity === node ? span : []))
+  const ambiguous = findHostNameInDeployment(snapshot, node, node.name).find(
+    ({ meaning, span }) => meaning === 'unclear' && !spans.some(reference => isSameSpan(reference, span)),
+  )
+  return (
+    ambiguous &&
+    `The name ${node.name} may mean something else in ${formatFileAndLine(ambiguous.span)}. Rename the node manually.`
+  )
+}
+
+/** Finds the span of every reference to an entity. */
+export function findEntityReferences(snapshot: Snapshot, entity: NamedEntity, name: string): readonly Span[] {
+  const spans = getNameOccurrences(snapshot).flatMap(occurrence =>
+    occurrence.entity === entity ? occurrence.span : [],
+  )
+  if (entity.kind === 'node' && isNodeReferableByName(entity)) {
+    const hostSpans = findHostNameInDeployment(snapshot, entity, name).flatMap(({ meaning, span }) =>
+      meaning === 'host' ? span : [],
+    )
+    // A seed list may use another name for the node, and that name does not change.
+    return dedupeSpans([...spans.filter(span => getSpanText(span) === name), ...hostSpans])
+  }
+  if (getEntityKind(entity) !== 'keyspace') return spans
+  const schemas = [...snapshot.parsed.values()].filter(parsed => parsed.kind === 'cql')
+  const qualifiers = schemas
+    .filter(parsed => createSchemaNameResolver(snapshot, parsed)('keyspace', name) === entity)
+    .flatMap(parsed => findKeyspaceQualifiers(parsed, name))
+  return dedupeSpans([...spans, ...qualifiers])
+}
+
+function dedupeSpans(spans: readonly Span[]): readonly Span[] {
+  const seen = new Set<string>()
+  return spans.filter(({ file, start, end }) => {
+    const key = `${start} ${end} ${file.path}`
+    return !seen.has(key) && seen.add(key)
+  })
+}
+
+export function isSameSpan(a: Span, b: Span): boolean {
+  return a.file.path === b.file.path && a.start === b.start && a.end === b.end
+}
+
+const specialCharacterNote = 'Other characters have a special meaning in some of the files.'
+
+function validateNewName(entity: NamedEntity, name: string): string | undefined {
+  switch (getEntityKind(entity)) {
+    case 'keyspace':
+      if (findSystemKeyspace(name, latestSeries)) return `The name ${code(name)} is reserved for a system keyspace.`
+      return /^\w+$/.test(name) && name.length <= maxKeyspaceNameLength
+        ? undefined
+        : `Cassandra will reject this name. Use at most ${maxKeyspaceNameLength} letters, digits and underscores.`
+    case 'cluster':
+      return /^[\w.-]+(?: [\w.-]+)*$/.test(name)
+        ? undefined
+        : `Use only letters, digits, underscores, hyphens, periods and single spaces. ${specialCharacterNote}`
+    default:
+      return /^[\w.-]+$/.test(name)
+        ? undefined
+        : `Use only letters, digits, underscores, hyphens and periods. ${specialCharacterNote}`
+  }
+}
+
+/** Checks that the new name is not in use. A missing entity may take an existing name, which is how a typo is fixed. */
+function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: string): string | undefined {
+  const checkUnused = (siblings: readonly { readonly name: string }[], kind: string) =>
+    siblings.some(sibling => sibling.name === name)
+      ? `A ${kind} named ${name} already exists. The rename would merge the two.`
+      : undefined
+  switch (entity.kind) {
+    case 'datacenter':
+      return checkUnused(entity.cluster.datacenters, 'datacenter')
+    case 'rack':
+      return checkUnused(entity.datacenter.racks, 'rack')
+    case 'keyspace':
+      return checkUnused(entity.cluster?.keyspaces ?? [], 'keyspace')
+    case 'node':
+      return checkUnused(clusters.find(({ nodes }) => nodes.includes(entity))?.nodes ?? [], 'node')
+    case 'cluster': {
+      const names = clusters.flatMap(({ nodes }) => nodes.flatMap(node => knownValue(node.clusterName) ?? []))
+      return checkUnused(
+        names.map(clusterName => ({ name: clusterName })),
+        'cluster',
+      )
+    }
+    default:
+      return undefined
+  }
+}
+
+/** Creates the edit for one occurrence, with the quoting that its context needs. */
+function createRenameEdit(span: Span, entity: NamedEntity, name: string): TextEdit {
+  const { file, start, end } = span
+  const [before, after] = [file.text.charAt(start - 1), file.text.charAt(end)]
+  const isQuoted = before === after && (before === '"' || before === "'")
+  const isYaml = /\.ya?ml$/i.test(file.path)
+  if (getEntityKind(entity) === 'keyspace' && !isYaml) {
+    if (isQuoted) return { span: createSpan(file, start - 1, end + 1), newText: formatCqlIdentifier(name) }
+    return { span, newText: formatCqlIdentifier(name) }
+  }
+  // YAML would read these words as numbers, booleans or null.
+  const needsQuotes = isYaml && !isQuoted && /^(?:[-+.\d].*|true|false|null|yes|no|on|off|[yn])$/i.test(name)
+  const isWholeWord = !/[\w./|:-]/.test(before) && !/[\w./|-]/.test(after)
+  return { span, newText: needsQuotes && isWholeWord ? `"${name}"` : name }
+}

@@ -1,0 +1,85 @@
+/**
+ * Parser for suppression comments, such as `# foretell: ignore seeds/too-few until 2027-01-31 second seed is ordered`.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import { getLineStarts, getLineText } from '../../source/line-index.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+
+export interface SuppressionComment {
+  readonly file: SourceFile
+  /** The id of a rule or a group of rules, as written. */
+  readonly rule: string
+  readonly wholeFile: boolean
+  /** The last day on which the suppression applies, as `YYYY-MM-DD`. */
+  readonly until: string | undefined
+  readonly reason: string
+  /**
+   * The zero-based line that the comment applies to. Undefined if it applies to the whole file, or if nothing follows
+   * it.
+   */
+  readonly targetLine: number | undefined
+  /** The comment without its indentation. */
+  readonly span: Span
+  readonly ruleSpan: Span
+  /** The comment's line including its line break, which is the span to delete when removing the comment. */
+  readonly lineSpan: Span
+}
+
+const marker = 'foretell:'
+const directivePattern = /^([ \t]*)(?:#+|--|\/\/|!)[ \t]*foretell:[ \t]*ignore(-file)?/
+const emptyOrCommentPattern = /^[ \t]*(?:#|--|\/\/|!|$)/
+
+/** Returns every suppression comment of a file, in order. */
+export const getSuppressionComments = memoize((file: SourceFile): readonly SuppressionComment[] => {
+  if (!file.text.includes(marker)) return []
+  const comments: SuppressionComment[] = []
+  const starts = getLineStarts(file)
+  let markerOffset = file.text.indexOf(marker)
+  let line = 0
+  while (markerOffset >= 0) {
+    while (line + 1 < starts.length && starts[line + 1]! <= markerOffset) line++
+    const nextLineStart = starts[line + 1] ?? file.text.length
+    const isNearLineStart = starts[line]! + 400 > markerOffset
+    const comment = isNearLineStart
+      ? parseComment(file, line, createSpan(file, starts[line]!, nextLineStart))
+      : undefined
+    if (comment) comments.push(comment)
+    markerOffset = file.text.indexOf(marker, nextLineStart)
+  }
+  return comments
+})
+
+function parseComment(file: SourceFile, lineNumber: number, lineSpan: Span): SuppressionComment | undefined {
+  const text = getLineText(file, lineNumber).slice(0, 2000)
+  const directive = directivePattern.exec(text)
+  if (!directive) return undefined
+  const afterDirective = text.slice(directive[0].length)
+  const rule = /^[ \t]+(\S+)/.exec(afterDirective)
+  const rest = afterDirective.slice(rule?.[0].length ?? 0)
+  const until = /^[ \t]+until[ \t]+(\d{4}-\d{2}-\d{2})(?![^ \t])/.exec(rest)
+  const ruleEnd = lineSpan.start + directive[0].length + (rule?.[0].length ?? 0)
+  const span = createSpan(file, lineSpan.start + directive[1]!.length, lineSpan.start + text.trimEnd().length)
+  return {
+    file,
+    rule: rule?.[1] ?? '',
+    wholeFile: directive[2] !== undefined,
+    until: until?.[1],
+    reason: rest
+      .slice(until?.[0].length ?? 0)
+      .replace(/^[ \t:]+/, '')
+      .trim(),
+    targetLine: directive[2] === undefined ? findNextCodeLine(file, lineNumber) : undefined,
+    span,
+    ruleSpan: rule ? createSpan(file, ruleEnd - rule[1]!.length, ruleEnd) : span,
+    lineSpan,
+  }
+}
+
+/** Finds the next line that is neither empty nor a comment. */
+function findNextCodeLine(file: SourceFile, line: number): number | undefined {
+  const { length } = getLineStarts(file)
+  for (let next = line + 1; next < length; next++) if (!emptyOrCommentPattern.test(getLineText(file, next))) return next
+  return undefined
+}

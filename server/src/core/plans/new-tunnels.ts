@@ -1,0 +1,149 @@
+/**
+ * WireGuard files and commands that add new hosts to a full mesh, in which every host has a tunnel to every other host.
+ * Keys are generated on the hosts, so the files contain placeholders to fill in.
+ */
+
+import { msg } from '../format/message-template.ts'
+import { formatIpAddress, getAddressWidth, parseIpAddress, prefixContains } from '../ip/ip-network.ts'
+import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
+import { suggestPeerSection } from '../model/mesh/mesh-queries.ts'
+import type { Node } from '../model/node/node.ts'
+import { knownValue } from '../source/fact.ts'
+import type { PlanFileDrafts } from './file-drafts.ts'
+import { getNewNodeFilePath, type NewNode } from './new-node-files.ts'
+import { quoteShellWord } from './operator-commands.ts'
+import type { NewHost, PlanClusterState, PlanStepAction } from './procedure.ts'
+import { buildTunnelSyncActions, findPrivateKeyFile } from './sync-tunnels.ts'
+
+/** Formats a placeholder such as `${DB7_PUBLIC_KEY}`. */
+export const formatHostPlaceholder = (host: string, suffix: string) =>
+  `\${${host.toUpperCase().replace(/[^A-Z0-9]+/g, '_')}_${suffix}}`
+
+/**
+ * Returns the interfaces of the Cassandra nodes if each has a [Peer] section for every other one. Returns undefined for
+ * any other mesh layout.
+ */
+export function findFullMeshInterfaces(mesh: Mesh | undefined): readonly MeshInterface[] | undefined {
+  const interfaces = mesh?.interfaces.filter(({ node }) => node?.counted) ?? []
+  const isFull = interfaces.every(
+    iface => new Set(iface.peers.map(({ remote }) => remote)).size >= interfaces.length - 1,
+  )
+  return interfaces.length > 1 && isFull && interfaces.every(({ file }) => file.interface.headers.length > 0)
+    ? interfaces
+    : undefined
+}
+
+/** Writes the WireGuard file of each new host, and adds a [Peer] section for it to the file of every other host. */
+export function draftNewNodeTunnels(
+  drafts: PlanFileDrafts,
+  state: PlanClusterState,
+  reference: Node,
+  newNodes: readonly NewNode[],
+): void {
+  const { mesh } = state.cluster
+  if (!mesh) return
+  // Hosts whose keys are not filled in yet may form a separate mesh.
+  const existingAddresses = new Set(
+    state.snapshot.meshes.flatMap(({ interfaces }) =>
+      interfaces.flatMap(iface => iface.addresses.map(entry => formatIpAddress(entry.address))),
+    ),
+  )
+  const hosts = newNodes.filter(({ address }) => !existingAddresses.has(address))
+  const interfaces = findFullMeshInterfaces(mesh) ?? []
+  const iface = interfaces.find(({ node }) => node?.name === reference.name)
+  if (!iface || hosts.length === 0) return
+  const port = knownValue(iface.file.interface.listenPort)
+  const peerSections = new Map(hosts.map(host => [host, buildPeerSection(host, port)]))
+  for (const host of hosts) {
+    const peerLines = [
+      ...interfaces.flatMap(other => suggestPeerSection(mesh, other) ?? []),
+      ...hosts.flatMap(other => (other === host ? [] : peerSections.get(other)!)),
+    ]
+    drafts.write(
+      getNewNodeFilePath(iface.file.file.path, reference, host),
+      `${buildInterfaceSection(iface, reference, host)}${peerLines.join('\n')}\n`,
+    )
+  }
+  for (const { file } of interfaces) {
+    const text = drafts.read(file.file.path)
+    const added = [...peerSections.values()].flat().join('\n')
+    drafts.write(file.file.path, `${text}${text.endsWith('\n') ? '' : '\n'}${added}\n`)
+  }
+}
+
+function buildPeerSection({ name, address, endpoint }: NewNode, port: number | undefined): readonly string[] {
+  const family = parseIpAddress(address)?.family ?? 4
+  const endpointHost = endpoint ?? formatHostPlaceholder(name, 'ENDPOINT')
+  return [
+    '',
+    `# ${name}`,
+    '[Peer]',
+    `PublicKey = ${formatHostPlaceholder(name, 'PUBLIC_KEY')}`,
+    `AllowedIPs = ${address}/${getAddressWidth(family)}`,
+    `Endpoint = ${endpointHost.includes(':') ? `[${endpointHost}]` : endpointHost}:${port || 51820}`,
+    'PersistentKeepalive = 25',
+  ]
+}
+
+/**
+ * Copies the [Interface] section of the reference host, with the names and address of the new host and a placeholder
+ * for the private key.
+ */
+function buildInterfaceSection({ file, addresses }: MeshInterface, reference: Node, host: NewNode): string {
+  const { text } = file.file
+  const end = file.peers[0]?.header.start ?? text.length
+  const start = file.interface.headers[0]!.start
+  const referenceName = reference.name.slice(reference.name.lastIndexOf('/') + 1)
+  const written = addresses.flatMap(({ entry }) => (entry ? [entry.text.replace(/\/\d+$/, '')] : []))
+  const datacenter = knownValue(reference.location.datacenter)
+  return `${text
+    .slice(start, end)
+    .split('\n')
+    .map(line => {
+      if (/^\s*PrivateKey\s*=/i.test(line)) return `PrivateKey = ${formatHostPlaceholder(host.name, 'PRIVATE_KEY')}`
+      const replacements = new Map([
+        [referenceName, host.name],
+        [datacenter, host.datacenter],
+        ...written.map(address => [address, host.address] as const),
+      ])
+      return line.replace(/[^\s/,#]+/g, word => replacements.get(word) ?? word)
+    })
+    .join('\n')
+    .trimEnd()}\n`
+}
+
+/**
+ * Builds the commands that generate the keys and load the files on every host, without interrupting existing tunnels.
+ */
+export function buildTunnelCommands(
+  { cluster }: PlanClusterState,
+  reference: Node,
+  hosts: readonly NewHost[],
+): readonly PlanStepAction[] {
+  const interfaces = cluster.mesh?.interfaces ?? []
+  const iface = interfaces.find(({ node }) => node?.name === reference.name)
+  if (!iface) return []
+  const newNames = new Set(hosts.map(host => host.name))
+  const name = quoteShellWord(iface.interfaceName)
+  const [newHostsLabel, existingHostsLabel] = [msg`[host|hosts] ${hosts}`, 'each existing host']
+  // Reloading the configuration without restarting the interface does not add routes.
+  const unrouted = hosts.filter(({ address }) => {
+    const parsed = parseIpAddress(address)
+    return parsed && !iface.addresses.some(({ network }) => prefixContains(network, parsed))
+  })
+  const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`)
+  return [
+    { kind: 'run', on: newHostsLabel, command: `umask 077; wg genkey | tee ${keyFile} | wg pubkey` },
+    ...buildTunnelSyncActions(
+      interfaces.filter(({ host }) => !newNames.has(host.name)),
+      existingHostsLabel,
+    ),
+    ...unrouted.map(({ address }) => ({
+      kind: 'run' as const,
+      on: existingHostsLabel,
+      command: `ip route add ${address} dev ${name}`,
+    })),
+    { kind: 'run', on: newHostsLabel, command: `wg-quick up ${name}` },
+    { kind: 'run', on: 'each host, until every peer shows a handshake', command: `wg show ${name} latest-handshakes` },
+  ]
+}

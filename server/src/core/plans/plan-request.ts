@@ -1,0 +1,64 @@
+/** Parses the options that describe a planned change. The command line and the editor use the same options. */
+import { err, ok, type Result } from '../control-flow/result.ts'
+import { code, joinSentences } from '../format/message-template.ts'
+import { parseIpAddress } from '../ip/ip-network.ts'
+import type { NewHost, PlanRequest } from './procedure.ts'
+
+/** The options of `foretell plan` that describe the change. */
+interface PlanOptions {
+  readonly to?: string | undefined
+  readonly dc?: string | undefined
+  readonly node?: string | undefined
+  readonly keyspace?: string | undefined
+  readonly new?: readonly string[] | undefined
+}
+
+export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: PlanOptions): Result<PlanRequest> {
+  const hosts: NewHost[] = []
+  for (const text of newHosts) {
+    const host = parseNewHost(text)
+    if (!host)
+      return err(
+        joinSentences(
+          `Invalid --new "${text}". Expected NAME=ADDRESS,RACK,ENDPOINT, such as db7=10.20.3.11,r1,198.51.100.71.`,
+          'These are the name of the host, its IP address in the cluster, its Cassandra rack,',
+          'and the address that its WireGuard peers connect to.',
+        ),
+      )
+    hosts.push(host)
+  }
+  return ok({
+    hosts,
+    ...(to === undefined ? {} : { to }),
+    ...(dc === undefined ? {} : { datacenter: dc }),
+    ...(node === undefined ? {} : { node }),
+    ...(keyspace === undefined ? {} : { keyspace }),
+  })
+}
+
+const namePattern = /^\w[\w.-]*$/
+
+/** Parses a host such as `db7=10.20.3.11,r1,198.51.100.71`. The rack and the underlay endpoint are optional. */
+function parseNewHost(text: string): NewHost | undefined {
+  const [name = '', ...rest] = text.split('=')
+  const [address = '', rack = '', endpoint = '', ...extra] = rest.join('=').split(',')
+  const isValid = namePattern.test(name) && (rack === '' || namePattern.test(rack)) && extra.length === 0
+  if (!isValid || !parseIpAddress(address)) return undefined
+  return { name, address, ...(rack === '' ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) }
+}
+
+/** Parses options as typed into an input box, such as `--dc madrid --new db7=10.20.3.11`. */
+export function parsePlanRequest(input: string): Result<PlanRequest> {
+  const tokens = input.trim().split(/\s+/).filter(Boolean)
+  const options: { to?: string; dc?: string; node?: string; keyspace?: string; new: string[] } = { new: [] }
+  for (let index = 0; index < tokens.length; index += 2) {
+    const [option = '', value] = tokens.slice(index, index + 2)
+    const key = option.replace(/^--/, '')
+    if (value === undefined || !option.startsWith('--'))
+      return err(`Expected an option and its value, such as ${code('--to all')}, but found "${option}".`)
+    if (key === 'new') options.new.push(value)
+    else if (key === 'to' || key === 'dc' || key === 'node' || key === 'keyspace') options[key] = value
+    else return err(`Unknown option "${option}". Choose from: --to, --dc, --node, --keyspace, --new`)
+  }
+  return toPlanRequest(options)
+}

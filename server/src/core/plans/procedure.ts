@@ -1,0 +1,100 @@
+/**
+ * Types for procedures, the steps by which an operator takes a running cluster from one state to another.
+ *
+ * Each step defines its file edits, its preconditions, the commands to run, and what goes wrong if it is done out of
+ * order. A step does not state which failures the cluster tolerates afterwards. That is simulated in generate-plan.ts.
+ */
+import type { Result } from '../control-flow/result.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+/** A cluster and its workspace, before or after a step. */
+export interface PlanClusterState {
+  readonly snapshot: Snapshot
+  readonly cluster: Cluster
+}
+
+/** The new text of each file, by path. An undefined text deletes the file. */
+export type FileTextByPath = ReadonlyMap<string, string | undefined>
+
+/**
+ * What a step guarantees about failure tolerance.
+ * - `as before`: no request tolerates fewer failures than before the step.
+ * - `any one node`: every request that tolerated the failure of any one node still does.
+ */
+export type StepGuarantee = 'as before' | 'any one node'
+
+export interface PlanPrecondition {
+  /** A sentence that states what must be true, followed by any details. */
+  readonly description: string
+  /** Undefined if the files cannot decide it, so that it must be checked on the running cluster. */
+  readonly isMet?: boolean
+  /** The command that checks the precondition. */
+  readonly verifyWith?: string
+}
+
+export type PlanStepAction =
+  /** A command line. `on` describes where to run it, such as `each node of datacenter madrid`. */
+  | { readonly kind: 'run'; readonly on: string; readonly command: string }
+  | { readonly kind: 'cql'; readonly statement: string }
+  | { readonly kind: 'do'; readonly instruction: string }
+  /** A rolling restart. The nodes of one batch may be down at the same time. */
+  | { readonly kind: 'restart'; readonly batches: readonly (readonly string[])[]; readonly instruction?: string }
+
+export interface PlanStep {
+  /** In the imperative, and unique within the procedure. */
+  readonly title: string
+  readonly preconditions?: (before: PlanClusterState) => readonly PlanPrecondition[]
+  readonly edit?: (before: PlanClusterState) => FileTextByPath
+  /** Lists the actions to take, in order, once the files of the step are in place. */
+  readonly actions?: (after: PlanClusterState) => readonly PlanStepAction[]
+  readonly guarantee: StepGuarantee
+  /** Describes what happens if the step is skipped, or done before the steps that precede it. */
+  readonly outOfOrder: string
+  /**
+   * Whether the step restarts nodes. The preconditions of a restart are then added, but only when a full plan is
+   * generated.
+   */
+  readonly restartsNodes?: boolean
+  /**
+   * Whether the step does for some nodes what the adjacent steps do for others. One edit may contain all of these steps
+   * and be rolled out one step at a time.
+   */
+  readonly isCombinable?: boolean
+}
+
+/** The steps that a procedure defines for one cluster, before they are applied and simulated. */
+export interface PlanOutline {
+  readonly title: string
+  /** The purpose of the plan and the reasoning behind it. */
+  readonly rationale: string
+  readonly steps: readonly PlanStep[]
+}
+
+/** A host that the plan adds. */
+export interface NewHost {
+  readonly name: string
+  readonly address: string
+  readonly rack?: string
+  /** The underlay address that peers connect to, without a port. */
+  readonly endpoint?: string
+}
+
+/** The options with which the operator describes the change. */
+export interface PlanRequest {
+  readonly to?: string
+  readonly datacenter?: string
+  readonly node?: string
+  readonly keyspace?: string
+  readonly hosts: readonly NewHost[]
+}
+
+export interface Procedure {
+  /** The name on the command line, such as `add-datacenter`. */
+  readonly name: string
+  /** A short description for the list of procedures. */
+  readonly summary: string
+  /** Example options, such as `--dc madrid --new db7=10.20.3.11,r1`. */
+  readonly usage: string
+  readonly plan: (request: PlanRequest, state: PlanClusterState) => Result<PlanOutline>
+}

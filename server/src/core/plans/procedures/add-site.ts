@@ -1,0 +1,82 @@
+/**
+ * Procedure: adds hosts to the WireGuard mesh. It writes the file of each new host, then adds a [Peer] section for that
+ * host to the file of every other host.
+ */
+import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
+import { type NewNode, validateNodeCopyable } from '../new-node-files.ts'
+import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
+import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+
+export const addSiteProcedure: Procedure = {
+  name: 'add-site',
+  summary: 'Add hosts that do not run Cassandra yet to the WireGuard mesh',
+  usage: '--dc milan --new gw1=10.20.9.1,,203.0.113.9',
+  plan({ datacenter, hosts }, state) {
+    if (datacenter === undefined || hosts.length === 0)
+      return err('add-site needs --dc NAME, and --new NAME=ADDRESS,,ENDPOINT for each host.')
+    const reference = findFullMeshInterfaces(state.cluster.mesh)?.[0]?.node
+    if (!reference)
+      return err(
+        joinSentences(
+          'add-site needs a full WireGuard mesh, in which every host has a tunnel to every other host.',
+          'Otherwise, the files do not show which tunnels a new host needs.',
+        ),
+      )
+    const problem = validateNodeCopyable(state, reference)
+    if (problem !== undefined) return err(problem)
+    const newHosts = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
+    return ok({
+      title: `Add site ${datacenter} to the WireGuard mesh`,
+      rationale: 'A tunnel comes up when both ends list each other as peers. Existing tunnels stay up meanwhile.',
+      steps: [createTunnelStep(state, `site ${datacenter}`, { hosts: newHosts, reference })],
+    })
+  },
+}
+
+interface TunnelParameters {
+  readonly hosts: readonly NewNode[]
+  readonly reference: Node
+}
+
+/**
+ * Creates the step that connects new hosts to all other hosts. If the mesh has gateways, the operator has to write the
+ * files.
+ */
+export function createTunnelStep(
+  { cluster }: PlanClusterState,
+  subject: string,
+  { hosts, reference }: TunnelParameters,
+): PlanStep {
+  const step = {
+    title: `Set up tunnels to ${subject}`,
+    guarantee: 'as before',
+    // One edit may add both the tunnels and the nodes. Other rules check reachability.
+    isCombinable: true,
+    outOfOrder: 'If a node can reach only some of the other nodes, the rest will see it as down.',
+  } as const
+  if (!findFullMeshInterfaces(cluster.mesh))
+    return {
+      ...step,
+      actions: () => [
+        {
+          kind: 'do',
+          instruction: joinSentences(
+            'Configure the new tunnels yourself, to match your gateways.',
+            'Foretell generates them only for a full mesh.',
+          ),
+        },
+      ],
+    }
+  return {
+    ...step,
+    edit(state) {
+      const drafts = createPlanFileDrafts(state)
+      draftNewNodeTunnels(drafts, state, reference, hosts)
+      return drafts.contents
+    },
+    actions: state => (hosts.length === 0 ? [] : buildTunnelCommands(state, reference, hosts)),
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Procedure: changes the client port. Drivers discover ports in different ways, so the port changes in one datacenter
+ * at a time, while that datacenter has no clients.
+ */
+
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { createPlanFileDrafts, draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { buildRestartActions } from '../rolling-restart.ts'
+
+const getClientPort = (node: Node) => knownValue(getNumberSetting(node, 'native_transport_port'))
+
+export const changeClientPortProcedure: Procedure = {
+  name: 'change-client-port',
+  summary: 'Change the client port (native_transport_port)',
+  usage: '--to 9142',
+  plan({ to = '' }, state) {
+    const { nodes, datacenters } = state.cluster
+    const port = Number(to)
+    if (!/^\d{1,5}$/.test(to) || port < 1 || port > 65535)
+      return err(`Invalid --to "${to}". Expected a port from 1 to 65535.`)
+    const problem = validateClusterEditable(state)
+    if (problem !== undefined) return err(problem)
+    if (nodes.every(node => getClientPort(node) === port)) return err(`Every node already uses port ${to}.`)
+    return ok({
+      title: `Change the client port to ${to}`,
+      rationale: joinSentences(
+        'A node has only one client port. After the change, drivers that use the old port cannot reach the node.',
+        'So this plan changes one datacenter at a time, while its clients use another datacenter.',
+      ),
+      steps: datacenters.map(({ name }) => createPortStep(name, port)),
+    })
+  },
+}
+
+const getDatacenterNodes = ({ cluster }: PlanClusterState, datacenter: string) =>
+  cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
+
+/**
+ * Builds the precondition that the datacenter has no clients. It is not met if foretell.yaml declares clients there.
+ */
+function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition {
+  const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
+  const description = joinSentences(
+    `The clients of datacenter ${datacenter} must be using another datacenter.`,
+    'See `foretell plan switch-clients`.',
+  )
+  return hasClients ? { description, isMet: false } : { description }
+}
+
+const createPortStep = (datacenter: string, port: number): PlanStep => ({
+  title: `Change the port in datacenter ${datacenter}`,
+  guarantee: 'as before',
+  isCombinable: true,
+  preconditions: state => [
+    checkNoClients(state, datacenter),
+    {
+      description: getDatacenterNodes(state, datacenter).every(({ version }) => isVersionCertainlySince(version, '4.0'))
+        ? joinSentences(
+            'You have checked in the driver documentation how your drivers find the port.',
+            "A driver either reads each node's port from `system.peers_v2`, or uses one port for all nodes.",
+          )
+        : 'You can change the port in your drivers, which use one port for all nodes.',
+    },
+    { description: `Firewalls allow clients to connect to port ${port}.` },
+  ],
+  edit(state) {
+    const drafts = createPlanFileDrafts(state)
+    draftSettingEdit(drafts, getDatacenterNodes(state, datacenter), ['native_transport_port'], String(port))
+    return drafts.contents
+  },
+  actions: state => [
+    ...buildRestartActions(state, getDatacenterNodes(state, datacenter)),
+    { kind: 'do', instruction: `Move the clients back to datacenter ${datacenter}, using port ${port}.` },
+  ],
+  outOfOrder: joinSentences(
+    'If clients stay in this datacenter, they lose their connection to each node when it restarts.',
+    'They cannot reconnect until they use the new port.',
+  ),
+})

@@ -1,0 +1,64 @@
+/**
+ * Procedure: changes the seeds. The new seeds are first added next to the old ones, so that a starting node can always
+ * reach a seed.
+ */
+
+import { err, ok } from '../../control-flow/result.ts'
+import { formatList } from '../../format/text-format.ts'
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import type { PlanStep, Procedure } from '../procedure.ts'
+import { buildSeedReloadActions, writeSeeds } from '../seed-lists.ts'
+
+export const changeSeedsProcedure: Procedure = {
+  name: 'change-seeds',
+  summary: 'Replace the seed nodes',
+  usage: '--to 10.20.1.12,10.20.2.12',
+  plan({ to }, state) {
+    const newSeeds = (to ?? '').split(',').flatMap(seed => seed.trim() || [])
+    if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS.')
+    const { nodes } = state.cluster
+    const unknownSeed = newSeeds.find(
+      seed => !nodes.some(({ knownAddresses }) => knownAddresses.includes(normalizeIpAddress(seed) ?? seed)),
+    )
+    if (unknownSeed !== undefined) return err(`No node in this cluster has the address ${unknownSeed}.`)
+    const problem = validateNodesEditable(state, nodes)
+    if (problem !== undefined) return err(problem)
+    const isNewSeed = (seed: string) => newSeeds.includes(seed)
+    return ok({
+      title: `Change the seeds to ${formatList(newSeeds, 6)}`,
+      rationale: 'A starting node finds the other nodes through its seeds. If no seed responds, it may fail to start.',
+      steps: [
+        createSeedStep(
+          'Add the new seeds and keep the old ones',
+          seeds =>
+            newSeeds.every(seed => seeds.includes(seed))
+              ? seeds
+              : [...seeds, ...newSeeds.filter(seed => !seeds.includes(seed))],
+          'If you replace all seeds at once and the new seeds are down, a node may fail to restart.',
+        ),
+        createSeedStep(
+          'Remove the old seeds',
+          seeds => (seeds.every(isNewSeed) ? seeds : newSeeds),
+          'Nodes that list only the old seeds depend on hosts that may no longer exist.',
+        ),
+      ],
+    })
+  },
+}
+
+const createSeedStep = (
+  title: string,
+  update: (seeds: readonly string[]) => readonly string[],
+  outOfOrder: string,
+): PlanStep => ({
+  title,
+  guarantee: 'as before',
+  edit(state) {
+    const drafts = createPlanFileDrafts(state)
+    writeSeeds(drafts, state, update)
+    return drafts.contents
+  },
+  actions: buildSeedReloadActions,
+  outOfOrder,
+})

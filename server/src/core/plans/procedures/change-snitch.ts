@@ -1,0 +1,93 @@
+/**
+ * Procedure: changes the snitch while keeping all datacenter and rack names. The files that the new snitch reads are
+ * written first, so that no node changes its location.
+ */
+import { err, ok } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import { dirName } from '../../source/source-file.ts'
+import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
+import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+import { createRollingStep } from '../rolling-restart.ts'
+
+const targetSnitch = 'GossipingPropertyFileSnitch'
+
+export const changeSnitchProcedure: Procedure = {
+  name: 'change-snitch',
+  summary: 'Switch the snitch and keep the datacenter and rack names',
+  usage: `--to ${targetSnitch}`,
+  plan({ to = targetSnitch }, state) {
+    const { nodes } = state.cluster
+    if (to !== targetSnitch)
+      return err(
+        joinSentences(
+          `This plan can only switch to ${targetSnitch}.`,
+          `Your files do not determine the datacenter and rack names that ${to} would use.`,
+        ),
+      )
+    const problem = validateNodesEditable(state, nodes) ?? validateNodes(nodes)
+    if (problem !== undefined) return err(problem)
+    return ok({
+      title: `Change the snitch to ${targetSnitch}`,
+      rationale: joinSentences(
+        'A node with data will not start if its datacenter or rack name changes.',
+        'To use different names, add a new datacenter.',
+      ),
+      steps: [writeRackdcStep, switchSnitchStep],
+    })
+  },
+}
+
+function validateNodes(nodes: readonly Node[]): string | undefined {
+  if (nodes.every(node => knownValue(node.snitch) === targetSnitch)) return `Every node already uses ${targetSnitch}.`
+  const withoutLocation = nodes.find(
+    ({ location }) => location.datacenter.kind !== 'known' || location.rack.kind !== 'known',
+  )
+  if (withoutLocation)
+    return `The datacenter or rack of node ${withoutLocation.name} is unknown. ${code('nodetool status')} shows both.`
+  const shared = nodes.find(({ yamlIsShared }) => yamlIsShared)
+  return (
+    shared &&
+    joinSentences(
+      `Several nodes share ${shared.yaml!.file.path}.`,
+      'Each node needs its own folder for its cassandra-rackdc.properties.',
+    )
+  )
+}
+
+/** Returns the path of the node's cassandra-rackdc.properties. A new file goes next to its cassandra.yaml. */
+const getRackdcPath = ({ rackdc, yaml }: Node) => {
+  const folder = dirName(yaml!.file.path)
+  return rackdc?.file.path ?? `${folder === '' ? '' : `${folder}/`}cassandra-rackdc.properties`
+}
+
+const writeRackdcStep: PlanStep = {
+  title: 'Write the current datacenter and rack names to cassandra-rackdc.properties',
+  guarantee: 'as before',
+  edit(state) {
+    const drafts = createPlanFileDrafts(state)
+    for (const node of state.cluster.nodes.filter(({ snitch }) => knownValue(snitch) !== targetSnitch)) {
+      const { datacenter, rack } = node.location
+      drafts.write(getRackdcPath(node), `dc=${knownValue(datacenter)}\nrack=${knownValue(rack)}\n`)
+    }
+    return drafts.contents
+  },
+  outOfOrder: 'Without these files, the new snitch uses different names, and the nodes will not start.',
+}
+
+const switchSnitchStep = createRollingStep({
+  title: `Set endpoint_snitch to ${targetSnitch}`,
+  preconditions: [
+    {
+      description: 'The running cluster has the same datacenter and rack names as the files.',
+      verifyWith: 'nodetool status',
+    },
+  ],
+  outOfOrder: joinSentences(
+    'A node that keeps the old snitch continues to report its old datacenter and rack names.',
+    'The old and new names match only as long as nobody edits them.',
+  ),
+  write: (drafts, state: PlanClusterState) =>
+    draftSettingEdit(drafts, state.cluster.nodes, ['endpoint_snitch'], targetSnitch),
+})

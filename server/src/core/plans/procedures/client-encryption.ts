@@ -1,0 +1,84 @@
+/**
+ * Procedure: enables or disables client-to-node TLS. Nodes accept both encrypted and unencrypted connections until
+ * every client has switched.
+ */
+import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { getClientEncryption } from '../../model/node/encryption.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
+import { listMissingTlsStoreSettings } from '../keystore-settings.ts'
+import type { PlanStep, Procedure } from '../procedure.ts'
+import { createRollingStep } from '../rolling-restart.ts'
+
+const section = 'client_encryption_options'
+const getTlsState = (node: Node) => knownValue(getClientEncryption(node))
+
+export const clientEncryptionProcedure: Procedure = {
+  name: 'client-encryption',
+  summary: 'Enable or disable TLS for clients',
+  usage: '--to on | off',
+  plan({ to = 'on' }, state) {
+    if (to !== 'on' && to !== 'off') return err(`Invalid --to "${to}". Choose from: on, off`)
+    const undetermined = state.cluster.nodes.find(node => getTlsState(node) === undefined)
+    const problem = undetermined
+      ? `The current client encryption of node ${undetermined.name} is unknown, because it comes from a template.`
+      : validateClusterEditable(state)
+    if (problem !== undefined) return err(problem)
+    return ok({
+      title: to === 'on' ? 'Enable TLS for clients' : 'Disable TLS for clients',
+      rationale: joinSentences(
+        'A node that requires TLS rejects unencrypted clients, and a node without TLS rejects TLS clients.',
+        'The setting takes effect when the node restarts.',
+        'So in this plan, the nodes accept both kinds of connection until every client has switched.',
+      ),
+      steps: [createAcceptBothStep(to === 'on' ? 'off' : 'on'), createSwitchClientsStep(to), createEnforceStep(to)],
+    })
+  },
+}
+
+/**
+ * Creates the step that makes TLS optional on the nodes in state `from`. Nodes that are further along are left
+ * unchanged.
+ */
+const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
+  createRollingStep({
+    title: 'Accept clients with and without TLS',
+    preconditions: [{ description: 'Each node has a keystore with its own certificate.' }],
+    outOfOrder: 'Without this step, each restarted node rejects the clients that have not switched yet.',
+    write(drafts, { cluster }) {
+      for (const node of cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
+        const values = [
+          ['enabled', 'true'],
+          ['optional', 'true'],
+          ...listMissingTlsStoreSettings(node, section, ['keystore']),
+        ] as const
+        for (const [key, value] of values) draftSettingEdit(drafts, [node], [section, key], value)
+      }
+    },
+  })
+
+const createSwitchClientsStep = (to: 'on' | 'off'): PlanStep => ({
+  title: to === 'on' ? 'Enable TLS in every client' : 'Disable TLS in every client',
+  guarantee: 'as before',
+  actions: () => [
+    {
+      kind: 'do',
+      instruction: 'Roll out the new driver setting. Include tools such as cqlsh, backups and monitoring.',
+    },
+  ],
+  outOfOrder: 'A client that has not switched will be disconnected in the next step.',
+})
+
+const createEnforceStep = (to: 'on' | 'off'): PlanStep =>
+  createRollingStep({
+    title: to === 'on' ? 'Require TLS' : 'Stop accepting TLS',
+    preconditions: [{ description: 'Every client has switched. Check the node logs and your own list of clients.' }],
+    outOfOrder: 'Any client that has not switched will be rejected.',
+    write(drafts, { cluster }) {
+      const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)
+      draftSettingEdit(drafts, nodes, [section, 'enabled'], String(to === 'on'))
+      draftSettingEdit(drafts, nodes, [section, 'optional'], 'false')
+    },
+  })

@@ -1,0 +1,145 @@
+/**
+ * Procedure: moves clients to another datacenter temporarily, and moves them back without missing the writes made in
+ * the meantime.
+ */
+
+import { isSince } from '../../catalog/cassandra-version.ts'
+import { err, ok } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatUnknownName } from '../../help/unknown-name.ts'
+import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
+import { createPlanFileDrafts } from '../file-drafts.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { writeWorkloadClients } from '../project-config-edits.ts'
+import { findRfByDatacenter } from '../replication-edits.ts'
+import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from '../step-outage.ts'
+
+export const switchClientsProcedure: Procedure = {
+  name: 'switch-clients',
+  summary: 'Move clients to another datacenter and back',
+  usage: '--dc amsterdam --to frankfurt',
+  plan({ datacenter: from, to }, state) {
+    const names = state.cluster.datacenters.map(({ name }) => name as string)
+    if (from === undefined || to === undefined) return err('switch-clients needs --dc NAME and --to NAME.')
+    const unknown = [from, to].find(name => !names.includes(name))
+    if (unknown !== undefined) return err(formatUnknownName('datacenter', unknown, names))
+    if (from === to) return err(`--dc and --to must be different datacenters, but both are ${from}.`)
+    return ok({
+      title: `Move the clients of datacenter ${from} to ${to} and back`,
+      rationale: joinSentences(
+        `Datacenter ${to} may not have the last writes from ${from} yet.`,
+        `Datacenter ${from} misses the writes that are made while it is down.`,
+      ),
+      steps: [
+        createSwitchAwayStep(from, to),
+        createMaintenanceStep(from),
+        createSwitchBackStep(from, state.cluster.config.workloads),
+      ],
+    })
+  },
+}
+
+const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
+  title: `Move the clients to datacenter ${to}`,
+  guarantee: 'as before',
+  preconditions: state => [checkTargetReplicas(state, from, to)],
+  edit(state) {
+    const drafts = createPlanFileDrafts(state)
+    writeWorkloadClients(drafts, state, ({ clients, failover }) => ({
+      clients: clients.includes(from) ? [...new Set(clients.map(name => (name === from ? to : name)))] : clients,
+      failover,
+    }))
+    return drafts.contents
+  },
+  actions: () => [
+    {
+      kind: 'do',
+      instruction: `In the drivers, set the local datacenter to ${to} and use its nodes as contact points.`,
+    },
+    {
+      kind: 'do',
+      instruction: `Expect that reads in ${to} may miss the last writes from ${from} until they have replicated.`,
+    },
+  ],
+  outOfOrder: `If you start the maintenance in datacenter ${from} before this step, it will affect the clients there.`,
+})
+
+const createMaintenanceStep = (from: string): PlanStep => ({
+  title: `Do the maintenance in datacenter ${from}`,
+  guarantee: 'as before',
+  preconditions: state => [buildOutagePrecondition(state, `datacenter ${from}`, [`dc:${from}`])],
+  actions: state => listRecoveryActions(state, [`dc:${from}`]),
+  outOfOrder: `Clients that still use datacenter ${from} will lose their connections.`,
+})
+
+/**
+ * Checks that the target datacenter has replicas of every keyspace that the source has. LOCAL_ONE and LOCAL_QUORUM need
+ * replicas in the client's datacenter.
+ */
+function checkTargetReplicas({ cluster }: PlanClusterState, from: string, to: string): PlanPrecondition {
+  const missing = cluster.keyspaces.filter(keyspace => {
+    const factors = findRfByDatacenter(keyspace)
+    return factors !== undefined && (factors.get(from) ?? 0) > 0 && (factors.get(to) ?? 0) === 0
+  })
+  const description = `Datacenter ${to} must have replicas of every keyspace that ${from} has.`
+  return missing.length === 0
+    ? { description, isMet: true }
+    : { description: `${description} It has no replicas of ${missing.map(code).join(', ')}.`, isMet: false }
+}
+
+/** Creates the step that moves clients back. `original` holds the workloads as they were before the move. */
+const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[]): PlanStep => ({
+  title: `Move the clients back to datacenter ${from}`,
+  guarantee: 'as before',
+  preconditions: state => [
+    { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },
+    ...listCatchUpPreconditions(state, from),
+  ],
+  edit(state) {
+    const drafts = createPlanFileDrafts(state)
+    writeWorkloadClients(drafts, state, (workload, index) => original[index] ?? workload)
+    return drafts.contents
+  },
+  actions: (): readonly PlanStepAction[] => [
+    { kind: 'do', instruction: `In the drivers, set the local datacenter back to ${from}.` },
+  ],
+  outOfOrder: `Clients that return to datacenter ${from} too early will read stale data.`,
+})
+
+/**
+ * Lists how the datacenter catches up, depending on the length of the outage: by hints, by a repair, or by a rebuild
+ * from scratch.
+ */
+function listCatchUpPreconditions(state: PlanClusterState, from: string): readonly PlanPrecondition[] {
+  const { hintWindow, gcGrace } = getOutageDeadlines(state, [`dc:${from}`])
+  const hintCheck = isSince(state.cluster.version.series, '4.1') ? { verifyWith: 'nodetool listpendinghints' } : {}
+  return [
+    ...(hintWindow === undefined
+      ? []
+      : [
+          {
+            description: joinSentences(
+              `The other nodes have delivered their hints to datacenter ${from}.`,
+              `This applies if the outage was shorter than ${hintWindow}.`,
+            ),
+            ...hintCheck,
+          },
+        ]),
+    {
+      description:
+        `If datacenter ${from} was down for longer than the hint window, ` +
+        'you have run `nodetool repair -full` on each of its nodes.',
+    },
+    ...(gcGrace === undefined
+      ? []
+      : [
+          {
+            description: joinSentences(
+              `If datacenter ${from} was down for more than ${gcGrace}, you have wiped and rebuilt it.`,
+              'Otherwise, deleted data can come back.',
+            ),
+          },
+        ]),
+  ]
+}

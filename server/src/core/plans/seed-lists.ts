@@ -1,0 +1,50 @@
+/** Edits to seed lists, and the actions that make running nodes load them. */
+import { isVersionCertainlySince } from '../catalog/cassandra-version.ts'
+import { findSeedsScalar } from '../model/node/identity-settings.ts'
+import type { Node } from '../model/node/node.ts'
+import { knownValue } from '../source/fact.ts'
+import { parseCassandraYaml } from '../syntax/yaml/cassandra-yaml.ts'
+import type { PlanFileDrafts } from './file-drafts.ts'
+import { getReloadSeedsCommand } from './operator-commands.ts'
+import type { PlanClusterState, PlanStepAction } from './procedure.ts'
+import { buildRestartActions } from './rolling-restart.ts'
+
+/** Rewrites the seed list of every node. `update` receives the entries as written, without surrounding spaces. */
+export function writeSeeds(
+  drafts: PlanFileDrafts,
+  { cluster }: PlanClusterState,
+  update: (seeds: readonly string[]) => readonly string[],
+): void {
+  for (const path of new Set(cluster.nodes.flatMap(({ yaml }) => yaml?.file.path ?? []))) {
+    const text = drafts.read(path)
+    const scalar = findSeedsScalar(parseCassandraYaml({ path, text }))
+    if (!scalar || scalar.placeholder) continue
+    const seeds = scalar.text.split(',').flatMap(seed => seed.trim() || [])
+    const newSeeds = update(seeds)
+    if (newSeeds.join() === seeds.join()) continue
+    const separator = scalar.text.includes(', ') ? ', ' : ','
+    drafts.write(path, `${text.slice(0, scalar.span.start)}"${newSeeds.join(separator)}"${text.slice(scalar.span.end)}`)
+  }
+}
+
+/**
+ * Builds the actions that apply new seed lists. Nodes read the list at startup, and in 4.0 and later also on `nodetool
+ * reloadseeds`.
+ */
+export function buildSeedReloadActions(state: PlanClusterState): readonly PlanStepAction[] {
+  const { nodes, name } = state.cluster
+  const command =
+    nodes.every(({ version }) => isVersionCertainlySince(version, '4.0')) &&
+    getReloadSeedsCommand(nodes[0]!.version.series)
+  return command ? [{ kind: 'run', on: `each node of cluster ${name}`, command }] : buildRestartActions(state, nodes)
+}
+
+/**
+ * Chooses two nodes of a datacenter as seeds, from different racks if possible, so that nodes can still join while one
+ * seed is down.
+ */
+export function chooseSeeds(nodes: readonly Node[]): readonly string[] {
+  const [first, ...rest] = nodes
+  const second = rest.find(node => knownValue(node.location.rack) !== knownValue(first!.location.rack)) ?? rest[0]
+  return [first, second].flatMap(node => (node && knownValue(node.addresses.effectiveBroadcast)) ?? [])
+}

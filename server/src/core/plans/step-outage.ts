@@ -1,0 +1,67 @@
+/**
+ * Simulates the outage that a step causes, to find out whether clients are affected and what recovery is needed
+ * afterwards.
+ */
+import { formatDuration } from '../format/duration.ts'
+import { joinSentences } from '../format/message-template.ts'
+import { buildFailureReport } from '../reports/failure-report.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { parseFailure } from '../simulation/failure-targets.ts'
+import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/failure-timeline.ts'
+import type { SimulationSummaryLine } from '../simulation/summary-lines.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
+
+/**
+ * Builds the precondition that clients stay available during an outage. `targets` use the syntax of `foretell
+ * simulate`, such as `node:db3`, and `subject` names them for the reader, such as `node db3`.
+ */
+export function buildOutagePrecondition(
+  { snapshot, cluster }: PlanClusterState,
+  subject: string,
+  targets: readonly string[],
+): PlanPrecondition {
+  const requirement = `Client requests must succeed while ${subject} is down.`
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
+  if (!result.ok)
+    return {
+      description: joinSentences(requirement, 'Foretell cannot simulate this outage.'),
+      verifyWith: 'nodetool status',
+    }
+  const { lines, scenario } = result.value.pages[0]!
+  // A result that rests on an assumed replication neither passes nor fails a plan.
+  const isAssumed = ({ results }: SimulationSummaryLine) =>
+    results.some(({ keyspace, login }) =>
+      login ? scenario.logins!.isAssumed : scenario.assumedKeyspaces.has(keyspace),
+    )
+  const failing = lines.filter(({ kind }) => kind === 'stops' || kind === 'partly')
+  const certain = failing.find(line => !isAssumed(line))
+  if (certain) return { description: joinSentences(requirement, certain.says), isMet: false }
+  const uncertain = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
+  if (uncertain) return { description: joinSentences(requirement, uncertain.says) }
+  return { description: `Foretell predicts that client requests will succeed while ${subject} is down.`, isMet: true }
+}
+
+/** Returns the most urgent recovery advice for an outage, such as the time within which no repair is needed. */
+export function listRecoveryActions(
+  { snapshot, cluster }: PlanClusterState,
+  targets: readonly string[],
+): readonly PlanStepAction[] {
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
+  return (result.ok ? result.value.pages : [])
+    .flatMap(({ advice }) => advice.slice(0, 1))
+    .map(instruction => ({ kind: 'do', instruction }))
+}
+
+/**
+ * Returns two formatted durations: how long other nodes store hints for the targets, and the downtime after which
+ * deleted rows could come back.
+ */
+export function getOutageDeadlines({ cluster }: PlanClusterState, targets: readonly string[]) {
+  const { failure } = parseFailure(targets, getClusterAnalysisInput(cluster)).named
+  const timeline = buildFailureTimeline(cluster, failure, undefined, undefined)
+  const formatDeadline = (kind: ReportedTimelineEntry['event']) => {
+    const after = timeline.find(({ event }) => event === kind)?.after
+    return after === undefined ? undefined : formatDuration(after * 1000, 'rounded')
+  }
+  return { hintWindow: formatDeadline('hints-stop'), gcGrace: formatDeadline('tombstones-expire') }
+}

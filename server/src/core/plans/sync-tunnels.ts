@@ -1,0 +1,55 @@
+/**
+ * Commands that reload the files of running WireGuard interfaces without interrupting the tunnels that remain.
+ *
+ * `wg syncconf` removes everything that the file lacks, including the private key (measured). If a hook sets the key,
+ * the command therefore reads it from the hook's key file.
+ */
+
+import { addToGroup } from '../collections/group-by.ts'
+import { code, joinSentences } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import type { MeshInterface } from '../model/mesh/mesh.ts'
+import { quoteShellWord } from './operator-commands.ts'
+import type { PlanStepAction } from './procedure.ts'
+
+/**
+ * Builds the actions that reload the interfaces. `on` describes the hosts. If they need different commands, each group
+ * of hosts is named instead.
+ */
+export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on: string): readonly PlanStepAction[] {
+  const groups = new Map<string | undefined, string[]>()
+  for (const iface of interfaces) {
+    const command = buildSyncCommand(iface)
+    addToGroup(groups, command, iface.host.name)
+  }
+  return [...groups].map(([command, hosts]): PlanStepAction => {
+    const target = groups.size === 1 ? on : formatList(hosts, 8)
+    return command === undefined
+      ? {
+          kind: 'do',
+          instruction: joinSentences(
+            `Restart the interface with ${code('wg-quick')} on ${target}.`,
+            'It cannot be reloaded, because the files do not say where its private key is.',
+          ),
+        }
+      : { kind: 'run', on: target, command }
+  })
+}
+
+function buildSyncCommand(iface: MeshInterface): string | undefined {
+  const { file, interfaceName } = iface
+  const name = quoteShellWord(interfaceName)
+  if (file.interface.privateKey.kind !== 'absent') return `wg syncconf ${name} <(wg-quick strip ${name})`
+  const path = findPrivateKeyFile(iface)
+  if (path === undefined) return undefined
+  const key = `printf '[Interface]\\nPrivateKey = %s\\n' "$(cat ${quoteShellWord(path)})"`
+  return `wg syncconf ${name} <(wg-quick strip ${name}; ${key})`
+}
+
+/**
+ * Finds the file from which a hook reads the private key, for interfaces whose configuration does not contain the key.
+ */
+export function findPrivateKeyFile({ file, interfaceName }: MeshInterface): string | undefined {
+  const paths = file.interface.hooks.map(({ command }) => /\bprivate-key\s+([^\s;&|<>]+)/.exec(command)?.[1])
+  return paths.find(Boolean)?.replaceAll('%i', interfaceName)
+}

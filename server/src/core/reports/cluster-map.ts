@@ -1,0 +1,166 @@
+/**
+ * The data for the map of a cluster: its datacenters with their racks and nodes, and the tunnels of the mesh grouped by
+ * pair of sites.
+ */
+import {
+  formatTunnelName,
+  getTunnelEnds,
+  listGateways,
+  listUsedTunnels,
+  type NetworkModel,
+} from '../analysis/network/reachability.ts'
+import { filterUsedGroupRoutes } from '../analysis/network/route-table.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Node } from '../model/node/node.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { knownValue } from '../source/fact.ts'
+import { compareStrings } from '../strings/compare-strings.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+export interface ClusterMap {
+  readonly cluster: string
+  readonly sites: readonly ClusterMapDatacenter[]
+  readonly links: readonly ClusterMapLink[]
+  /** User keyspaces whose replication is known. */
+  readonly keyspaces: readonly string[]
+}
+
+/** A datacenter. The site with an empty name holds the nodes whose datacenter is unknown. */
+export interface ClusterMapDatacenter {
+  readonly name: string
+  /** Sorted by name. The rack with an empty name holds the nodes whose rack is unknown. */
+  readonly racks: readonly ClusterMapRack[]
+  /** Hosts that route between sites and do not run Cassandra. */
+  readonly gateways: readonly string[]
+}
+
+export interface ClusterMapRack {
+  readonly name: string
+  readonly nodes: readonly ClusterMapNode[]
+}
+
+export interface ClusterMapNode {
+  readonly name: string
+  readonly address: string
+  /** Whether the node forwards traffic for other nodes. */
+  readonly isGateway: boolean
+}
+
+/** All tunnels between two sites, or within one site. A link that only foretell.yaml declares has no tunnels. */
+export interface ClusterMapLink {
+  readonly between: readonly [string, string]
+  readonly count: number
+  /** The first `maxNamedTunnels` tunnels, named as in `simulate`: `A/B`. */
+  readonly tunnels: readonly string[]
+}
+
+const maxNamedTunnels = 1500
+
+export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
+  return snapshot.clusters.map(buildClusterMap)
+}
+
+function buildClusterMap(cluster: Cluster): ClusterMap {
+  const { topology, network, keyspaces } = getClusterAnalysisInput(cluster)
+  const gateways = new Set(network ? listGateways(network).map(host => network.hosts[host]!) : [])
+  const siteByHost = network ? assignHostsToSites(network, topology.nodes) : []
+  const listDedicatedGateways = (site: string) =>
+    network
+      ? network.hosts.filter((name, i) => i >= topology.nodes.length && gateways.has(name) && siteByHost[i] === site)
+      : []
+  const racksByDatacenter = new Map<string, Map<string, Node[]>>()
+  for (const node of cluster.nodes) {
+    const datacenter = knownValue(node.location.datacenter) ?? ''
+    const rack = knownValue(node.location.rack) ?? ''
+    const racks = racksByDatacenter.get(datacenter) ?? new Map<string, Node[]>()
+    racksByDatacenter.set(datacenter, racks.set(rack, [...(racks.get(rack) ?? []), node]))
+  }
+  const sites = new Set([
+    ...racksByDatacenter.keys(),
+    ...siteByHost.filter((_, i) => gateways.has(network?.hosts[i] ?? '')),
+  ])
+  return {
+    cluster: cluster.name,
+    sites: [...sites].sort(compareNaturally).map(name => ({
+      name,
+      racks: [...(racksByDatacenter.get(name) ?? [])]
+        .sort(([a], [b]) => compareNaturally(a, b))
+        .map(([rack, nodes]) => ({ name: rack, nodes: nodes.map(node => toMapNode(node, gateways)).sort(byName) })),
+      gateways: listDedicatedGateways(name),
+    })),
+    links: addConfiguredLinks(cluster, network ? groupTunnelsIntoLinks(network, siteByHost) : []),
+    keyspaces: cluster.keyspaces
+      .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
+      .map(({ name }) => name),
+  }
+}
+
+function toMapNode({ name, addresses }: Node, gateways: ReadonlySet<string>): ClusterMapNode {
+  return { name, address: knownValue(addresses.effectiveBroadcast) ?? '', isGateway: gateways.has(name) }
+}
+
+/** Compares names in natural sort order, with `db2` before `db10`. */
+function compareNaturally(a: string, b: string): number {
+  const splitDigits = (text: string) => text.split(/(\d+)/)
+  const [left, right] = [splitDigits(a), splitDigits(b)]
+  for (let i = 0; i < Math.min(left.length, right.length); i++) {
+    const [leftPart, rightPart] = [left[i]!, right[i]!]
+    if (leftPart === rightPart) continue
+    const difference = i % 2 === 1 ? Number(leftPart) - Number(rightPart) : 0
+    return difference || compareStrings(leftPart, rightPart)
+  }
+  return left.length - right.length
+}
+
+const byName = (a: ClusterMapNode, b: ClusterMapNode) => compareNaturally(a.name, b.name)
+
+/**
+ * Returns the datacenter of each host, by index. A host without Cassandra belongs to the datacenter of the nodes that
+ * exchange traffic with it outside a tunnel. The name is empty if there is no such node.
+ */
+function assignHostsToSites(
+  { hosts, routes, chains }: NetworkModel,
+  nodes: readonly { readonly datacenter: string }[],
+): string[] {
+  const sites = hosts.map((_, i) => nodes[i]?.datacenter ?? '')
+  const visited = new Uint8Array(chains.length)
+  for (const { from, to, route } of filterUsedGroupRoutes(routes, way => visited[way] === 0)) {
+    visited[route] = 1
+    const { via, tunnels } = chains[route]!
+    if (!tunnels[0]) sites[via[0]!] ||= nodes[from[0]!]!.datacenter
+    if (!tunnels.at(-1)) sites[via.at(-1)!] ||= nodes[to[0]!]!.datacenter
+  }
+  return sites
+}
+
+function groupTunnelsIntoLinks(network: NetworkModel, siteByHost: readonly string[]): readonly ClusterMapLink[] {
+  const links = new Map<string, { between: [string, string]; keys: number[] }>()
+  for (const key of listUsedTunnels(network)) {
+    const [a, b] = getTunnelEnds(network.hosts.length, key)
+      .map(host => siteByHost[host]!)
+      .sort(compareNaturally) as [string, string]
+    const pair = JSON.stringify([a, b])
+    const link = links.get(pair)
+    if (link) link.keys.push(key)
+    else links.set(pair, { between: [a, b], keys: [key] })
+  }
+  return [...links.values()].map(({ between, keys }) => ({
+    between,
+    count: keys.length,
+    tunnels: keys.slice(0, maxNamedTunnels).map(key => formatTunnelName(network.hosts, key)),
+  }))
+}
+
+function addConfiguredLinks(
+  { config, datacenters }: Cluster,
+  tunnelLinks: readonly ClusterMapLink[],
+): readonly ClusterMapLink[] {
+  const links = new Map(tunnelLinks.map(link => [JSON.stringify(link.between), link]))
+  for (const link of config.links) {
+    const between = [...link.between].sort(compareNaturally) as [string, string]
+    const isInCluster = datacenters.filter(({ name }) => between.includes(name)).length === 2
+    if (isInCluster && !links.has(JSON.stringify(between)))
+      links.set(JSON.stringify(between), { between, count: 0, tunnels: [] })
+  }
+  return [...links.values()]
+}

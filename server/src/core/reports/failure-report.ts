@@ -1,0 +1,311 @@
+/**
+ * The result of `foretell simulate` for every cluster of a workspace: the stable JSON, and the extra data that the text
+ * is built from. A name that does not exist is reported, never guessed.
+ */
+
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import { getLiveCoordinators } from '../analysis/failure/live-coordinators.ts'
+import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
+import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
+import { lazy } from '../cache/memoize.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
+import { runToCompletion, type Task } from '../control-flow/task.ts'
+import { msg } from '../format/message-template.ts'
+import {
+  type ClusterAnalysisInput,
+  getClusterAnalysisInput,
+  type MissingFact,
+} from '../simulation/cluster-projection.ts'
+import type { ClusterEstimate } from '../simulation/estimates/cluster-estimate.ts'
+import { estimateOutageImpact } from '../simulation/estimates/failure-estimates.ts'
+import { estimateLinkUtilization, type LinkUtilization } from '../simulation/estimates/link-utilization.ts'
+import {
+  describeUnknownFailureTarget,
+  type FailureWithNames,
+  listFailureTargetNames,
+  parseFailure,
+  resolveFailureTarget,
+} from '../simulation/failure-targets.ts'
+import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/failure-timeline.ts'
+import { adviseRecovery } from '../simulation/recovery-advice.ts'
+import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/representative-keyspaces.ts'
+import type { Scenario } from '../simulation/scenario.ts'
+import type { ExplainedOutcome } from '../simulation/simulate-failure.ts'
+import { simulateScenario } from '../simulation/simulate-scenario.ts'
+import { type SimulationSummaryLine, summarizeWorkloads, summaryLineStatuses } from '../simulation/summary-lines.ts'
+import {
+  computeHealthyVerdicts,
+  evaluateLogins,
+  evaluateWorkloads,
+  getOutcomeKey,
+} from '../simulation/workload-results.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { noClusterText } from './document.ts'
+import { describeScenario } from './scenario-lines.ts'
+import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
+
+/** If `cluster` is not set, every cluster that contains one of the targets in `lose` is simulated. */
+export interface FailureRequest extends ScenarioRequest {
+  /** The failure targets: `node:db1`, or `db1` if the name is unique. Empty for the state with all nodes up. */
+  readonly lose: readonly string[]
+  readonly forSeconds?: number | undefined
+}
+
+export interface ClusterFailureReport {
+  readonly cluster: string
+  readonly lost: {
+    readonly nodes: readonly string[]
+    readonly tunnels: readonly string[]
+    readonly gateways: readonly string[]
+  }
+  readonly outcomes: readonly ComparedOutcome[]
+  /** The summary lines, sorted by status. */
+  readonly says: readonly Pick<SimulationSummaryLine, 'kind' | 'status' | 'says'>[]
+  readonly timeline: readonly ReportedTimelineEntry[]
+  readonly unknown: readonly MissingFact[]
+  /** Every assumption behind the outcomes, the workloads and the estimates. */
+  readonly assuming: readonly string[]
+  /** The workloads that foretell.yaml declares, and logins if authentication is enabled. */
+  readonly workloads: readonly WorkloadReport[]
+  /** Estimates of latency, hint backlog and extra load. Empty unless foretell.yaml declares the inputs. */
+  readonly numbers: readonly ClusterEstimate[]
+  readonly links: readonly LinkUtilization[]
+}
+
+export interface ComparedOutcome extends ExplainedOutcome {
+  /** The verdict with all nodes up. Set only for requests that do not succeed. */
+  readonly before?: AvailabilityVerdict
+  /** In a comparison, the verdict for the same failure in the base revision, if it differs. */
+  readonly onBase?: AvailabilityVerdict
+}
+
+/** A workload with all nodes up (`before`), and during the failure after any declared failover (`after`). */
+export interface WorkloadReport {
+  readonly keyspace: string
+  readonly operation: RequestOperation
+  readonly level: ConsistencyLevel
+  readonly clients: readonly string[]
+  readonly failover: readonly string[]
+  readonly before: AvailabilityVerdict
+  readonly after: AvailabilityVerdict
+  /** The summary line, which workloads with the same result share. */
+  readonly says: string
+  /** Set for logins, which no file declares. */
+  readonly login?: true
+  readonly assuming: readonly string[]
+}
+
+/** The data that the text report of one cluster needs in addition to the JSON. */
+export interface FailureTextReportData {
+  readonly scenario: Scenario
+  readonly filter: SimulationFilter
+  /** The failure targets that exist in this cluster, in their full form: `node:db1`. */
+  readonly targets: readonly string[]
+  readonly failure: Failure
+  readonly forSeconds: number | undefined
+  /** Some nodes are up but cannot reach each other. */
+  readonly isPartitioned: boolean
+  readonly lines: readonly SimulationSummaryLine[]
+  /** Recovery advice, with the most urgent first. */
+  readonly advice: readonly string[]
+  /** Recovery times and extra load. */
+  readonly costNotes: readonly string[]
+  /** Unlike the JSON, it continues past `forSeconds`, to show the deadlines. */
+  readonly timeline: readonly ReportedTimelineEntry[]
+  /** Only for one representative keyspace of each replication. */
+  readonly outcomes: readonly ComparedOutcome[]
+  readonly representatives: KeyspaceRepresentatives
+}
+
+export interface FailureReport {
+  readonly version: 1
+  readonly clusters: readonly ClusterFailureReport[]
+}
+
+export interface FailureReportResult {
+  readonly report: FailureReport
+  readonly pages: readonly FailureTextReportData[]
+}
+
+export function buildFailureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureReportResult> {
+  return runToCompletion(buildFailureReportTask(snapshot, request))
+}
+
+/** Like `buildFailureReport`, but yields regularly so that the caller can handle other requests in between. */
+export function* buildFailureReportTask(
+  snapshot: Snapshot,
+  request: FailureRequest,
+): Task<Result<FailureReportResult>> {
+  const selection = selectScenarios(snapshot, request)
+  if (!selection.ok) return selection
+  const { selected, filter } = selection.value
+  if (selected.length === 0 && request.lose.length > 0) return err(noClusterText)
+  const getKnownTargets = lazy(() =>
+    selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
+  )
+  const targets: string[] = []
+  for (const text of request.lose) {
+    const target = resolveFailureTarget(text, getKnownTargets)
+    if (!target.ok) return target
+    if (!targets.includes(target.value)) targets.push(target.value)
+  }
+  const candidates = selected.map(({ scenario, unassigned }) => {
+    const { named: namedFailure, unknownTargets } = parseFailure(targets, getClusterAnalysisInput(scenario.cluster))
+    const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
+    return { scenario, unassigned, filter, namedFailure, targets: clusterTargets, forSeconds: request.forSeconds }
+  })
+  const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
+  if (missing !== undefined) return err(describeUnknownFailureTarget(missing, getKnownTargets()))
+  const pages: FailureTextReportData[] = []
+  const clusters: ClusterFailureReport[] = []
+  for (const candidate of candidates.filter(entry => targets.length === 0 || entry.targets.length > 0)) {
+    const { failure, page } = yield* simulateCluster(candidate)
+    clusters.push(failure)
+    pages.push(page)
+  }
+  return ok({ report: { version: 1, clusters }, pages })
+}
+
+interface ClusterRequest
+  extends Pick<FailureTextReportData, 'scenario' | 'filter' | 'targets' | 'forSeconds'>,
+    Pick<SelectedScenario, 'unassigned'> {
+  readonly namedFailure: FailureWithNames
+}
+
+function* simulateCluster(
+  request: ClusterRequest,
+): Task<{ readonly failure: ClusterFailureReport; readonly page: FailureTextReportData }> {
+  const { scenario, filter, namedFailure, targets, forSeconds } = request
+  const { cluster } = scenario
+  const { failure } = namedFailure
+  const projection = getClusterAnalysisInput(cluster)
+  const simulation = yield* simulateScenario(scenario, failure, filter)
+  const { representatives } = simulation
+  const healthyVerdicts = yield* computeHealthyVerdicts(scenario, failure, simulation.outcomes)
+  const simulated = { scenario, failure, filter, outcomes: simulation.outcomes, representatives, healthyVerdicts }
+  const requests = yield* evaluateWorkloads(simulated)
+  const results = [...requests, ...(yield* evaluateLogins(simulated, requests))]
+  const isPartitioned = hasPartition(projection, failure)
+  const lines = addScenarioLines(request, summarizeWorkloads(results, { scenario, isPartitioned }))
+  const assuming = [...scenario.notices, ...projection.assuming]
+  const outcomes = simulation.outcomes.map((outcome): ComparedOutcome => {
+    const before = outcome.verdict === 'survives' ? undefined : healthyVerdicts.get(getOutcomeKey(outcome))
+    return { ...outcome, ...(before ? { before } : {}), assuming: [...outcome.assuming, ...assuming] }
+  })
+  // The outcomes of every keyspace are expanded lazily, because only programs read them.
+  const getAllOutcomes = lazy(() => expandToAllKeyspaces(outcomes, representatives))
+  const cost = estimateOutageImpact(cluster, failure, forSeconds)
+  const workloads = listWorkloads(lines, scenario)
+  const timeline = buildFailureTimeline(cluster, failure, filter.keyspaces, forSeconds)
+  const later = buildFailureTimeline(cluster, failure, filter.keyspaces, undefined).filter(
+    ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
+  )
+  const clusterFailure: ClusterFailureReport = {
+    cluster: cluster.name,
+    lost: { nodes: namedFailure.nodes, tunnels: namedFailure.tunnels, gateways: namedFailure.gateways },
+    get outcomes() {
+      return getAllOutcomes()
+    },
+    says: lines.filter(line => !isRedundant(line, lines)).map(({ kind, status, says }) => ({ kind, status, says })),
+    timeline,
+    unknown: [...simulation.unknown, ...projection.unknown, ...cost.unknown],
+    assuming: [...new Set([...outcomes, ...workloads, ...cost.estimates].flatMap(item => item.assuming))],
+    workloads,
+    numbers: cost.estimates,
+    links: estimateLinkUtilization(cluster, failure),
+  }
+  const advice = adviseRecovery(scenario, failure, filter.keyspaces, forSeconds)
+  const page = {
+    scenario,
+    filter,
+    targets,
+    failure,
+    forSeconds,
+    isPartitioned,
+    lines,
+    advice,
+    outcomes,
+    representatives,
+  }
+  const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)
+  return { failure: clusterFailure, page: { ...page, costNotes: cost.messages, timeline: fullTimeline } }
+}
+
+function hasPartition({ simulated, topology, network }: ClusterAnalysisInput, failure: Failure): boolean {
+  if (!network) return false
+  return topology.datacenters.some(name =>
+    getLiveCoordinators(simulated, failure, name).some(({ reaches }) =>
+      topology.nodes.some(
+        (node, index) => reaches[index] === 0 && !failure.hosts.has(index) && node.coordinates !== false,
+      ),
+    ),
+  )
+}
+
+function addScenarioLines(
+  request: ClusterRequest,
+  summary: readonly SimulationSummaryLine[],
+): readonly SimulationSummaryLine[] {
+  const { idleTunnels } = request.namedFailure
+  const lines: SimulationSummaryLine[] = [
+    ...describeScenario(request, request.filter).map(
+      ({ status, text }): SimulationSummaryLine => ({ kind: 'unknown', status, says: text, results: [] }),
+    ),
+    ...summary,
+  ]
+  if (idleTunnels.length > 0) {
+    const says = msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`
+    lines.unshift({ kind: 'goes on', status: 'OK', says, results: [] })
+  }
+  if (lines.every(({ status }) => status === 'NOTE'))
+    lines.push({ kind: 'unknown', status: 'UNKNOWN', says: 'No request matches these options.', results: [] })
+  return lines.sort((a, b) => summaryLineStatuses.indexOf(a.status) - summaryLineStatuses.indexOf(b.status))
+}
+
+/**
+ * Returns true for a line that only reports failing logins in a datacenter that is down, if another line already
+ * reports the requests of that datacenter.
+ */
+function isRedundant({ results }: SimulationSummaryLine, lines: readonly SimulationSummaryLine[]): boolean {
+  const isCovered = (client: string) =>
+    lines.some(line => line.results.some(other => !other.login && other.hasNoCoordinator && other.client === client))
+  return (
+    results.length > 0 && results.every(result => result.login && result.hasNoCoordinator && isCovered(result.client))
+  )
+}
+
+/**
+ * Lists the results of the declared workloads and of logins. Clients in several datacenters with the same result share
+ * an entry.
+ */
+function listWorkloads(lines: readonly SimulationSummaryLine[], scenario: Scenario): readonly WorkloadReport[] {
+  const entries = new Map<string, WorkloadReport>()
+  for (const { says, results } of lines)
+    for (const {
+      isDeclared,
+      login,
+      client,
+      keyspace,
+      operation,
+      level,
+      failover,
+      healthyVerdict,
+      outcome,
+    } of results) {
+      if (!isDeclared && !login) continue
+      const assuming = [...scenario.notices, ...((login && scenario.logins?.assuming) || [])]
+      const request = { keyspace, operation, level, clients: [], failover }
+      const entry = {
+        ...request,
+        before: healthyVerdict,
+        after: outcome.verdict,
+        says,
+        ...(login && { login: true as const }),
+        assuming,
+      }
+      const key = JSON.stringify(entry)
+      entries.set(key, { ...entry, clients: [...(entries.get(key)?.clients ?? []), client] })
+    }
+  return [...entries.values()]
+}

@@ -1,0 +1,291 @@
+/**
+ * The hover and code lenses of a keyspace: the replicas that each consistency level needs in this cluster, the failures
+ * it tolerates, and which reads see which writes.
+ */
+
+import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
+import { type ConsistencyLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
+import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
+import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
+import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
+import { formatEstimate } from '../format/estimate.ts'
+import { formatList, pluralize } from '../format/text-format.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
+import { listConfiguredLevels } from '../model/keyspace/workload.ts'
+import { findWorstHourlyHintForecast } from '../simulation/estimates/hint-forecast.ts'
+import {
+  computeLatencyTable,
+  findHighestMinLatency,
+  formatMinLatency,
+} from '../simulation/estimates/keyspace-latencies.ts'
+import {
+  computeSingleFailureTolerance,
+  type KeyspaceSurvival,
+  type LevelSurvival,
+} from '../simulation/keyspace-survival.ts'
+import { renderMarkdownTable } from './document.ts'
+import { formatAlternatives } from './table-selection.ts'
+
+/** Renders the hover of a keyspace as Markdown. */
+export function renderKeyspaceHover(keyspace: Keyspace): string {
+  const result = computeSingleFailureTolerance(keyspace)
+  const inCluster = keyspace.cluster ? ` in cluster **${escapeMarkdownText(keyspace.cluster.name)}**` : ''
+  const title = `Keyspace **${escapeMarkdownText(keyspace.name)}**${inCluster}`
+  if (!result.ok) return `${title}\n\nIts failure tolerance is unknown, because ${renderMarkdownText(result.error)}.`
+  const survival = result.value
+  return [
+    title,
+    renderReplication(survival),
+    renderLevelTable(survival, keyspace),
+    renderLatencyTable(keyspace),
+    renderReadAfterWrite(survival),
+    survival.unknown.length
+      ? `*Some results are unknown, because ${renderMarkdownText(formatList(survival.unknown))}.*`
+      : '',
+    keyspace.durableWrites.kind === 'known' && !keyspace.durableWrites.value
+      ? '**durable_writes is false**, so a node that crashes loses the writes it has not flushed.'
+      : '',
+  ]
+    .filter(Boolean)
+    .join('\n\n')
+}
+
+function renderReplication({ replication, datacenters, joining }: KeyspaceSurvival): string {
+  if (replication.kind === 'simple')
+    return `SimpleStrategy, RF ${getTotalRf(replication)}. Replica placement ignores racks and datacenters.`
+  const parts = datacenters.map(({ name, rf, nodes, racks }) => {
+    const replicas = rf === 0 ? 'no replicas' : `RF ${rf}`
+    const size =
+      nodes === undefined
+        ? ''
+        : ` on ${pluralize(nodes, 'node')}${racks === undefined ? '' : ` in ${pluralize(racks, 'rack')}`}`
+    const state = joining.has(name) && rf > 0 ? ' (joining, empty until `nodetool rebuild` has finished)' : ''
+    return `**${escapeMarkdownText(name)}** ${replicas}${size}${state}`
+  })
+  return parts.join(' · ')
+}
+
+/** Lists the levels to show. A joining datacenter has no clients yet, so its rows are omitted. */
+function listRelevantLevels({ levels, joining }: KeyspaceSurvival): readonly LevelSurvival[] {
+  return levels.filter(({ clientDatacenter }) => clientDatacenter === null || !joining.has(clientDatacenter))
+}
+
+/** Renders the table of the common consistency levels and those that the keyspace's declared workloads use. */
+function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
+  const inUse = new Set(listConfiguredLevels(keyspace))
+  const common = listCommonLevels(survival.datacenters.length)
+  const levels = listRelevantLevels(survival)
+    .filter(({ level }) => inUse.has(level) || common.includes(level))
+    .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
+  const withDatacenters = levels.some(row => row.datacenter !== undefined)
+  // These columns appear only if the failure of one tunnel or gateway breaks a level.
+  const withTunnels = levels.some(row => row.tunnel === 'fails' && row.node !== 'fails')
+  const withGateways = levels.some(row => row.gateway === 'fails')
+  const clients = new Set(levels.map(row => row.clientDatacenter).filter(name => name !== null))
+  const coversAllClients = (names: readonly string[]) => names.length === clients.size
+  const columns = [
+    'Consistency level',
+    'Replicas needed',
+    'Spare replicas',
+    'Node down',
+    'Rack down',
+    ...(withDatacenters ? ['Remote DC down'] : []),
+    ...(withTunnels ? ['Tunnel down'] : []),
+    ...(withGateways ? ['Gateway down'] : []),
+  ]
+  const rows = mergeLevelRows(levels).map(row => [
+    (inUse.has(row.level) ? `**${row.level}**` : row.level) +
+      (row.clients.length && !coversAllClients(row.clients)
+        ? ` from ${row.clients.map(escapeMarkdownText).join(', ')}`
+        : ''),
+    row.required
+      .map(
+        ({ needed, rf, datacenter }) =>
+          `${needed} of ${rf}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`,
+      )
+      .join(', ') + (row.clients.length > 1 ? ' in local DC' : ''),
+    row.tolerated < 0 ? '**too few replicas**' : String(row.tolerated),
+    formatVerdict(row.node),
+    formatVerdict(row.rack),
+    ...(withDatacenters ? [formatVerdict(row.datacenter)] : []),
+    ...(withTunnels ? [formatVerdict(row.tunnel)] : []),
+    ...(withGateways ? [formatVerdict(row.gateway)] : []),
+  ])
+  const legend = inUse.size > 0 ? '\n\nLevels in bold are used by your clients (foretell.yaml).' : ''
+  return renderMarkdownTable(columns, rows) + legend
+}
+
+/** Renders the table of minimum latencies. It is empty if foretell.yaml declares no round-trip times. */
+function renderLatencyTable(keyspace: Keyspace): string {
+  const rows = computeLatencyTable(keyspace)
+  const clients = rows[0]?.latencies.map(({ client }) => client) ?? []
+  if (clients.length === 0) return ''
+  const columns = ['Cross-datacenter latency', ...clients.map(name => `from ${escapeMarkdownText(name)}`)]
+  const cells = rows.map(({ label, latencies }) => [
+    label,
+    ...latencies.map(({ latency }) => escapeMarkdownText(formatMinLatency(latency))),
+  ])
+  return `${renderMarkdownTable(columns, cells)}\n\n*Counts only the round-trip times in foretell.yaml.*`
+}
+
+/** Merges the rows of a local consistency level that have the same numbers in several datacenters. */
+function mergeLevelRows(
+  levels: readonly LevelSurvival[],
+): readonly (LevelSurvival & { readonly clients: readonly string[] })[] {
+  const rows: (LevelSurvival & { clients: string[] })[] = []
+  const isSameResult = (a: LevelSurvival, b: LevelSurvival) =>
+    a.level === b.level &&
+    a.node === b.node &&
+    a.rack === b.rack &&
+    a.datacenter === b.datacenter &&
+    a.tunnel === b.tunnel &&
+    a.gateway === b.gateway &&
+    a.tolerated === b.tolerated &&
+    a.required[0]?.needed === b.required[0]?.needed &&
+    a.required[0]?.rf === b.required[0]?.rf
+  for (const level of levels) {
+    const row =
+      level.clientDatacenter === null
+        ? undefined
+        : rows.find(candidate => candidate.clients.length > 0 && isSameResult(candidate, level))
+    if (row) row.clients.push(level.clientDatacenter!)
+    else rows.push({ ...level, clients: level.clientDatacenter === null ? [] : [level.clientDatacenter] })
+  }
+  return rows.map(row =>
+    row.clients.length > 1 ? { ...row, required: row.required.map(clause => ({ ...clause, datacenter: null })) } : row,
+  )
+}
+
+/**
+ * Describes the replicas that a consistency level needs and how many may be down, with one line per client datacenter
+ * where these differ.
+ */
+export function describeLevelRequirements(keyspace: Keyspace, level: ConsistencyLevel): readonly string[] {
+  const result = computeSingleFailureTolerance(keyspace)
+  if (!result.ok) return []
+  const survival = result.value
+  return mergeLevelRows(listRelevantLevels(survival).filter(row => row.level === level)).map(
+    ({ required, tolerated, clients }) => {
+      const clauses = required.map(
+        ({ needed, rf, datacenter }) =>
+          `${needed} of ${rf}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`,
+      )
+      const from = clients.length > 0 ? ` for clients in ${clients.map(escapeMarkdownText).join(', ')}` : ''
+      return `needs ${clauses.join(' and ')}${from} (${tolerated < 0 ? '**too few replicas**' : `${tolerated} spare`})`
+    },
+  )
+}
+
+const verdictLabels: { readonly [V in AvailabilityVerdict]: string } = {
+  survives: '✓ ok',
+  fails: '✗ **fails**',
+  partial: '◐ **partly fails**',
+  unknown: '? unknown',
+}
+
+function formatVerdict(verdict: AvailabilityVerdict | undefined): string {
+  return verdict === undefined ? '–' : verdictLabels[verdict]
+}
+
+/**
+ * Renders whether a read is guaranteed to see an acknowledged write, for the commonly used pairs of consistency levels.
+ */
+function renderReadAfterWrite({ replication, datacenters }: KeyspaceSurvival): string {
+  const clients = datacenters
+    .filter(datacenter => replication.kind === 'simple' || datacenter.rf > 0)
+    .map(datacenter => datacenter.name)
+  const [first] = clients
+  if (first === undefined) return ''
+  const second = clients[1]
+  const sees = (read: ConsistencyLevel, write: ConsistencyLevel, from = first, to = first) =>
+    isStronglyConsistent(replication, { level: read, datacenter: from }, { level: write, datacenter: to })
+  const formatBullet = (text: string, isGuaranteed: boolean) => `- ${isGuaranteed ? '✓' : '✗'} ${text}`
+  const describeVisibility = (isGuaranteed: boolean) => (isGuaranteed ? 'sees it' : 'may miss it')
+  const local = sees('LOCAL_QUORUM', 'LOCAL_QUORUM')
+  const localOne = sees('LOCAL_ONE', 'LOCAL_QUORUM')
+  const lines = [
+    formatBullet(
+      `After a LOCAL_QUORUM write, a LOCAL_QUORUM read in the same datacenter ${describeVisibility(local)}`,
+      local,
+    ),
+    formatBullet(
+      `After a LOCAL_QUORUM write, a LOCAL_ONE read in the same datacenter ${describeVisibility(localOne)}`,
+      localOne,
+    ),
+  ]
+  if (second !== undefined) {
+    const across = sees('LOCAL_QUORUM', 'LOCAL_QUORUM', second, first)
+    const eachQuorum = sees('LOCAL_QUORUM', 'EACH_QUORUM', second, first)
+    const quorum = sees('QUORUM', 'QUORUM', second, first)
+    lines.push(
+      formatBullet(
+        `After a LOCAL_QUORUM write, a LOCAL_QUORUM read in another datacenter ${describeVisibility(across)}`,
+        across,
+      ),
+    )
+    lines.push(
+      formatBullet(
+        `After an EACH_QUORUM write, a LOCAL_QUORUM read in any datacenter ${describeVisibility(eachQuorum)}`,
+        eachQuorum,
+      ),
+    )
+    lines.push(
+      formatBullet(`After a QUORUM write, a QUORUM read in any datacenter ${describeVisibility(quorum)}`, quorum),
+    )
+  }
+  return `**Read-after-write consistency** (R + W > RF)\n\n${lines.join('\n')}`
+}
+
+/**
+ * Returns one line for a code lens about the weakest consistency level in use. Without a declared workload that is
+ * LOCAL_QUORUM, or QUORUM if no datacenter is known.
+ */
+export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefined {
+  const result = computeSingleFailureTolerance(keyspace)
+  if (!result.ok) return undefined
+  const survival = result.value
+  const levels = listRelevantLevels(survival).filter(({ required }) => required.some(({ rf }) => rf > 0))
+  const inUse = levels.filter(({ level }) => listConfiguredLevels(keyspace).includes(level))
+  const level =
+    inUse.toSorted((a, b) => a.tolerated - b.tolerated)[0]?.level ??
+    (levels.some(row => row.level === 'LOCAL_QUORUM') ? 'LOCAL_QUORUM' : 'QUORUM')
+  const rows = levels.filter(row => row.level === level)
+  if (rows.length === 0) return undefined
+  const unavailable = rows.find(row => row.tolerated < 0)
+  if (unavailable)
+    return `${level} fails${unavailable.clientDatacenter ? ` in ${unavailable.clientDatacenter}` : ''} even with all nodes up`
+  if (rows.some(row => row.node === 'fails')) return `${level} fails with one node down`
+  if (rows.some(row => row.node === 'partial')) return `${level} can fail with one node down`
+  const names = { node: 'node', rack: 'rack', datacenter: 'remote datacenter', gateway: 'gateway', tunnel: 'tunnel' }
+  const tolerated = (['node', 'rack', 'datacenter'] as const).filter(unit =>
+    rows.every(row => row[unit] === 'survives'),
+  )
+  if (tolerated.length === 0) return undefined
+  // With a single rack per datacenter, a rack failure is a datacenter failure.
+  const hasRacks = survival.datacenters.every(({ rf, racks = 0 }) => rf === 0 || racks > 1)
+  const criticalUnit = (['gateway', 'tunnel', 'rack'] as const).find(
+    unit => (unit !== 'rack' || hasRacks) && rows.some(row => row[unit] === 'fails'),
+  )
+  const tolerates = `tolerates one ${formatAlternatives(tolerated.map(unit => names[unit]))} down`
+  return `${level} ${criticalUnit ? `fails with one ${names[criticalUnit]} down, but ` : ''}${tolerates}`
+}
+
+/**
+ * Returns one line for a code lens with the highest minimum latency, and the hint delivery time after a datacenter is
+ * down for one hour. Returns undefined if neither is known.
+ */
+export function summarizeKeyspaceTimes(keyspace: Keyspace): string | undefined {
+  const latency = findHighestMinLatency(keyspace)
+  const hints = keyspace.cluster && findWorstHourlyHintForecast(keyspace.cluster)
+  const hasWriteRate = keyspace.cluster?.config.workloads.some(
+    ({ keyspace: name, writesPerSecond }) => name === keyspace.name && writesPerSecond !== undefined,
+  )
+  const formatLowerBound = (value: number, unit: 'ms' | 's') => formatEstimate({ value, unit, relation: 'atLeast' })
+  const parts = [
+    latency && `Latency of ${latency.label}: ${formatLowerBound(latency.millis, 'ms')}`,
+    hints &&
+      hasWriteRate &&
+      `Hint delivery after ${hints.failedDatacenter} is down for 1 h: ${formatLowerBound(hints.backlog.deliverySeconds, 's')}`,
+  ].filter(part => typeof part === 'string')
+  return parts.length > 0 ? parts.join(' · ') : undefined
+}

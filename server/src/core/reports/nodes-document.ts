@@ -1,0 +1,143 @@
+/**
+ * The human-readable report of `nodes`: a table of nodes and a table of keyspaces for each cluster, followed by the
+ * files that were left out.
+ */
+
+import { groupBy } from '../collections/group-by.ts'
+import { capitalize, formatList, pluralize } from '../format/text-format.ts'
+import type { OmittedFile } from '../model/omitted-files.ts'
+import { dirName } from '../source/source-file.ts'
+import { buildReportListBlock, type ReportBlock } from './document.ts'
+import type { NodesReport, ReportedCluster, ReportedFact, ReportedNode, ReportedUnknownFact } from './nodes-report.ts'
+
+export interface NodesDocumentOptions {
+  /** Lists every file of a node, and every file that was left out. */
+  readonly verbose: boolean
+  readonly wireguardFileCount: number
+}
+
+const maxLeftOutFiles = 20
+
+export function buildNodesDocument(
+  report: NodesReport,
+  { verbose, wireguardFileCount }: NodesDocumentOptions,
+): readonly ReportBlock[] {
+  const onlyWireGuard = wireguardFileCount > 0 ? `, only ${pluralize(wireguardFileCount, 'WireGuard file')}` : ''
+  const buildLeftOutBlock = (heading: string, files: readonly (OmittedFile & { readonly name?: string })[]) => {
+    const shown = verbose ? files : files.slice(0, maxLeftOutFiles)
+    // For a file that declares several entities, name the one that was left out.
+    const items = shown.map(({ file, why, name = '' }) => `${file}${file.includes(name) ? '' : ` (${name})`}: ${why}`)
+    const omitted = files.length - shown.length
+    return buildReportListBlock(
+      heading,
+      omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items,
+    )
+  }
+  return [
+    ...(report.clusters.length === 0
+      ? [{ kind: 'title', text: `No Cassandra nodes were found${onlyWireGuard}.` } as const]
+      : report.clusters.flatMap(cluster => buildClusterBlocks(cluster, verbose))),
+    ...buildLeftOutBlock('Templates for an unknown number of nodes', report.templates),
+    ...buildLeftOutBlock('Not counted as nodes', report.notNodes),
+    ...buildLeftOutBlock('Not used', report.skipped),
+  ]
+}
+
+function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonly ReportBlock[] {
+  const { release, datacenters, keyspaces } = cluster
+  const getSortIndex = ({ datacenter }: ReportedNode) =>
+    typeof datacenter === 'string' ? datacenters.indexOf(datacenter) : datacenters.length
+  const nodes = cluster.nodes.toSorted((a, b) => getSortIndex(a) - getSortIndex(b))
+  const seeds = new Set(nodes.flatMap(({ seedNodes }) => (Array.isArray(seedNodes) ? seedNodes : [])))
+  const size =
+    pluralize(nodes.length, 'node') +
+    (datacenters.length > 0 ? ` in ${pluralize(datacenters.length, 'datacenter')}` : '')
+  const rows = nodes.flatMap(node => {
+    const roles = [seeds.has(node.name) && 'seed', node.state].filter(Boolean).join(', ')
+    const address = [node.addresses.broadcast, node.addresses.listen].find(candidate => typeof candidate === 'string')
+    const [source = '', ...moreFiles] = verbose ? node.files : [describeSource(node)]
+    return [
+      [
+        `${node.name}${roles && ` (${roles})`}`,
+        formatValue(node.datacenter),
+        formatValue(node.rack),
+        address ?? 'unknown',
+        source,
+      ],
+      ...moreFiles.map(file => ['', '', '', '', file]),
+    ]
+  })
+  const settings = Object.keys(nodes[0]?.settings ?? {}).map(name => buildSettingTable(name, nodes))
+  return [
+    {
+      kind: 'table',
+      heading: `Cluster ${cluster.cluster} (Cassandra ${release.line}${release.stated ? '' : ' assumed'}): ${size}`,
+      columns: ['Node', 'Datacenter', 'Rack', 'Address', 'Defined in'],
+      rows,
+      notes: explainUnknownLocations(nodes),
+    },
+    ...settings,
+    keyspaces.length === 0
+      ? { kind: 'footnote', text: 'No keyspaces were found for this cluster.' }
+      : {
+          kind: 'table',
+          heading: 'Keyspaces',
+          columns: ['Keyspace', 'Replication', 'Defined in'],
+          rows: keyspaces.map(({ name, replication, file, line }) => [
+            name,
+            formatReplicationMap(replication),
+            `${file}:${line}`,
+          ]),
+        },
+  ]
+}
+
+/** Returns the folder of a node that has its own files, or else the line that declares the node. */
+function describeSource({ form, files, declaredAt }: ReportedNode): string {
+  if (form !== 'files') return `${declaredAt.file}:${declaredAt.line}`
+  if (files.length === 1) return files[0]!
+  const folder = dirName(declaredAt.file)
+  return folder !== '' && files.every(file => dirName(file) === folder)
+    ? `${folder}/ (${files.length} files)`
+    : `${declaredAt.file} and ${files.length - 1} more`
+}
+
+function buildSettingTable(name: string, nodes: readonly ReportedNode[]): ReportBlock {
+  const rows = nodes.map(node => {
+    const { value, from } = node.settings[name]!
+    const location = from.at(-1)
+    const text = formatValue(value as ReportedFact<unknown>)
+    if (isUnknown(value)) return [node.name, text, value.unknown]
+    return [node.name, text, location ? `${location.file}:${location.line}` : 'default']
+  })
+  return { kind: 'table', heading: `Setting ${name}`, columns: ['Node', 'Value', 'Source'], rows }
+}
+
+function explainUnknownLocations(nodes: readonly ReportedNode[]): readonly string[] {
+  const unknown = nodes.flatMap(({ name, datacenter, rack }) => {
+    if (isUnknown(datacenter)) return { name, field: 'datacenter', reason: datacenter.unknown }
+    return isUnknown(rack) ? { name, field: 'rack', reason: rack.unknown } : []
+  })
+  return [...groupBy(unknown, ({ field, reason }) => `${field} ${reason}`).values()].map(
+    group => `${capitalize(group[0]!.field)} of ${formatList(group.map(({ name }) => name))}: ${group[0]!.reason}.`,
+  )
+}
+
+const isUnknown = (value: unknown): value is ReportedUnknownFact =>
+  typeof value === 'object' && value !== null && 'unknown' in value
+
+function formatValue(value: ReportedFact<unknown>): string {
+  if (value === null) return 'not set'
+  if (isUnknown(value)) return 'unknown'
+  return typeof value === 'object' ? JSON.stringify(value) : String(value)
+}
+
+/** Formats NetworkTopologyStrategy as `RF east: 3, west: 2`. Any other strategy is shown by name. */
+function formatReplicationMap(replication: unknown): string {
+  const { class: strategy, replication_factor: rf, ...factors } = replication as Record<string, ReportedFact<unknown>>
+  if (strategy === 'SimpleStrategy') return `SimpleStrategy, RF ${formatValue(rf)}`
+  if (strategy !== 'NetworkTopologyStrategy') return String(strategy) || 'unknown'
+  const entries = Object.entries(factors).map(([name, value]) => `${name}: ${formatValue(value)}`)
+  if (rf !== undefined) entries.push(`${formatValue(rf)} in each${entries.length > 0 ? ' other' : ''} datacenter`)
+  return `RF ${entries.join(', ') || 0}`
+}

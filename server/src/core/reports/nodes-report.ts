@@ -1,0 +1,214 @@
+/**
+ * The stable JSON of `foretell nodes`: the clusters and nodes that were recognized, the files of each node, effective
+ * settings with the locations they come from, and what was left out.
+ */
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
+import type { Node } from '../model/node/node.ts'
+import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
+import type { OmittedFiles } from '../model/omitted-files.ts'
+import { type Fact, knownValue } from '../source/fact.ts'
+import { offsetToPosition } from '../source/line-index.ts'
+import { isSecretValue, redactMessage } from '../source/redact-secrets.ts'
+import { getOriginChain, resolveOrigin } from '../source/rendered-file.ts'
+import type { Span } from '../source/span.ts'
+import type { CqlReplication, CqlReplicationFactor } from '../validation/cql/replication.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+export interface ReportedUnknownFact {
+  readonly unknown: string
+}
+/** A fact in JSON: its value, null if it is absent, or the reason that it is unknown. */
+export type ReportedFact<T> = T | null | ReportedUnknownFact
+
+export interface ReportedFileLocation {
+  readonly file: string
+  /** One-based. */
+  readonly line: number
+}
+
+export interface NodesReportSetting {
+  readonly value: unknown
+  /** The locations that the value comes from. The last is the one to edit. Empty for a default. */
+  readonly from: readonly ReportedFileLocation[]
+}
+
+export interface ReportedNode {
+  readonly name: string
+  readonly datacenter: ReportedFact<string>
+  readonly rack: ReportedFact<string>
+  readonly state?: string
+  readonly form: string
+  readonly declaredAt: ReportedFileLocation
+  readonly addresses: {
+    readonly listen: ReportedFact<string>
+    readonly broadcast: ReportedFact<string>
+    readonly rpc: ReportedFact<string>
+    readonly broadcastRpc: ReportedFact<string>
+  }
+  /** `seeds` are the entries as the file lists them, and `seedNodes` are the nodes that they resolve to. */
+  readonly seeds: ReportedFact<readonly string[]>
+  readonly seedNodes: ReportedFact<readonly string[]>
+  readonly files: readonly string[]
+  readonly settings: { readonly [name: string]: NodesReportSetting }
+}
+
+export interface ReportedCluster {
+  readonly cluster: string
+  readonly release: { readonly line: string; readonly stated: boolean }
+  readonly datacenters: readonly string[]
+  readonly nodes: readonly ReportedNode[]
+  readonly keyspaces: readonly ({ readonly name: string; readonly replication: unknown } & ReportedFileLocation)[]
+}
+
+export interface NodesReport extends OmittedFiles {
+  readonly version: 1
+  readonly clusters: readonly ReportedCluster[]
+}
+
+/**
+ * Builds the report for `clusters`. `settings` are setting names as the Cassandra version spells them, with dots for
+ * nested keys.
+ */
+export function buildNodesReport(
+  snapshot: Pick<Snapshot, 'omitted'>,
+  clusters: readonly Cluster[],
+  settings: readonly string[],
+): NodesReport {
+  return { version: 1, clusters: clusters.map(cluster => toReportedCluster(cluster, settings)), ...snapshot.omitted }
+}
+
+/**
+ * Prepares the report for output: formats every `file` and `files` entry with `formatPath`, and redacts secrets in all
+ * other values.
+ */
+export function prepareNodesReportForOutput(report: NodesReport, formatPath: (path: string) => string): NodesReport {
+  return JSON.parse(JSON.stringify(report), (key, value) => {
+    if (key === 'file' && typeof value === 'string') return formatPath(value)
+    if (key === 'files' && Array.isArray(value)) return value.map(formatPath)
+    return typeof value === 'string' ? redactMessage(value) : value
+  })
+}
+
+function toReportedCluster(cluster: Cluster, settings: readonly string[]): ReportedCluster {
+  const { name, version, datacenters, nodes, keyspaces } = cluster
+  return {
+    cluster: name,
+    release: { line: version.series, stated: version.stated },
+    datacenters: datacenters.map(datacenter => datacenter.name),
+    nodes: nodes.map(node => toReportedNode(node, cluster, settings)),
+    keyspaces: keyspaces.map(toReportedKeyspace),
+  }
+}
+
+function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[]): ReportedNode {
+  const { addresses, location } = node
+  const seeds = toReportedFact(node.seeds)
+  const resolvedSeeds = getResolvedSeedMap(cluster).allLists.get(node)
+  return {
+    name: node.name,
+    datacenter: toReportedFact(location.datacenter),
+    rack: toReportedFact(location.rack),
+    ...getStateField(node),
+    form: node.deployment?.kind ?? 'files',
+    declaredAt: toFileLocation(node.span),
+    addresses: {
+      listen: toReportedFact(addresses.listen),
+      broadcast: toReportedFact(addresses.broadcast),
+      rpc: toReportedFact(addresses.rpc),
+      broadcastRpc: toReportedFact(addresses.broadcastRpc),
+    },
+    seeds: Array.isArray(seeds) ? seeds.map(({ value }) => value.text) : (seeds as ReportedFact<never>),
+    seedNodes: resolvedSeeds
+      ? [...getSeedNodes(resolvedSeeds)].map(({ name }) => name)
+      : (seeds as ReportedFact<never>),
+    files: node.files.map(({ path }) => path),
+    settings: Object.fromEntries(settings.map(name => [name, toReportedSetting(node, name)])),
+  }
+}
+
+function getStateField({ config, deployed }: Node): { readonly state?: string } {
+  const state = deployed?.isStopped ? 'stopped' : config.state
+  return state === undefined ? {} : { state }
+}
+
+function toReportedFact<T>(fact: Fact<T>): ReportedFact<T> {
+  if (fact.kind === 'unknown') return { unknown: fact.reason }
+  return fact.kind === 'absent' ? null : fact.value
+}
+
+function toFileLocation(span: Span): ReportedFileLocation {
+  const { file, start } = resolveOrigin(span)
+  return { file: file.path, line: offsetToPosition(file, start).line + 1 }
+}
+
+/** Lists the locations that a value comes from, from the template to the variable, without duplicates. */
+function listOriginLocations(span: Span): readonly ReportedFileLocation[] {
+  const locations = getOriginChain(span).map(toFileLocation)
+  return locations.filter(
+    ({ file, line }, index) => locations.findIndex(other => other.file === file && other.line === line) === index,
+  )
+}
+
+/**
+ * Reports a setting as the file or the version's default spells it: `10s`, not 10000. Numbers and booleans keep their
+ * type.
+ */
+function toReportedSetting(node: Node, name: string): NodesReportSetting {
+  const written = getRawNodeSetting(node, name)
+  const effective = getSetting(node, name)
+  const spans = [written, effective].flatMap(fact => (fact.kind === 'known' && fact.span ? fact.span : []))
+  const from = spans[0] ? listOriginLocations(spans[0]) : []
+  const text = knownValue(written)
+  const value = knownValue(effective)
+  if (isSecret(name, text ?? value)) return { value: { unknown: 'a secret is not shown' }, from }
+  if (text === undefined) return { value: findPlainClassName(value) ?? toReportedFact(effective), from }
+  return { value: typeof value !== 'string' && String(value) === text ? value : text, from }
+}
+
+/**
+ * Returns the class name of a `class_name: …` mapping without parameters, which is equivalent to the plain name in
+ * other versions.
+ */
+function findPlainClassName(value: unknown): string | undefined {
+  if (typeof value !== 'object' || value === null) return undefined
+  const entries = Object.entries(value).filter(([, entryValue]) => entryValue !== null && entryValue !== undefined)
+  const [name, className] = entries.length === 1 ? entries[0]! : []
+  return name === 'class_name' && typeof className === 'string' ? className : undefined
+}
+
+function isSecret(name: string, value: unknown): boolean {
+  const text = typeof value === 'object' ? JSON.stringify(value) : String(value)
+  return value !== undefined && isSecretValue(name.slice(name.lastIndexOf('.') + 1), text)
+}
+
+function toReportedKeyspace({ name, replication, statement }: Keyspace) {
+  return { name, replication: toReplicationMap(replication), ...toFileLocation(statement) }
+}
+
+/** Returns the replication map as a CQL statement would spell it. */
+function toReplicationMap(replication: CqlReplication): unknown {
+  switch (replication.kind) {
+    case 'simple':
+      return { class: 'SimpleStrategy', replication_factor: toReportedRf(replication.rf) }
+    case 'network-topology': {
+      const defaultRf = toReportedRf(replication.otherDatacenters)
+      return {
+        class: 'NetworkTopologyStrategy',
+        ...(defaultRf === null ? {} : { replication_factor: defaultRf }),
+        ...Object.fromEntries(replication.factors.map(entry => [entry.datacenter.value, toReportedRf(entry.rf)])),
+      }
+    }
+    case 'local':
+      return { class: 'LocalStrategy' }
+    case 'unrecognised':
+      return { class: redactMessage(replication.className) }
+  }
+}
+
+/** Returns `3`, or `3/1` with one transient replica. */
+function toReportedRf(factor: Fact<CqlReplicationFactor>): ReportedFact<number | string> {
+  if (factor.kind !== 'known') return toReportedFact(factor)
+  const { total, transient } = factor.value
+  return transient === 0 ? total : `${total}/${transient}`
+}

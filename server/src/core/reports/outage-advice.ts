@@ -1,0 +1,29 @@
+/**
+ * Recovery advice as a function of the duration of an outage, with one entry for each point at which the advice
+ * changes.
+ */
+import { buildFailureTimeline } from '../simulation/failure-timeline.ts'
+import { adviseRecovery } from '../simulation/recovery-advice.ts'
+import type { FailureTextReportData } from './failure-report.ts'
+
+export interface OutageAdvice {
+  /** The advice applies to outages longer than this many seconds. */
+  readonly after: number
+  readonly says: readonly string[]
+}
+
+export function listOutageAdvice({ scenario, failure, targets }: FailureTextReportData): readonly OutageAdvice[] {
+  if (targets.length === 0) return []
+  const { cluster } = scenario
+  const thresholds = new Set([
+    0,
+    ...buildFailureTimeline(cluster, failure, undefined, undefined).map(({ after }) => after),
+  ])
+  const advice: OutageAdvice[] = []
+  for (const after of [...thresholds].sort((a, b) => a - b)) {
+    // At the limit itself, the earlier advice still applies.
+    const messages = adviseRecovery(scenario, failure, undefined, after + 1)
+    if (messages.join() !== advice.at(-1)?.says.join()) advice.push({ after, says: messages })
+  }
+  return advice
+}

@@ -1,0 +1,127 @@
+/**
+ * The result of `foretell resilience`: the failures that each keyspace tolerates, its smallest failing sets, and the
+ * nodes that can be restarted together.
+ */
+
+import { computeResilienceRows, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
+import { lazy } from '../cache/memoize.ts'
+import { ok, type Result } from '../control-flow/result.ts'
+import type { Estimate } from '../format/estimate.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
+import { computeRequestMinLatency } from '../simulation/estimates/min-latency.ts'
+import {
+  chooseRepresentativeKeyspaces,
+  expandToAllKeyspaces,
+  type KeyspaceRepresentatives,
+} from '../simulation/representative-keyspaces.ts'
+import { listLoginRequests } from '../simulation/summary-requests.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { type ClusterRestartPlan, getRestartPlan } from './restart-plan.ts'
+import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
+
+export interface ResilienceRowWithLatency extends ResilienceRow {
+  /** The minimum latency from cross-datacenter round trips, if foretell.yaml declares them. */
+  readonly latencyFloor?: Estimate
+}
+
+export interface ClusterResilience {
+  readonly cluster: string
+  readonly rows: readonly ResilienceRowWithLatency[]
+  /** With authentication enabled, the read of `system_auth` behind a login, for each datacenter that has clients. */
+  readonly workloads: readonly ResilienceRow[]
+  /** Always for the keyspaces in the files, never for an assumed or requested replication. */
+  readonly restartBatches: readonly (readonly string[])[]
+  readonly assuming: readonly string[]
+}
+
+/** The data that the text report of one cluster needs in addition to the JSON. */
+export interface ResilienceTextReportData extends Pick<ClusterResilience, 'workloads' | 'assuming'>, SelectedScenario {
+  readonly filter: SimulationFilter
+  /** Only for one representative keyspace of each replication. */
+  readonly rows: readonly ResilienceRowWithLatency[]
+  readonly representatives: KeyspaceRepresentatives
+  readonly restartPlan: ClusterRestartPlan
+}
+
+export interface ResilienceReport {
+  readonly version: 1
+  readonly clusters: readonly ClusterResilience[]
+}
+
+export type ResilienceRequest = ScenarioRequest
+
+export interface ResilienceReportResult {
+  readonly report: ResilienceReport
+  readonly pages: readonly ResilienceTextReportData[]
+}
+
+export function buildResilienceReport(snapshot: Snapshot, request: ResilienceRequest): Result<ResilienceReportResult> {
+  const selection = selectScenarios(snapshot, request)
+  if (!selection.ok) return selection
+  const { selected, filter } = selection.value
+  const pages = selected.map(scenario => analyzeCluster(scenario, filter))
+  const clusters = pages.map(
+    ({ scenario, rows, representatives, workloads, restartPlan, assuming }): ClusterResilience => {
+      // The rows of every keyspace are expanded lazily, because only programs read them.
+      const getAllRows = lazy(() => expandToAllKeyspaces(rows, representatives))
+      return {
+        cluster: scenario.cluster.name,
+        get rows() {
+          return getAllRows()
+        },
+        workloads,
+        restartBatches: restartPlan.batches,
+        assuming,
+      }
+    },
+  )
+  return ok({ report: { version: 1, clusters }, pages })
+}
+
+function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResilienceTextReportData {
+  const { original, scenario } = selected
+  const { cluster, logins, notices, hasUnplacedNodes } = scenario
+  const projection = getClusterAnalysisInput(cluster)
+  const keyspaces = projection.keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
+  const representatives = chooseRepresentativeKeyspaces(keyspaces)
+  const representativeKeyspaces = keyspaces.filter(({ name }) => representatives.get(name) === name)
+  const rows = computeResilienceRows(projection.simulated, representativeKeyspaces, filter)
+    .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
+    .map(row => addMinLatency(cluster, row))
+  const workloads = logins
+    ? computeResilienceRows(projection.simulated, [{ name: authKeyspaceName, replication: logins.replication }], {
+        operations: ['read'],
+        levels: [logins.level],
+        clientDatacenters: listLoginRequests(cluster, logins.level, filter).map(({ client }) => client),
+      })
+    : []
+  const assuming = [notices, projection.network?.assumptions ?? [], projection.assuming, logins?.assuming ?? []].flat()
+  return {
+    ...selected,
+    filter,
+    rows,
+    representatives,
+    workloads,
+    restartPlan: getRestartPlan(original),
+    assuming: [...new Set(assuming)],
+  }
+}
+
+function addMinLatency(cluster: Cluster, row: ResilienceRow): ResilienceRowWithLatency {
+  const { operation, level, commitLevel, clientDatacenter: client } = row
+  if (!cluster.config.links.some(({ roundTripMillis }) => roundTripMillis)) return row
+  const keyspace = cluster.keyspaces.find(({ name }) => name === row.keyspace)
+  const replication = keyspace && getRingReplication(keyspace)
+  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
+  const request = { operation, level, client, failover: [], ...(commitLevel ? { commitLevel } : {}) }
+  const timed = toTimedRequest(request, paxos)
+  const latency = replication && timed && computeRequestMinLatency(cluster, replication, timed)
+  if (latency?.kind !== 'floor') return row
+  return { ...row, latencyFloor: { value: latency.time.minMillis, unit: 'ms', relation: 'atLeast' } }
+}

@@ -1,0 +1,104 @@
+/**
+ * The batches of a rolling restart: sets of nodes that can be down together while every workload, logins included,
+ * stays available. Batches are computed only from replication that the files state. If that is not enough, nodes
+ * restart one at a time.
+ */
+
+import {
+  listDefaultRestartWorkloads,
+  planRestartBatches,
+  type RestartWorkload,
+} from '../analysis/cut-sets/restart-batches.ts'
+import { compareCodeUnits } from '../analysis/ring/cluster-topology.ts'
+import { memoize } from '../cache/memoize.ts'
+import { msg } from '../format/message-template.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { getRingReplication, getWorkloads } from '../model/keyspace/workload.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { buildScenario } from '../simulation/scenario.ts'
+import { listLoginRequests } from '../simulation/summary-requests.ts'
+import { getDefaultCommitLevel, requestOperationByUseKind } from '../simulation/workload-requests.ts'
+
+export interface InterruptedWorkload extends RestartWorkload {
+  /** Set for logins. `assumed` means that no file states the replication of `system_auth`. */
+  readonly login?: 'stated' | 'assumed'
+}
+
+export interface ClusterRestartPlan {
+  readonly batches: readonly (readonly string[])[]
+  /** Workloads that even a one-node restart interrupts, or that fail with all nodes up. No batch protects them. */
+  readonly interruptedWorkloads: readonly InterruptedWorkload[]
+  /** The reason that nodes must restart one at a time, as a clause. Undefined if the batches were computed. */
+  readonly sequentialReason: string | undefined
+}
+
+/**
+ * Returns the restart plan of a cluster. It protects the declared workloads, and LOCAL_QUORUM and QUORUM on keyspaces
+ * that have no declared workload.
+ */
+export const getRestartPlan: (cluster: Cluster) => ClusterRestartPlan = memoize(cluster => {
+  const { simulated, keyspaces, topology } = getClusterAnalysisInput(cluster)
+  const declared = listDeclaredWorkloads(cluster, topology.datacenters)
+  const undeclared = keyspaces.filter(({ name }) => !declared.some(({ keyspace }) => keyspace === name))
+  const defaults = listDefaultRestartWorkloads(simulated, undeclared)
+  const isSystem = ({ keyspace }: RestartWorkload) =>
+    cluster.keyspaces.some(candidate => candidate.name === keyspace && candidate.isSystem)
+  const clientWorkloads = new Set([...declared, ...defaults.filter(workload => !isSystem(workload))])
+  const { logins } = buildScenario(cluster)
+  const loginWorkloads = (logins ? listLoginRequests(cluster, logins.level) : []).map(
+    ({ keyspace, operation, level, client }): InterruptedWorkload => ({
+      keyspace,
+      operation,
+      level,
+      clientDatacenter: client,
+      login: logins!.isAssumed ? 'assumed' : 'stated',
+    }),
+  )
+  const withAuth = logins ? [{ name: authKeyspaceName, replication: logins.replication }, ...keyspaces] : keyspaces
+  const plan = planRestartBatches(simulated, withAuth, [...declared, ...defaults, ...loginWorkloads])
+  const interruptedClients = plan.interruptedWorkloads.filter(workload => clientWorkloads.has(workload))
+  const interruptedWorkloads = [
+    ...interruptedClients,
+    ...loginWorkloads.filter(workload => plan.interruptedWorkloads.includes(workload)),
+  ]
+  // Workloads that a single node interrupts do not limit a batch. If there are no other workloads, nothing shows that a
+  // batch is safe.
+  const isAllInterrupted = interruptedClients.length === clientWorkloads.size
+  const sequentialReason =
+    describeMissingInput(cluster) ??
+    (isAllInterrupted ? 'each additional node that is down causes more errors' : undefined)
+  if (sequentialReason === undefined) return { batches: plan.batches, interruptedWorkloads, sequentialReason }
+  const names = cluster.nodes.map(({ name }) => name).sort(compareCodeUnits)
+  return { batches: names.map(name => [name]), interruptedWorkloads, sequentialReason }
+})
+
+function describeMissingInput({ keyspaces, nodesWithoutDatacenter }: Cluster): string | undefined {
+  const userKeyspaces = keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
+  if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'
+  const unknown = userKeyspaces.filter(keyspace => !getRingReplication(keyspace))
+  if (unknown.length > 0) return msg`the replication of [keyspace|keyspaces] ${unknown} is unknown`
+  return nodesWithoutDatacenter.length > 0 ? msg`the datacenter of ${nodesWithoutDatacenter} is unknown` : undefined
+}
+
+/**
+ * Lists each consistency level of each declared workload, from each of its client datacenters, or from all datacenters
+ * if it names none.
+ */
+function listDeclaredWorkloads(cluster: Cluster, datacenters: readonly string[]): readonly RestartWorkload[] {
+  return cluster.keyspaces.flatMap(getWorkloads).flatMap(({ config, keyspace, uses, clients }) => {
+    if (!config) return []
+    const clientDatacenters = clients.length > 0 ? clients.filter(name => datacenters.includes(name)) : datacenters
+    return uses.flatMap(({ level, kinds }) =>
+      kinds.flatMap(kind =>
+        clientDatacenters.map(clientDatacenter => ({
+          keyspace: keyspace.name,
+          operation: requestOperationByUseKind[kind],
+          level,
+          clientDatacenter,
+          ...getDefaultCommitLevel(requestOperationByUseKind[kind], level),
+        })),
+      ),
+    )
+  })
+}

@@ -1,0 +1,127 @@
+/**
+ * Selects, merges and labels the rows in the tables of `simulate` and `resilience`.
+ *
+ * By default there are rows for the common consistency levels and those in use, from the datacenters that have clients.
+ * Only keyspaces with the same replication share a table, so every number in a table is true for all of its keyspaces.
+ */
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
+import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
+import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { joinSentences } from '../format/message-template.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { requestOperationNouns } from '../simulation/operation-nouns.ts'
+import { formatReplication } from '../simulation/replication-option.ts'
+import { type KeyspaceRepresentatives, listRepresentedKeyspaces } from '../simulation/representative-keyspaces.ts'
+import type { Scenario } from '../simulation/scenario.ts'
+import type { ExplainedOutcome } from '../simulation/simulate-failure.ts'
+import { describeKeyspaces } from '../simulation/summary-lines.ts'
+import { listWorkloadRequests } from '../simulation/summary-requests.ts'
+import { getDefaultCommitLevel } from '../simulation/workload-requests.ts'
+import type { ReportBlock, ReportTableCell } from './document.ts'
+
+export type ReportRequestRow = Pick<
+  ExplainedOutcome,
+  'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'
+>
+
+export interface ReportRowOptions {
+  readonly scenario: Scenario
+  readonly filter: SimulationFilter
+  readonly representatives: KeyspaceRepresentatives
+  readonly verbose: boolean
+}
+
+/** The rows of keyspaces that have the same replication. */
+export interface KeyspaceReportRows<R> {
+  /** For example, `Keyspace shop (RF east: 3, west: 3)`. */
+  readonly heading: string
+  readonly replication: RingReplication
+  readonly rows: readonly R[]
+  /** The levels that foretell.yaml declares for any of the keyspaces. */
+  readonly levelsInUse: ReadonlySet<ConsistencyLevel>
+}
+
+/** Selects the rows to show, grouped by replication. `rows` cover one representative keyspace of each replication. */
+export function selectTableRows<R extends ReportRequestRow>(
+  rows: readonly R[],
+  { scenario: { cluster }, filter, representatives, verbose }: ReportRowOptions,
+): readonly KeyspaceReportRows<R>[] {
+  const requestsByKeyspace = groupBy(listWorkloadRequests(cluster, filter), ({ keyspace }) => keyspace)
+  const common = listCommonLevels(cluster.datacenters.length)
+  return [...groupBy(rows, ({ keyspace }) => keyspace)].flatMap(([representative, keyspaceRows]) => {
+    const keyspaces = listRepresentedKeyspaces(representatives, new Set([representative])).filter(
+      name => verbose || requestsByKeyspace.has(name),
+    )
+    if (keyspaces.length === 0) return []
+    const requests = keyspaces.flatMap(name => requestsByKeyspace.get(name) ?? [])
+    const isShown = ({ operation, level, commitLevel, clientDatacenter }: R) => {
+      if (commitLevel !== getDefaultCommitLevel(operation, level).commitLevel) return false
+      if (verbose) return true
+      const localRequests = requests.filter(({ client, failover }) => [client, ...failover].includes(clientDatacenter))
+      const isCommon = operation === 'lwt' ? filter.operations !== undefined : common.includes(level)
+      return (
+        localRequests.some(request => request.level === level && request.operation === operation) ||
+        (localRequests.length > 0 && (isCommon || filter.levels !== undefined))
+      )
+    }
+    const { replication } = getClusterAnalysisInput(cluster).keyspaces.find(({ name }) => name === representative)!
+    return {
+      heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as RingReplication)})`,
+      replication: replication as RingReplication,
+      rows: keyspaceRows.filter(isShown),
+      levelsInUse: new Set(requests.filter(({ isDeclared }) => isDeclared).map(({ level }) => level)),
+    }
+  })
+}
+
+/** One line of a table, with the rows that it stands for. */
+export interface ReportTableLine<R> {
+  readonly label: string
+  readonly cells: readonly ReportTableCell[]
+  readonly rows: readonly R[]
+}
+
+/**
+ * Builds one line per consistency level, or one per operation where the operations differ. All `rows` must have the
+ * same client datacenter.
+ */
+export function mergeOperationRows<R extends ReportRequestRow>(
+  rows: readonly R[],
+  levelsInUse: ReadonlySet<ConsistencyLevel>,
+  formatCells: (row: R) => readonly ReportTableCell[],
+): readonly ReportTableLine<R>[] {
+  return consistencyLevelOrder.flatMap(level => {
+    const atLevel = rows.filter(row => row.level === level)
+    const variants = [...groupBy(atLevel, row => JSON.stringify(formatCells(row))).values()]
+    return variants.map(group => {
+      const isPartial = variants.length > 1 || level === 'ANY'
+      const nouns = group.map(({ operation }) => (operation === 'lwt' ? 'LWT' : requestOperationNouns[operation]))
+      const label = `${level}${isPartial ? ` (${nouns.join(', ')})` : ''}${levelsInUse.has(level) ? ' *' : ''}`
+      return { label, cells: formatCells(group[0]!), rows: group }
+    })
+  })
+}
+
+/** Joins names with "or": `east`, `east or west`, `east, north or west`. */
+export function formatAlternatives(names: readonly string[]): string {
+  return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names.join('')
+}
+
+/**
+ * Builds the footnote below the tables. `hiddenDetail` is what `--verbose` would add, and is undefined in verbose
+ * output.
+ */
+export function buildReportFootnote(
+  scenario: Scenario,
+  hasLevelInUse: boolean,
+  hiddenDetail: string | undefined,
+): readonly ReportBlock[] {
+  const text = joinSentences(
+    hasLevelInUse && '* used by your clients (foretell.yaml).',
+    hiddenDetail && `Use \`--verbose\` for ${hiddenDetail}.`,
+    scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.',
+  )
+  return text === '' ? [] : [{ kind: 'footnote', text }]
+}

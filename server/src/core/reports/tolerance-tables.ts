@@ -1,0 +1,156 @@
+/**
+ * The tables of `resilience`: for each keyspace and consistency level, how many failures it tolerates in the worst
+ * case.
+ */
+import { type FailureUnitKind, failureUnitKinds, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
+import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { formatEstimate } from '../format/estimate.ts'
+import { pluralize } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { ReportBlock, ReportTableCell } from './document.ts'
+import type { ResilienceRowWithLatency } from './resilience-report.ts'
+import { formatAlternatives, mergeOperationRows } from './table-selection.ts'
+
+export interface ToleranceRows {
+  readonly heading: string
+  readonly rows: readonly ResilienceRowWithLatency[]
+  readonly levelsInUse: ReadonlySet<ConsistencyLevel>
+}
+
+interface Column {
+  readonly name: string
+  readonly format: (row: ResilienceRowWithLatency) => ReportTableCell
+}
+
+const unitsBySize: readonly FailureUnitKind[] = ['nodes', 'tunnels', 'gateways', 'racks', 'datacenters']
+
+/** Builds the tables for one group of keyspaces. Client datacenters that have the same numbers share a table. */
+export function buildToleranceTables(
+  { heading, rows, levelsInUse }: ToleranceRows,
+  cluster: Cluster,
+  verbose: boolean,
+): readonly ReportBlock[] {
+  const columns = chooseColumns(rows, cluster, verbose)
+  // A rack that is unknown, or that spans the whole datacenter, does not help to locate the failure.
+  const hasRacks = cluster.datacenters.every(({ racks, racksUnknown }) => !racksUnknown && racks.length > 1)
+  const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
+  const buildLines = (clientRows: readonly ResilienceRowWithLatency[]) =>
+    mergeOperationRows(clientRows, levelsInUse, row => [
+      ...columns.map(({ format }) => format(row)),
+      describeSize(row, units),
+    ])
+  const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)].map(([client, clientRows]) => ({
+    client,
+    lines: buildLines(clientRows),
+  }))
+  const groups = groupBy(byClient, ({ lines }) => JSON.stringify(lines.map(({ label, cells }) => [label, cells])))
+  return [...groups.values()].map(group => {
+    const clients = `, clients in ${formatAlternatives(group.map(({ client }) => client))}`
+    return {
+      kind: 'table',
+      heading: `${heading}${cluster.datacenters.length > 1 ? clients : ''}`,
+      columns: ['Consistency level', ...columns.map(({ name }) => name), 'Smallest failing set'],
+      rows: group[0]!.lines.map(({ label, cells }, index) => [
+        label,
+        ...cells.slice(0, -1),
+        describeSmallestFailure(
+          group.flatMap(({ lines }) => lines[index]!.rows),
+          units,
+        ),
+      ]),
+    }
+  })
+}
+
+function chooseColumns(
+  rows: readonly ResilienceRowWithLatency[],
+  { datacenters }: Cluster,
+  verbose: boolean,
+): readonly Column[] {
+  const createColumn = (name: string, unit: FailureUnitKind): Column => ({
+    name,
+    format: row => formatTolerated(row, unit),
+  })
+  const knownDatacenters = datacenters.filter(({ name }) => name !== unknownDatacenter)
+  const units = listRelevantFailureUnits(rows)
+  const columns = [
+    createColumn('Nodes', 'nodes'),
+    datacenters.every(({ racksUnknown }) => !racksUnknown) && createColumn('Racks', 'racks'),
+    knownDatacenters.length === 2 && { name: 'Remote DC down', format: formatRemoteDatacenter },
+    knownDatacenters.length > 2 && createColumn('Remote DCs', 'datacenters'),
+    verbose && units.includes('tunnels') && createColumn('Tunnels', 'tunnels'),
+    verbose && units.includes('gateways') && createColumn('Gateways', 'gateways'),
+    verbose && rows.some(({ latencyFloor }) => latencyFloor) && { name: 'Cross-DC latency', format: formatLatency },
+  ]
+  return columns.filter(column => column !== false)
+}
+
+/** Lists the failure units to report. Tunnels and gateways are included only if their failure can break a request. */
+export function listRelevantFailureUnits(rows: readonly ResilienceRow[]): readonly FailureUnitKind[] {
+  return failureUnitKinds.filter(
+    unit =>
+      (unit !== 'tunnels' && unit !== 'gateways') ||
+      rows.some(({ smallestFatal }) => (smallestFatal[unit].size ?? smallestFatal[unit].atLeast ?? 0) > 0),
+  )
+}
+
+/**
+ * Formats the number of tolerated failures: `2`, `6+` if the search stopped there, `any` if no number breaks the
+ * request, or `?` if it may fail with all nodes up.
+ */
+export function formatTolerated({ smallestFatal, tolerates }: ResilienceRow, unit: FailureUnitKind): string {
+  const { size, atLeast } = smallestFatal[unit]
+  if (atLeast === 0) return '?'
+  if (atLeast !== undefined) return `${tolerates[unit]}+`
+  return size === null ? 'any' : String(tolerates[unit])
+}
+
+function formatRemoteDatacenter({ smallestFatal: { datacenters } }: ResilienceRow): ReportTableCell {
+  const { size, atLeast, basis } = datacenters
+  if (size === null && (atLeast ?? 2) < 2) return { status: 'UNKNOWN', text: 'unknown' }
+  if (size === null || size > 1) return { status: 'OK', text: 'ok' }
+  return { status: 'FAIL', text: basis === 'exact' ? 'fails' : 'may fail' }
+}
+
+function formatLatency({ latencyFloor }: ResilienceRowWithLatency): string {
+  if (!latencyFloor) return '–'
+  return latencyFloor.value === 0 ? 'none' : formatEstimate(latencyFloor)
+}
+
+/** Finds the failure unit with the smallest cut set. A tie goes to the smaller unit. */
+function findSmallestUnit({ smallestFatal }: ResilienceRow, units: readonly FailureUnitKind[]): FailureUnitKind {
+  const getSize = (unit: FailureUnitKind) => smallestFatal[unit].size ?? Number.POSITIVE_INFINITY
+  return units.reduce((a, b) => (getSize(b) < getSize(a) ? b : a))
+}
+
+function describeSize(row: ResilienceRow, units: readonly FailureUnitKind[]): string {
+  const unit = findSmallestUnit(row, units)
+  const { size, atLeast, basis } = row.smallestFatal[unit]
+  if (atLeast === 0 || (size === 0 && basis !== 'exact')) return 'may fail with all nodes up'
+  if (size === 0) return 'fails with all nodes up'
+  if (size === null) return atLeast === undefined ? 'needs only a coordinator' : `${atLeast} or more ${unit}`
+  return pluralize(size, unit.slice(0, -1))
+}
+
+/** Longer examples are replaced by their size. */
+const maxExampleLength = 30
+
+/**
+ * Names the failing set if it is known, as an example if there are others. All `rows` have cut sets of the same size.
+ */
+function describeSmallestFailure(rows: readonly ResilienceRow[], units: readonly FailureUnitKind[]): ReportTableCell {
+  const first = rows[0]!
+  const unit = findSmallestUnit(first, units)
+  const { size, sets, count: setCount } = first.smallestFatal[unit]
+  const text = describeSize(first, units)
+  if (size === 0 || text.endsWith('all nodes up')) return { status: 'FAIL', text }
+  if (size === null) return text
+  const [set] = sets
+  if (!set) return unit === 'nodes' && size > 1 ? `${text} that share a range` : text
+  const example = `${unit === 'nodes' ? '' : `${size === 1 ? unit.slice(0, -1) : unit} `}${set.join(', ')}`
+  if (example.length > maxExampleLength) return text
+  const isOnlySet = rows.every(row => String(row.smallestFatal[unit].sets) === String(set)) && (setCount ?? 1) === 1
+  return isOnlySet ? example : `e.g. ${example}`
+}

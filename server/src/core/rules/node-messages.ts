@@ -1,0 +1,10 @@
+/** Formats the name of a node for use in rule messages. */
+import type { Node } from '../model/node/node.ts'
+
+/**
+ * Returns a noun phrase such as `node db1`. If several nodes share the node's file or are rendered from it, returns the
+ * same phrase for all of them, so that their findings are merged.
+ */
+export function describeNode({ name, yamlIsShared, role }: Pick<Node, 'name' | 'yamlIsShared' | 'role'>): string {
+  return yamlIsShared || role === 'template' ? 'any node with this file' : `node ${name}`
+}

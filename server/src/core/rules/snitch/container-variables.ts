@@ -1,0 +1,11 @@
+/**
+ * Detection of a datacenter or rack that is set by container variables, which the entry point writes to the rackdc
+ * file.
+ */
+import { isDeploymentDefault, isRendered, resolveOrigin } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
+
+/** Checks whether a value in a rackdc file originates in a deployment's variables rather than in a properties file. */
+export function isFromContainerVariable(span: Span): boolean {
+  return isRendered(span.file) && !isDeploymentDefault(span) && !/\.properties/.test(resolveOrigin(span).file.path)
+}

@@ -1,0 +1,58 @@
+/**
+ * Excerpts: parts of a file, such as an inventory line, a variable or a service, that keep their identity while their
+ * text is unchanged, even when an edit above moves them. Everything computed from an excerpt stays cached.
+ *
+ * An excerpt is the one cached value that is mutated: reading a new version of its file updates its position. So never
+ * cache a span that was resolved through an excerpt, and cache excerpts only in the generational cache. Immutable
+ * excerpts would make an edit to a compose file of 300 nodes 13 times as slow (446 ms instead of 34 ms), and an edit to
+ * an inventory 2.6 times as slow. Both exceed the limit of test/bench/keystroke-declared.bench.ts.
+ */
+import type { GenerationalCache } from '../cache/generational-cache.ts'
+import { memoize } from '../cache/memoize.ts'
+import type { RenderedFile } from './rendered-file.ts'
+import type { SourceFile } from './source-file.ts'
+import { createSpan, type Span } from './span.ts'
+
+interface Excerpt extends RenderedFile {
+  readonly isExcerpt: true
+  segments: RenderedFile['segments']
+  declaration: Span
+}
+
+const keyPrefix = 'excerpt of '
+
+/**
+ * Checks whether a cache key belongs to an excerpt of one of these files. A separate workspace with different texts for
+ * the files must not share their excerpts, because the excerpts would then resolve to locations in those texts.
+ */
+export function isExcerptCacheKey(key: string, paths: ReadonlySet<string>): boolean {
+  return key.startsWith(keyPrefix) && paths.has(key.slice(keyPrefix.length, key.indexOf('\n')))
+}
+
+/** Returns the excerpt between two offsets of a file. */
+export type ExcerptFactory = (start: number, end: number) => RenderedFile
+
+/**
+ * Creates the excerpt factory for one parse of a file. Excerpts with equal text are distinguished by their order. If
+ * the file is itself an excerpt, `owner` distinguishes its parts from equal parts elsewhere.
+ */
+export function createExcerptFactory(file: SourceFile, cache: GenerationalCache, owner = ''): ExcerptFactory {
+  const countByText = new Map<string, number>()
+  return (start, end) => {
+    const text = file.text.slice(start, end)
+    const count = countByText.get(text) ?? 0
+    countByText.set(text, count + 1)
+    const key = `${keyPrefix}${file.path}\n${count} ${owner}\n${text}`
+    const excerpt = cache.getOrCompute(key, [], () => createUnmappedExcerpt(file, text))
+    excerpt.declaration = createSpan(file, start, end)
+    excerpt.segments = [{ end: text.length, kind: 'verbatim', origins: [excerpt.declaration] }]
+    return excerpt
+  }
+}
+
+function createUnmappedExcerpt({ path }: SourceFile, text: string): Excerpt {
+  return { path, text, isExcerpt: true, segments: [], declaration: createSpan({ path, text }, 0, 0) }
+}
+
+/** Returns the span of a whole excerpt, always as the same object. */
+export const getExcerptSpan = memoize((excerpt: SourceFile): Span => createSpan(excerpt, 0, excerpt.text.length))

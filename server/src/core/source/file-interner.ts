@@ -1,0 +1,31 @@
+/**
+ * String interning for file contents. The files of many hosts repeat the same comments and settings, so each piece is
+ * stored once, and a file's text is joined again when it is read. Without it the language server needs about 310 MB
+ * instead of 190 MB for 1,000 nodes with the default files, which exceeds the memory limit.
+ */
+import { LruCache } from '../cache/lru-cache.ts'
+import type { SourceFile } from './source-file.ts'
+import { createTextPieceMapper, splitIntoTextPieces } from './text-pieces.ts'
+
+/** Returns an equal file that holds shared pieces instead of its own text. */
+export type FileInterner = (file: SourceFile) => SourceFile
+
+/** A shorter text is smaller than the list of its pieces. */
+const minTextLength = 1000
+const maxJoinedTexts = 12
+const maxInternedCharacters = 1_500_000
+
+export function createFileInterner(): FileInterner {
+  const intern = createTextPieceMapper(maxInternedCharacters, () => undefined)
+  const joinedTexts = new LruCache<readonly string[], string>(maxJoinedTexts)
+  return ({ text, ...metadata }) => {
+    if (text.length < minTextLength) return { ...metadata, text }
+    const pieces = intern(metadata.path, splitIntoTextPieces(text)).map(piece => piece.text)
+    return {
+      ...metadata,
+      get text() {
+        return joinedTexts.get(pieces) ?? joinedTexts.set(pieces, pieces.join(''))
+      },
+    }
+  }
+}

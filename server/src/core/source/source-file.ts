@@ -1,0 +1,59 @@
+/**
+ * Source files and operations on their paths. An edit creates a new file object, so results that are memoized on the
+ * old object can be garbage collected.
+ */
+
+export interface SourceFile {
+  /** The path relative to the workspace root, with `/` as the separator. It is unique in a workspace. */
+  readonly path: string
+  readonly text: string
+  /** The reason why the host could not read the file, worded to follow a colon. If it is set, the text is empty. */
+  readonly readError?: string
+  /** The offset of the first bytes that are not valid UTF-8. The text has U+FFFD there. */
+  readonly invalidUtf8Offset?: number
+}
+
+/** The `readError` of a file that does not exist. */
+export const fileNotFoundError = 'no such file or folder'
+
+/** Returns the last segment of a path. */
+export function baseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1)
+}
+
+/** Returns the folder of a path without a trailing slash, or an empty string for a file at the root. */
+export function dirName(path: string): string {
+  const slash = path.lastIndexOf('/')
+  return slash < 0 ? '' : path.slice(0, slash)
+}
+
+/** Checks whether `path` is `folder` or is below it. The empty folder contains every path. */
+export function isInFolder(path: string, folder: string): boolean {
+  return folder === '' || path === folder || path.startsWith(`${folder}/`)
+}
+
+/**
+ * Joins a folder and a path, resolving `.` and `..` where possible. The folder is ignored if the path starts with `/`.
+ */
+export function joinPath(folder: string, path: string): string {
+  const fullPath = folder === '' || path.startsWith('/') ? path : `${folder}/${path}`
+  const parts: string[] = []
+  for (const part of fullPath.split('/')) {
+    if (part === '' || part === '.') continue
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()
+    else parts.push(part)
+  }
+  return (fullPath.startsWith('/') ? '/' : '') + parts.join('/')
+}
+
+/** Returns the deepest folder that contains all the paths, or an empty string for the root. */
+export function getCommonFolder(paths: readonly string[]): string {
+  let commonParts = dirName(paths[0] ?? '').split('/')
+  for (const path of paths) {
+    const parts = dirName(path).split('/')
+    let depth = 0
+    while (depth < commonParts.length && commonParts[depth] === parts[depth]) depth++
+    commonParts = commonParts.slice(0, depth)
+  }
+  return commonParts.join('/')
+}

@@ -1,0 +1,49 @@
+/** Spelling suggestions: finds the valid name that is closest to a misspelled one. */
+
+/**
+ * Finds the candidate that is closest to `name`, ignoring case. A candidate qualifies if at most a third of the
+ * characters (one, in a short name) are substituted, inserted, deleted or transposed.
+ */
+export function findClosestName(name: string, candidates: Iterable<string>): string | undefined {
+  let best: string | undefined
+  let bestDistance = Math.max(1, Math.floor(name.length / 3)) + 1
+  const lowerName = name.toLowerCase()
+  if (lowerName.length > 100) return undefined
+  for (const candidate of candidates) {
+    if (Math.abs(candidate.length - name.length) >= bestDistance) continue
+    const distance = computeEditDistance(lowerName, candidate.toLowerCase(), bestDistance)
+    if (distance < bestDistance) {
+      best = candidate
+      bestDistance = distance
+    }
+  }
+  return best
+}
+
+/**
+ * Computes the optimal string alignment distance, which counts substitutions, insertions, deletions and transpositions
+ * of adjacent characters. The result is capped at `limit`, which most pairs of names reach within their first few
+ * characters.
+ */
+export function computeEditDistance(a: string, b: string, limit = Math.max(a.length, b.length)): number {
+  if (Math.abs(a.length - b.length) >= limit) return limit
+  let rowBeforeLast: number[] = []
+  let lastRow: number[] = []
+  for (let j = 0; j <= Math.min(b.length, limit); j++) lastRow.push(j)
+  for (let i = 1; i <= a.length; i++) {
+    const row = [i]
+    let rowMin = i
+    for (let j = 1; j <= Math.min(b.length, i + limit); j++) {
+      const mismatch = a[i - 1] === b[j - 1] ? 0 : 1
+      let cost = Math.min((lastRow[j] ?? limit) + 1, row[j - 1]! + 1, lastRow[j - 1]! + mismatch)
+      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1])
+        cost = Math.min(cost, rowBeforeLast[j - 2]! + 1)
+      row.push(cost)
+      rowMin = Math.min(rowMin, cost)
+    }
+    if (rowMin >= limit) return limit
+    rowBeforeLast = lastRow
+    lastRow = row
+  }
+  return Math.min(lastRow[b.length]!, limit)
+}

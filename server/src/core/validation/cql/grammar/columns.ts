@@ -1,0 +1,167 @@
+/** Grammar of column definitions, column masks and column constraints. */
+import { cqlComparisonConstraints, hasCqlConstruct, unaryCqlConstraints } from '../../../catalog/cql-grammar-changes.ts'
+import {
+  consumeCqlSymbol,
+  consumeCqlWord,
+  consumeCqlWordPair,
+  isCqlSymbol,
+  isCqlWord,
+  peekCqlToken,
+} from '../../../syntax/cql/cursor.ts'
+import type { CqlToken } from '../../../syntax/cql/lexer.ts'
+import { parseColumnType } from './column-types.ts'
+import {
+  type CqlGrammarCursor,
+  consumeCqlToken,
+  expectCqlColumnName,
+  expectCqlName,
+  expectCqlSymbol,
+  expectCqlWord,
+  failCqlSyntax,
+  parseCqlAndList,
+  parseCqlCommaList,
+} from './parser-primitives.ts'
+import { isCqlConstantToken, parseCqlFunctionCall, parseTermValue } from './terms.ts'
+
+/** The columns, clustering orders and primary key that a CREATE TABLE statement has declared so far. */
+export interface TableDeclarations {
+  readonly columns: Set<string>
+  readonly orderedColumns: Set<string>
+  hasPrimaryKey: boolean
+}
+
+/**
+ * Parses the columns and the PRIMARY KEY, from after the opening parenthesis through the closing one. Extra commas are
+ * allowed.
+ */
+export function parseColumnDefinitions(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
+  if (!parseColumnDefinition(cursor, declarations)) return false
+  while (consumeCqlSymbol(cursor, ',')) {
+    const next = peekCqlToken(cursor)
+    if (isCqlSymbol(next, ',') || isCqlSymbol(next, ')')) continue
+    if (!parseColumnDefinition(cursor, declarations)) return false
+  }
+  return (
+    consumeCqlSymbol(cursor, ')') ||
+    failCqlSyntax(cursor, `\`,\` or \`)\` after the column${explainUnexpectedToken(cursor)}`)
+  )
+}
+
+/**
+ * Explains why the next token is not in this version's grammar, or returns an empty string if the reason is not known.
+ */
+function explainUnexpectedToken(cursor: CqlGrammarCursor): string {
+  const next = peekCqlToken(cursor)
+  const previous = cursor.tokens[cursor.index - 1]
+  if (isCqlWord(next, 'default')) return '. CQL has no default values for columns'
+  if (isCqlWord(next, 'masked')) return '. Masked columns were added in Cassandra 5.0'
+  if (isCqlWord(next, 'check') || (isCqlWord(next, 'not') && isCqlWord(peekCqlToken(cursor, 1), 'null')))
+    return hasCqlConstruct('check-constraint', cursor.series) ? '' : '. Constraints were added in Cassandra 6.0'
+  return isCqlSymbol(next, '<') && isCqlWord(previous, 'vector') ? '. Vectors were added in Cassandra 5.0' : ''
+}
+
+function parseColumnDefinition(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
+  const first = peekCqlToken(cursor)
+  if (consumeCqlWord(cursor, 'primary'))
+    return expectCqlWord(cursor, 'key') && parsePrimaryKey(cursor) && declarePrimaryKey(cursor, declarations, first)
+  if (!parseTypedColumn(cursor, hasCqlConstruct('not-null-column', cursor.series))) return false
+  const keyToken = peekCqlToken(cursor)
+  if (consumeCqlWord(cursor, 'primary')) {
+    if (!expectCqlWord(cursor, 'key') || !declarePrimaryKey(cursor, declarations, keyToken)) return false
+  }
+  if (hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
+    if (declarations.columns.has(first!.text))
+      return failCqlSyntax(cursor, `only one column named \`${first!.text}\``, first)
+    declarations.columns.add(first!.text)
+  }
+  return true
+}
+
+/** Parses a column in CREATE TABLE or ALTER TABLE ADD: name, type, STATIC, mask and constraints. */
+export function parseTypedColumn(cursor: CqlGrammarCursor, allowsNotNull = false): boolean {
+  const column = peekCqlToken(cursor)
+  if (!expectCqlColumnName(cursor) || !parseColumnType(cursor)) return false
+  consumeCqlWord(cursor, 'static')
+  if (allowsNotNull) consumeCqlWordPair(cursor, 'not', 'null')
+  if (
+    hasCqlConstruct('masked-column', cursor.series) &&
+    isCqlWord(peekCqlToken(cursor), 'masked') &&
+    !parseColumnMask(cursor)
+  )
+    return false
+  if (!hasCqlConstruct('check-constraint', cursor.series) || !isCqlWord(peekCqlToken(cursor), 'check')) return true
+  return parseColumnConstraints(cursor, column!.text)
+}
+
+function declarePrimaryKey(
+  cursor: CqlGrammarCursor,
+  declarations: TableDeclarations,
+  token: CqlToken | undefined,
+): boolean {
+  if (declarations.hasPrimaryKey && hasCqlConstruct('refuses-repeated-columns', cursor.series))
+    return failCqlSyntax(cursor, 'only one PRIMARY KEY', token)
+  declarations.hasPrimaryKey = true
+  return true
+}
+
+/** Parses `(a, b)` or `((a, b), c)`. */
+function parsePrimaryKey(cursor: CqlGrammarCursor): boolean {
+  if (!expectCqlSymbol(cursor, '(')) return false
+  const hasPartitionKey = consumeCqlSymbol(cursor, '(')
+    ? parseCqlCommaList(cursor, ')', expectCqlColumnName)
+    : expectCqlColumnName(cursor)
+  if (!hasPartitionKey) return false
+  return consumeCqlSymbol(cursor, ',')
+    ? parseCqlCommaList(cursor, ')', expectCqlColumnName)
+    : expectCqlSymbol(cursor, ')')
+}
+
+/** Parses `MASKED WITH DEFAULT` or `MASKED WITH function(…)`. */
+export function parseColumnMask(cursor: CqlGrammarCursor): boolean {
+  cursor.index++
+  if (!expectCqlWord(cursor, 'with')) return false
+  if (
+    isCqlWord(peekCqlToken(cursor), 'default') &&
+    !isCqlSymbol(peekCqlToken(cursor, 1), '(') &&
+    !isCqlSymbol(peekCqlToken(cursor, 1), '.')
+  )
+    return consumeCqlToken(cursor)
+  return parseCqlFunctionCall(cursor, 'a masking function, or `DEFAULT`')
+}
+
+const comparisonOperators: ReadonlySet<string> = new Set(['=', '<', '<=', '>', '>=', '!='])
+
+/** Parses `CHECK constraint AND …` for the named column. */
+export function parseColumnConstraints(cursor: CqlGrammarCursor, column: string): boolean {
+  cursor.index++
+  return parseCqlAndList(cursor, () => parseColumnConstraint(cursor, column))
+}
+
+function parseColumnConstraint(cursor: CqlGrammarCursor, column: string): boolean {
+  if (consumeCqlWordPair(cursor, 'not', 'null')) return true
+  const subject = peekCqlToken(cursor)
+  if (!expectCqlName(cursor, 'a constraint')) return false
+  const name = subject!.kind === 'word' ? subject!.text : ''
+  const isCall = isCqlSymbol(peekCqlToken(cursor), '(')
+  if (isCall && !parseConstraintArguments(cursor)) return false
+  const operator = peekCqlToken(cursor)
+  const isComparison = operator?.kind === 'symbol' && comparisonOperators.has(operator.text)
+  if (!isComparison)
+    return (
+      unaryCqlConstraints.has(name) ||
+      failCqlSyntax(cursor, 'a constraint without arguments (NOT NULL or JSON)', subject)
+    )
+  if (isCall ? !cqlComparisonConstraints.has(name) : subject!.text !== column)
+    return failCqlSyntax(cursor, isCall ? 'LENGTH, OCTET_LENGTH or REGEXP' : `the column name \`${column}\``, subject)
+  cursor.index++
+  return parseTermValue(cursor)
+}
+
+function parseConstraintArguments(cursor: CqlGrammarCursor): boolean {
+  cursor.index++
+  return consumeCqlSymbol(cursor, ')') || parseCqlCommaList(cursor, ')', parseConstant)
+}
+
+function parseConstant(cursor: CqlGrammarCursor): boolean {
+  return isCqlConstantToken(peekCqlToken(cursor)) ? consumeCqlToken(cursor) : failCqlSyntax(cursor, 'a constant')
+}

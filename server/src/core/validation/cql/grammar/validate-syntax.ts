@@ -1,0 +1,311 @@
+/**
+ * Validates the syntax of keyspace and table statements as the parser of each Cassandra version does, and reports the
+ * token at which a statement is rejected.
+ *
+ * Covers USE, and CREATE, ALTER and DROP of KEYSPACE, SCHEMA, TABLE and COLUMNFAMILY. As in Cassandra, semantic errors
+ * that the parser itself raises (a duplicate property, a bind variable, `frozen<int>`) count as syntax errors.
+ */
+import { memoizeByKey } from '../../../cache/memoize.ts'
+import { ddlObjectKeywords, hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
+import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { containsPlaceholder } from '../../../source/placeholder.ts'
+import { findClosestName } from '../../../strings/closest-name.ts'
+import {
+  consumeCqlSymbol,
+  consumeCqlWord,
+  consumeCqlWordPair,
+  isCqlSymbol,
+  isCqlWord,
+  peekCqlToken,
+} from '../../../syntax/cql/cursor.ts'
+import type { CqlToken } from '../../../syntax/cql/lexer.ts'
+import type { CqlStatement } from '../../../syntax/cql/syntax-tree.ts'
+import { buildCqlTokenTree, type CqlTokenTree } from '../../../syntax/cql/token-tree.ts'
+import { parseColumnType } from './column-types.ts'
+import {
+  parseColumnConstraints,
+  parseColumnDefinitions,
+  parseColumnMask,
+  parseTypedColumn,
+  type TableDeclarations,
+} from './columns.ts'
+import {
+  type CqlGrammarCursor,
+  consumeCqlToken,
+  expectCqlColumnName,
+  expectCqlName,
+  expectCqlSymbol,
+  expectCqlTableName,
+  expectCqlWord,
+  failCqlSyntax,
+  parseCqlAndList,
+  parseCqlCommaList,
+} from './parser-primitives.ts'
+import { parseCqlProperty, parseCqlPropertyList } from './properties.ts'
+
+export type CqlSyntaxResult =
+  | { readonly accepted: true }
+  /** The statement contains a template placeholder, or is of a kind that is not validated. */
+  | { readonly accepted: undefined }
+  | {
+      readonly accepted: false
+      /** `duplicate-property` and `duplicate-key` are also semantic errors. Every other error is `grammar`. */
+      readonly reason: 'grammar' | 'duplicate-property' | 'duplicate-key'
+      /** The offsets of the rejected token. The range is empty at the end of the statement. */
+      readonly start: number
+      readonly end: number
+      /** A description of what was expected at that position. */
+      readonly expected: string
+    }
+
+const notValidated: CqlSyntaxResult = { accepted: undefined }
+
+/** Validates the syntax of a statement from a parsed file. */
+export const validateCqlSyntax = memoizeByKey(
+  (statement: CqlStatement, series: VersionSeries): CqlSyntaxResult =>
+    'tree' in statement
+      ? validateTokens(statement.span.file.text, statement.tree, series)
+      : validateUnparsed(statement),
+)
+
+/** Validates a statement that has no token tree. Reports only two typos that cannot be part of any other statement. */
+function validateUnparsed(statement: CqlStatement): CqlSyntaxResult {
+  const { file, start, end } = statement.span
+  const text = file.text.slice(start, Math.min(end, start + 1000))
+  if (containsPlaceholder(text)) return notValidated
+  if (statement.kind === 'broken') return validateTrailingText(text, file.text.slice(statement.from, start), start)
+  return statement.kind === 'other' ? validateObjectType(text, start) : notValidated
+}
+
+/**
+ * Reports text that follows a `;` on the same line and does not start a statement, which means that the `;` came too
+ * early. Other text outside statements could be anything, including prose.
+ */
+function validateTrailingText(text: string, precedingText: string, start: number): CqlSyntaxResult {
+  const word = /^[A-Za-z]\w*/.exec(text)?.[0]
+  if (word === undefined || start === precedingText.length || !/^[ \t;]*$/.test(precedingText)) return notValidated
+  return { accepted: false, reason: 'grammar', start, end: start + word.length, expected: 'no `;` before it' }
+}
+
+/**
+ * Reports a misspelled object type, as in `CREATE TABEL`. Only the keywords for keyspaces and tables are matched,
+ * because shorter ones would also match prose.
+ */
+function validateObjectType(text: string, start: number): CqlSyntaxResult {
+  const [verbPrefix, word] = /^(?:create|alter|drop)\s+(?=([a-z]\w*))/i.exec(text) ?? []
+  if (word === undefined || ddlObjectKeywords.has(word.toLowerCase())) return notValidated
+  const suggestion = findClosestName(word, ['table', 'keyspace', 'columnfamily'])
+  if (suggestion === undefined) return notValidated
+  const wordStart = start + verbPrefix!.length
+  return {
+    accepted: false,
+    reason: 'grammar',
+    start: wordStart,
+    end: wordStart + word.length,
+    expected: `\`${suggestion.toUpperCase()}\``,
+  }
+}
+
+/** Validates a text with one statement as the server does, which allows leading comments and trailing `;`. */
+export function validateCqlText(text: string, series: VersionSeries): CqlSyntaxResult {
+  return validateTokens(text, buildCqlTokenTree(text, { from: 0, start: 0, end: text.length }), series)
+}
+
+function validateTokens(text: string, { tokens, end }: CqlTokenTree, series: VersionSeries): CqlSyntaxResult {
+  if (tokens.some(token => token.kind === 'placeholder')) return notValidated
+  const invalidToken = tokens.find(token => token.kind === 'refused')
+  const usableTokens = invalidToken ? tokens.filter(token => token.kind !== 'refused' || token.end >= end) : tokens
+  const cursor: CqlGrammarCursor = { text, tokens: usableTokens, index: 0, series, end, error: undefined, depth: 0 }
+  const isValid = parseStatement(cursor)
+  if (isValid === undefined) return notValidated
+  if (isValid && !cursor.error) {
+    while (consumeCqlSymbol(cursor, ';'));
+    if (peekCqlToken(cursor)) failCqlSyntax(cursor, 'the end of the statement. A `;` is missing')
+  }
+  const error = cursor.error
+  if (invalidToken && (!error || invalidToken.start <= error.start))
+    return {
+      accepted: false,
+      reason: 'grammar',
+      start: invalidToken.start,
+      end: invalidToken.end,
+      expected: describeExpectedToken(invalidToken),
+    }
+  return error ? { accepted: false, ...error } : { accepted: true }
+}
+
+function describeExpectedToken(token: CqlToken): string {
+  if (token.text === "'" || token.text === '"' || token.text === '$$') return `a closing \`${token.text}\``
+  if (token.text === '--' || token.text === '//') return 'a line break after the comment'
+  if (token.text === '/*') return 'a closing `*/`'
+  if (token.text === '*/') return 'no nested comment'
+  if (token.text === '#') return 'a comment that begins with `--`, `//` or `/*`'
+  return 'this character only inside quotes'
+}
+
+/**
+ * Parses a statement. Returns true if it is valid so far, false if it is rejected, and undefined if its kind is not
+ * validated.
+ */
+function parseStatement(cursor: CqlGrammarCursor): boolean | undefined {
+  const verb = peekCqlToken(cursor)
+  const object = peekCqlToken(cursor, 1)
+  if (consumeCqlWord(cursor, 'use')) return expectKeyspace(cursor)
+  if (!verb || !isCqlWord(verb, 'create', 'alter', 'drop') || object?.kind !== 'word') return undefined
+  cursor.index++
+  switch (object.text) {
+    case 'schema':
+      if (!hasCqlConstruct('schema-for-keyspace', cursor.series)) return failCqlSyntax(cursor, '`KEYSPACE`')
+      return consumeCqlToken(cursor) && parseKeyspaceStatement(cursor, verb.text)
+    case 'keyspace':
+      return consumeCqlToken(cursor) && parseKeyspaceStatement(cursor, verb.text)
+    case 'table':
+    case 'columnfamily':
+      return consumeCqlToken(cursor) && parseTableStatement(cursor, verb.text)
+    case 'keyspaces':
+    case 'schemas':
+      return failCqlSyntax(cursor, '`KEYSPACE`')
+    case 'tables':
+    case 'columnfamilies':
+      return failCqlSyntax(cursor, '`TABLE`')
+    default:
+      return undefined
+  }
+}
+
+function parseKeyspaceStatement(cursor: CqlGrammarCursor, verb: string): boolean {
+  if (verb === 'drop') return parseIfExists(cursor, true) && expectKeyspace(cursor)
+  const isConditionValid =
+    verb === 'create' ? parseIfNotExists(cursor) : parseIfExists(cursor, supportsAlterIfExists(cursor))
+  return isConditionValid && expectKeyspace(cursor) && expectCqlWord(cursor, 'with') && parseCqlPropertyList(cursor)
+}
+
+function parseTableStatement(cursor: CqlGrammarCursor, verb: string): boolean {
+  if (verb === 'create') return parseCreateTable(cursor)
+  return verb === 'alter' ? parseAlterTable(cursor) : parseIfExists(cursor, true) && expectCqlTableName(cursor)
+}
+
+function expectKeyspace(cursor: CqlGrammarCursor): boolean {
+  return expectCqlName(cursor, 'a keyspace name')
+}
+
+function parseIfNotExists(cursor: CqlGrammarCursor): boolean {
+  return !consumeCqlWord(cursor, 'if') || (expectCqlWord(cursor, 'not') && expectCqlWord(cursor, 'exists'))
+}
+
+function parseIfExists(cursor: CqlGrammarCursor, isSupported: boolean): boolean {
+  if (!isCqlWord(peekCqlToken(cursor), 'if')) return true
+  if (!isSupported) return failCqlSyntax(cursor, 'a name. `IF EXISTS` was added in Cassandra 4.1')
+  cursor.index++
+  return expectCqlWord(cursor, 'exists')
+}
+
+/** Checks whether this version allows IF EXISTS and IF NOT EXISTS in ALTER and its clauses. */
+function supportsAlterIfExists(cursor: CqlGrammarCursor): boolean {
+  return hasCqlConstruct('alter-if-exists', cursor.series)
+}
+
+function parseCreateTable(cursor: CqlGrammarCursor): boolean {
+  if (!parseIfNotExists(cursor) || !expectCqlTableName(cursor)) return false
+  if (hasCqlConstruct('create-table-like', cursor.series) && consumeCqlWord(cursor, 'like')) {
+    if (!expectCqlTableName(cursor)) return false
+    return !consumeCqlWord(cursor, 'with') || parseLikeProperties(cursor)
+  }
+  const declarations: TableDeclarations = { columns: new Set(), orderedColumns: new Set(), hasPrimaryKey: false }
+  if (!expectCqlSymbol(cursor, '(') || !parseColumnDefinitions(cursor, declarations)) return false
+  return !consumeCqlWord(cursor, 'with') || parseTableProperties(cursor, declarations)
+}
+
+function parseLikeProperties(cursor: CqlGrammarCursor): boolean {
+  const seen = new Set<string>()
+  return parseCqlAndList(cursor, () => {
+    const isCopyOption =
+      isCqlWord(peekCqlToken(cursor), 'indexes', 'comments') && !isCqlSymbol(peekCqlToken(cursor, 1), '=')
+    if (isCopyOption) return consumeCqlToken(cursor)
+    return consumeCqlWordPair(cursor, 'security', 'labels') || parseCqlProperty(cursor, seen)
+  })
+}
+
+function parseTableProperties(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
+  const seen = new Set<string>()
+  return parseCqlAndList(cursor, () => {
+    if (consumeCqlWordPair(cursor, 'compact', 'storage')) return true
+    if (!consumeCqlWordPair(cursor, 'clustering', 'order')) return parseCqlProperty(cursor, seen)
+    return expectCqlWord(cursor, 'by') && expectCqlSymbol(cursor, '(') && parseClusteringOrder(cursor, declarations)
+  })
+}
+
+/** Parses the columns of CLUSTERING ORDER BY, starting after the opening parenthesis. */
+function parseClusteringOrder(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
+  return parseCqlCommaList(cursor, ')', () => {
+    const column = peekCqlToken(cursor)
+    if (!expectCqlColumnName(cursor)) return false
+    if (!consumeCqlWord(cursor, 'asc', 'desc')) return failCqlSyntax(cursor, '`ASC` or `DESC`')
+    if (column && hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
+      if (declarations.orderedColumns.has(column.text)) return failCqlSyntax(cursor, `\`${column.text}\` once`, column)
+      declarations.orderedColumns.add(column.text)
+    }
+    return true
+  })
+}
+
+function parseAlterTable(cursor: CqlGrammarCursor): boolean {
+  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !expectCqlTableName(cursor)) return false
+  if (consumeCqlWord(cursor, 'with')) return parseCqlPropertyList(cursor)
+  if (consumeCqlWord(cursor, 'alter')) return parseAlterColumn(cursor)
+  if (consumeCqlWord(cursor, 'add')) return parseAddColumns(cursor)
+  if (consumeCqlWord(cursor, 'drop')) return parseDropColumns(cursor)
+  if (consumeCqlWord(cursor, 'rename')) return parseRenameColumns(cursor)
+  return failCqlSyntax(cursor, '`WITH`, `ADD`, `DROP`, `RENAME` or `ALTER`')
+}
+
+function expectAlteredColumn(cursor: CqlGrammarCursor): boolean {
+  if (peekCqlToken(cursor)?.kind === 'empty-quoted-name' && hasCqlConstruct('altering-the-empty-column', cursor.series))
+    return consumeCqlToken(cursor)
+  return expectCqlColumnName(cursor)
+}
+
+function parseAlterColumn(cursor: CqlGrammarCursor): boolean {
+  const hasMasks = hasCqlConstruct('masked-column', cursor.series)
+  const hasChecks = hasCqlConstruct('check-constraint', cursor.series)
+  const conditional = hasMasks && consumeCqlWord(cursor, 'if')
+  if (conditional && !expectCqlWord(cursor, 'exists')) return false
+  const column = peekCqlToken(cursor)
+  if (!expectAlteredColumn(cursor)) return false
+  if (!conditional && consumeCqlWord(cursor, 'type')) return parseColumnType(cursor)
+  if (hasMasks && isCqlWord(peekCqlToken(cursor), 'masked')) return parseColumnMask(cursor)
+  if (hasMasks && consumeCqlWord(cursor, 'drop'))
+    return (hasChecks && consumeCqlWord(cursor, 'check')) || expectCqlWord(cursor, 'masked')
+  if (hasChecks && isCqlWord(peekCqlToken(cursor), 'check')) return parseColumnConstraints(cursor, column!.text)
+  return failCqlSyntax(cursor, hasMasks ? '`TYPE`, `MASKED` or `DROP MASKED`' : '`TYPE`')
+}
+
+/** Parses a single item or a parenthesized list such as `(x, y)`. */
+function parseItemOrList(cursor: CqlGrammarCursor, parseItem: (cursor: CqlGrammarCursor) => boolean): boolean {
+  return consumeCqlSymbol(cursor, '(') ? parseCqlCommaList(cursor, ')', parseItem) : parseItem(cursor)
+}
+
+function parseAddColumns(cursor: CqlGrammarCursor): boolean {
+  return (!supportsAlterIfExists(cursor) || parseIfNotExists(cursor)) && parseItemOrList(cursor, parseTypedColumn)
+}
+
+function parseDropColumns(cursor: CqlGrammarCursor): boolean {
+  if (consumeCqlWordPair(cursor, 'compact', 'storage')) return true
+  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !parseItemOrList(cursor, expectCqlColumnName))
+    return false
+  if (!consumeCqlWord(cursor, 'using')) return true
+  if (!expectCqlWord(cursor, 'timestamp')) return false
+  const timestamp = peekCqlToken(cursor)
+  if (timestamp?.kind !== 'integer') return failCqlSyntax(cursor, 'an integer')
+  const value = BigInt(timestamp.text)
+  if (value > 9223372036854775807n || value < -9223372036854775808n) return failCqlSyntax(cursor, 'a 64-bit integer')
+  return consumeCqlToken(cursor)
+}
+
+function parseRenameColumns(cursor: CqlGrammarCursor): boolean {
+  if (!parseIfExists(cursor, supportsAlterIfExists(cursor))) return false
+  return parseCqlAndList(
+    cursor,
+    () => expectCqlColumnName(cursor) && expectCqlWord(cursor, 'to') && expectCqlColumnName(cursor),
+  )
+}

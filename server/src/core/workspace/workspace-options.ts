@@ -1,0 +1,21 @@
+/** The options with which a front end configures a workspace. */
+
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import type { SourceFile } from '../source/source-file.ts'
+
+export interface WorkspaceOptions {
+  /** The version from `--cassandra` or the editor command. It takes precedence over all other evidence. */
+  readonly versionOverride?: CassandraVersion
+  /**
+   * Replaces `versionOverride` for paths with these prefixes, because an editor has settings for each workspace folder.
+   */
+  readonly folderVersionOverrides?: ReadonlyMap<string, CassandraVersion | undefined>
+  /** The file from `--config`. It replaces the workspace's foretell.yaml. */
+  readonly configFile?: SourceFile
+  /** Check each file as if it were alone in an empty folder. */
+  readonly isolated?: boolean
+  /** The current date as `YYYY-MM-DD`, provided by the host. It determines which suppressions have expired. */
+  readonly today?: string
+  /** Paths that are checked even if foretell.yaml excludes them, because the user named them individually. */
+  readonly neverExcluded?: ReadonlySet<string>
+}

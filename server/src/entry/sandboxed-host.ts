@@ -1,0 +1,64 @@
+/** A read-only command line host that is confined to one folder. The MCP server runs its commands with it. */
+
+import { resolve } from 'node:path'
+import type { CliHost, FileAccessError } from '../cli/host.ts'
+import { runCommandLine } from '../cli/main.ts'
+import { err } from '../core/control-flow/result.ts'
+import { validateInsideFolder } from './disk-files.ts'
+import { createNodeJsCliHost } from './node-host.ts'
+
+/**
+ * Returns a function that runs a CLI command and captures its output. The command can read only below `root`, which
+ * must be an absolute path without symbolic links.
+ */
+export const createSandboxedCliRunner = (root: string) => async (argv: readonly string[]) => {
+  let output = ''
+  let errorOutput = ''
+  const host = createSandboxedHost(root, {
+    write: text => {
+      output += text
+    },
+    writeStderr: text => {
+      errorOutput += text
+    },
+  })
+  const status = await runCommandLine(argv, host)
+  return { status, output, errorOutput }
+}
+
+function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'writeStderr'>): CliHost {
+  const host = createNodeJsCliHost(root, {
+    ...streams,
+    terminal: { colors: false, columns: 100 },
+    readStdin: async () => '',
+    startLanguageServer: async () => undefined,
+    startMcpServer: async () => undefined,
+  })
+  const validatePath = (base: string, path: string): FileAccessError | undefined => {
+    const reason = validateInsideFolder(root, resolve(root, base, path))
+    return reason === undefined ? undefined : { path, reason }
+  }
+  return {
+    ...host,
+    readPaths(base, paths, exclude) {
+      const rejected = paths.flatMap(path => validatePath('', path) ?? [])
+      const outside = new Set(rejected.map(({ path }) => path))
+      const inside = paths.filter(path => !outside.has(path))
+      const result = host.readPaths(base, inside, exclude)
+      return { ...result, openErrors: [...rejected, ...result.openErrors] }
+    },
+    readFile: (base, path) => {
+      const error = validatePath(base, path)
+      return error ? err(error) : host.readFile(base, path)
+    },
+    writeFile: (_, path) => ({ path, reason: 'the MCP server is read-only' }),
+    resolveWorkspaceRoot: path => {
+      const folder = host.resolveWorkspaceRoot(path)
+      return validatePath('', folder) ? '' : folder
+    },
+    findForetellFileAbove: path => {
+      const found = host.findForetellFileAbove(path)
+      return found && !validatePath('', found.root) ? found : undefined
+    },
+  }
+}

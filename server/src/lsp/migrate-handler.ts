@@ -1,0 +1,53 @@
+/**
+ * Handler for `foretell/migrateToRelease`, which computes the edits that migrate the workspace to another Cassandra
+ * version.
+ */
+import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { computeVersionMigration, renderMigrationReport } from '../core/editor/cassandra-yaml/version-migration.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { MigrateResponse } from './custom-requests.ts'
+import { toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
+
+export const failedMigrateResponse: MigrateResponse = {
+  problem: 'The migration failed. See the Foretell log for details.',
+  release: '',
+  findings: 0,
+  settled: 0,
+  files: 0,
+  left: { count: 0, first: [] },
+  markdown: '',
+}
+
+export function handleMigrate(
+  snapshot: Snapshot,
+  requestedVersion: string,
+  today: string,
+  toUri: UriResolver,
+): MigrateResponse {
+  const version = parseCassandraVersion(requestedVersion)
+  if (!version)
+    return {
+      ...failedMigrateResponse,
+      problem: `Unknown Cassandra version "${requestedVersion}". Choose from: ${allVersionSeries.join(', ')}`,
+    }
+  const migration = computeVersionMigration(snapshot, version, today)
+  const edit = migration.edits.length > 0 ? toWorkspaceEdit(migration.edits, toUri) : undefined
+  return {
+    release: version.series,
+    findings: migration.findingCount,
+    settled: migration.fixedCount,
+    files: migration.files,
+    ...(edit ? { edit } : {}),
+    left: {
+      count: migration.remaining.length,
+      first: migration.remaining
+        .slice(0, 3)
+        .map(
+          ({ span, message }) => `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1}: ${message}`,
+        ),
+    },
+    markdown: renderMigrationReport(migration),
+  }
+}

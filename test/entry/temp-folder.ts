@@ -1,0 +1,44 @@
+/** Test helper that runs the CLI in a temporary folder on disk, which is removed after the test. */
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { onTestFinished } from 'vitest'
+import { runCommandLine } from '../../server/src/cli/main.ts'
+import { createNodeJsCliHost } from '../../server/src/entry/node-host.ts'
+
+export interface TempFolder {
+  readonly path: string
+  /** Runs a command in the folder. Returns the exit status, and standard output and standard error combined. */
+  foretell(...argv: string[]): Promise<{ readonly status: number; readonly output: string }>
+}
+
+/** Creates a temporary folder from entries by path: text, bytes, or `{ to }` for a symbolic link. */
+export function createTempFolder(
+  files: Readonly<Record<string, string | Buffer | { readonly to: string }>>,
+): TempFolder {
+  const path = mkdtempSync(join(tmpdir(), 'foretell-'))
+  onTestFinished(() => rmSync(path, { recursive: true, force: true }))
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(path, name)), { recursive: true })
+    if (typeof content === 'object' && 'to' in content) symlinkSync(content.to, join(path, name))
+    else writeFileSync(join(path, name), content)
+  }
+  return {
+    path,
+    foretell: async (...argv) => {
+      let output = ''
+      const append = (text: string) => {
+        output += text
+      }
+      const hostOptions = {
+        write: append,
+        writeStderr: append,
+        terminal: { colors: false, columns: 120 },
+        readStdin: async () => '',
+        startLanguageServer: async () => undefined,
+        startMcpServer: async () => undefined,
+      }
+      return { status: await runCommandLine(argv, createNodeJsCliHost(path, hostOptions)), output }
+    },
+  }
+}
