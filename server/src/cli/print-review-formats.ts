@@ -1,10 +1,14 @@
 /** Output formats for code review: GitHub Actions workflow commands, and Markdown for a pull request comment. */
 
 import type { Finding } from '../core/findings/finding.ts'
-import { escapeWorkflowData, escapeWorkflowProperty, formatCodeSpan } from '../core/format/escape.ts'
+import {
+  escapeWorkflowData,
+  escapeWorkflowProperty,
+  formatCodeSpan,
+  renderMarkdownText,
+} from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatRuleReference } from '../core/help/documentation-url.ts'
-import { renderMarkdown } from '../core/reports/document.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { type CheckSummary, describeCheckScope } from './print-json.ts'
@@ -35,10 +39,6 @@ export function printGithub(findings: readonly Finding[], formatPath: (path: str
     .join('')
 }
 
-/** Renders a message like the text of a report: code in backticks stays code, and everything else is escaped. */
-const renderMessage = (message: string): string =>
-  renderMarkdown([{ kind: 'footnote', text: replaceControlCharacters(message) }]).trimEnd()
-
 export function printMarkdownFindings(
   findings: readonly Finding[],
   summary: CheckSummary,
@@ -59,7 +59,7 @@ export function printMarkdownFindings(
     const { start } = toOneBasedRange(finding.span)
     const location = formatCodeSpan(`${formatPath(finding.span.file.path)}:${start.line}`)
     const rule = formatRuleReference(finding.rule)
-    return `| ${finding.severity} | ${location} | ${renderMessage(finding.message)} | ${rule} |`
+    return `| ${finding.severity} | ${location} | ${renderMarkdownText(replaceControlCharacters(finding.message))} | ${rule} |`
   })
   const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
   const header = `### Foretell\n\n${total} in ${scope}.\n\n| Severity | Location | Problem | Rule |\n|---|---|---|---|`

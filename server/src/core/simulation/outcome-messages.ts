@@ -39,7 +39,7 @@ function describeReason(
   context: FailureContext,
 ): string {
   switch (reason.kind) {
-    case 'judged':
+    case 'evaluated':
       return describeEvaluation(reason.evaluation, { level, datacenter: clientDatacenter, ...context })
     case 'bounds':
       return describeBounds(reason, { datacenter: clientDatacenter, ...context })

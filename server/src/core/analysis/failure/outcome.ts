@@ -50,7 +50,7 @@ export interface FailureOutcome {
 
 export type OutcomeReason =
   /** Evaluated on the states of all ranges of a known ring. */
-  | { readonly kind: 'judged'; readonly evaluation: TokenRangeEvaluation }
+  | { readonly kind: 'evaluated'; readonly evaluation: TokenRangeEvaluation }
   /** Proven for every token assignment. */
   | {
       readonly kind: 'bounds'

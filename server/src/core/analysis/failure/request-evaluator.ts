@@ -294,7 +294,7 @@ function toOutcome(evaluation: TokenRangeEvaluation, ring: RingAvailability): Re
     ring,
     required: getWorstReplicaCounts(evaluation),
     dependsOnCoordinator: evaluation.dependsOnCoordinator,
-    reason: { kind: 'judged', evaluation },
+    reason: { kind: 'evaluated', evaluation },
   }
 }
 

@@ -4,6 +4,7 @@
  * Cassandra does not create the extra replicas, but consistency levels still count them.
  */
 
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
@@ -86,8 +87,6 @@ CREATE KEYSPACE shop WITH replication =
     }
   },
 })
-
-const computeQuorum = (rf: number) => Math.floor(rf / 2) + 1
 
 function describeOutcome(quorum: number, nodeCount: number): string {
   if (quorum > nodeCount) return ' and will always fail'
