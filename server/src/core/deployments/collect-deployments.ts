@@ -1,6 +1,7 @@
 /** Collects the deployments of every kind that a set of files declares. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
+import { LimitExceededError } from '../source/limits.ts'
 import { isInFolder, type SourceFile } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
 import { readAnsibleDeployments } from './ansible/ansible-deployments.ts'
@@ -9,7 +10,6 @@ import type { Deployment, DeploymentSources } from './deployment.ts'
 import { findEmbeddedSchemas } from './embedded-cql/embedded-schemas.ts'
 import { readShellSchemaDeployments } from './embedded-cql/schemas-in-scripts.ts'
 import { readKubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
-import { TooManyNodesError } from './node-limit.ts'
 
 const readers = [
   { kind: 'compose', scope: 'compose files', read: readComposeDeployments },
@@ -28,7 +28,7 @@ export function collectDeployments(files: readonly SourceFile[], cache: Generati
     try {
       return read(sources)
     } catch (error) {
-      const span = error instanceof TooManyNodesError ? error.span : createSpan(files[0]!, 0, 0)
+      const span = error instanceof LimitExceededError ? error.span : createSpan(files[0]!, 0, 0)
       return [{ kind, scope, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), readError: { error, span } }]
     }
   })

@@ -4,6 +4,7 @@
  * the kind of deployment.
  */
 import type { GenerationalCache } from '../cache/generational-cache.ts'
+import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
@@ -177,6 +178,8 @@ export interface Deployment {
   readonly otherDatacenters?: readonly string[]
   /** Some seeds are not among the declared nodes, so the cluster may be larger than the declaration. */
   readonly mayHaveOtherNodes?: boolean
+  /** What the reader skipped although it may affect the nodes. A deployment without nodes may carry only this. */
+  readonly notAnalyzed?: readonly NotAnalyzed[]
   /** Set if a reader threw an error. This deployment then stands in for everything that the reader would have found. */
   readonly readError?: { readonly error: unknown; readonly span: Span }
 }

@@ -2,22 +2,10 @@
  * Limits the number of declared nodes, because a few lines can declare more nodes than fit in memory. Over the limit no
  * nodes are created, since a partial cluster would get findings for the nodes that it lacks.
  */
-import type { Span } from '../source/span.ts'
+import { inputLimits, LimitExceededError } from '../source/limits.ts'
 import type { DeployedNode } from './deployment.ts'
 
-export const maxDeclaredNodes = 10_000
-
-/** Caught by `collectDeployments`. */
-export class TooManyNodesError extends Error {
-  /** The declaration that exceeded the limit. */
-  readonly span: Span
-  constructor(span: Span) {
-    super('too many nodes')
-    this.span = span
-  }
-}
-
-/** Maps declarations that create nodes. Throws `TooManyNodesError` as soon as their total exceeds the limit. */
+/** Maps declarations that create nodes. Throws `LimitExceededError` as soon as their total exceeds the limit. */
 export function mapOrThrowAtNodeLimit<T, R>(
   declarations: readonly T[],
   read: (declaration: T) => R,
@@ -28,7 +16,7 @@ export function mapOrThrowAtNodeLimit<T, R>(
     const result = read(declaration)
     const nodes = getNodes(result)
     count += nodes.length
-    if (count > maxDeclaredNodes) throw new TooManyNodesError(nodes[0]!.span)
+    if (count > inputLimits.declaredNodes.max) throw new LimitExceededError(inputLimits.declaredNodes, nodes[0]!.span)
     return result
   })
 }

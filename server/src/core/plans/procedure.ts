@@ -7,6 +7,7 @@
 import type { Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import type { DataOperation } from './data-operation.ts'
 
 /** A cluster and its workspace, before or after a step. */
 export interface PlanClusterState {
@@ -33,7 +34,15 @@ export interface PlanPrecondition {
   readonly verifyWith?: string
 }
 
-export type PlanStepAction =
+export type PlanStepAction = PlanActionContent & {
+  /** How to tell that the action worked: a command and what it must show, in full sentences. */
+  readonly verify?: string
+  /** How to go back, or that the action cannot be undone, in full sentences. */
+  readonly undo?: string
+  readonly data?: DataOperation
+}
+
+type PlanActionContent =
   /** A command line. `on` describes where to run it, such as `each node of datacenter madrid`. */
   | { readonly kind: 'run'; readonly on: string; readonly command: string }
   | { readonly kind: 'cql'; readonly statement: string }

@@ -3,6 +3,7 @@
  * check any file.
  */
 import { joinSentences, msg } from '../format/message-template.ts'
+import type { LimitExceededError } from '../source/limits.ts'
 import type { Span } from '../source/span.ts'
 import type { Violation } from './rule.ts'
 
@@ -23,12 +24,12 @@ export function createInternalErrorViolation(component: string, error: unknown, 
   }
 }
 
-/** Creates the violation for a deployment that declares too many nodes. `fileKind` is a plural noun. */
-export function createTooManyNodesViolation(fileKind: string, maxNodes: number, span: Span): Violation {
+/** Creates the violation for a deployment that exceeds a size limit. `fileKind` is a plural noun. */
+export function createLimitViolation(fileKind: string, error: LimitExceededError, span: Span): Violation {
   return {
     ...createInternalErrorViolation(`reader of ${fileKind}`, undefined, span),
     message: joinSentences(
-      msg`The ${fileKind} declare more than ${maxNodes} nodes, so none of these nodes was checked.`,
+      msg`The ${fileKind} were not analyzed because they exceed a limit: ${error.message}.`,
       'Exclude some of these files in foretell.yaml.',
     ),
   }

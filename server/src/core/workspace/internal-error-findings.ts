@@ -6,12 +6,12 @@
  */
 
 import type { Deployment } from '../deployments/deployment.ts'
-import { maxDeclaredNodes, TooManyNodesError } from '../deployments/node-limit.ts'
 import { createFinding } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { type Entity, fileEntity } from '../model/entity.ts'
-import { createInternalErrorViolation, createTooManyNodesViolation } from '../rules/internal-errors.ts'
+import { createInternalErrorViolation, createLimitViolation } from '../rules/internal-errors.ts'
 import type { AnyRule, RuleScope, RuleSubjects } from '../rules/rule.ts'
+import { LimitExceededError } from '../source/limits.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
@@ -47,8 +47,8 @@ export function listDeploymentErrorFindings(deployments: readonly Deployment[]):
     if (!readError) return []
     const span = resolveOrigin(readError.span)
     const violation =
-      readError.error instanceof TooManyNodesError
-        ? createTooManyNodesViolation(scope, maxDeclaredNodes, span)
+      readError.error instanceof LimitExceededError
+        ? createLimitViolation(scope, readError.error, span)
         : createInternalErrorViolation(`reader of ${scope}`, readError.error, span)
     return { ...createFinding(parserPseudoRule, violation, [fileEntity(span.file)]), rule: internalErrorRuleId }
   })

@@ -1,0 +1,43 @@
+/**
+ * The limits on the size and nesting of input. A few lines can declare more than fits in memory, so every expansion has
+ * one. Input beyond a limit is never truncated, because a partial cluster would get findings for the parts that it lacks.
+ */
+import type { Span } from './span.ts'
+
+export interface InputLimit {
+  readonly max: number
+  /** What is counted, as a plural noun phrase that can follow "more than 10,000". */
+  readonly counted: string
+}
+
+export const inputLimits = {
+  fileSize: { max: 128, counted: 'MiB in one file' },
+  findingsPerRule: { max: 2000, counted: 'findings of one rule for one file, node or cluster' },
+
+  // Deployments of any kind
+  declaredNodes: { max: 10_000, counted: 'declared nodes' },
+
+  // YAML
+
+  // Compose and images
+
+  // Kubernetes
+
+  // Ansible
+} as const satisfies Record<string, InputLimit>
+
+/** Stops the reader of a deployment. The run ends with a message that names the limit, and with exit status 2. */
+export class LimitExceededError extends Error {
+  readonly limit: InputLimit
+  /** The input that exceeded the limit. */
+  readonly span: Span
+  constructor(limit: InputLimit, span: Span) {
+    super(`more than ${limit.max.toLocaleString('en-US')} ${limit.counted}`)
+    this.limit = limit
+    this.span = span
+  }
+}
+
+export function throwIfOverLimit(limit: InputLimit, count: number, span: Span): void {
+  if (count > limit.max) throw new LimitExceededError(limit, span)
+}
