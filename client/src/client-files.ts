@@ -4,7 +4,9 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
+import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
 import type { ListFilesParams, ReadFileParams } from '../../server/src/lsp/custom-requests.ts'
+import type { FileText } from '../../server/src/lsp/host.ts'
 import { listFilesMethod, readFileMethod } from './server-requests.ts'
 
 /** A larger file is not a configuration file. */
@@ -23,12 +25,15 @@ export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.
       )
       return uris.map(uri => uri.toString())
     }),
-    client.onRequest(readFileMethod, async ({ uri, isNamed }: ReadFileParams) => {
+    client.onRequest<FileText | string | null, unknown>(readFileMethod, async ({ uri, isNamed }: ReadFileParams) => {
       try {
         const fileUri = vscode.Uri.parse(uri)
         const stat = await vscode.workspace.fs.stat(fileUri)
         if (stat.size > maxFileBytes || (isNamed && stat.type !== vscode.FileType.File)) return null
-        return new TextDecoder().decode(await vscode.workspace.fs.readFile(fileUri))
+        const bytes = await vscode.workspace.fs.readFile(fileUri)
+        const detected = detectEncoding(bytes)
+        const text = new TextDecoder(detected?.charset).decode(bytes)
+        return detected ? { text, encoding: detected.encoding } : text
       } catch {
         return null
       }

@@ -65,7 +65,7 @@ async function check(root: string): Promise<void> {
     write,
     writeStderr: write,
     terminal: { colors: false, columns: 120 },
-    readStdin: async () => '',
+    readStdin: async () => ({ text: '' }),
     startLanguageServer: async () => undefined,
     startMcpServer: async () => undefined,
   })

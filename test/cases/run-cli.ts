@@ -8,7 +8,7 @@ export const silentIo: ProcessIo = {
   write: () => undefined,
   writeStderr: () => undefined,
   terminal: { colors: false, columns: 80 },
-  readStdin: async () => '',
+  readStdin: async () => ({ text: '' }),
   startLanguageServer: async () => undefined,
   startMcpServer: async () => undefined,
 }

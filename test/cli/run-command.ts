@@ -38,7 +38,7 @@ export async function runCommand(
     },
     terminal: { colors: false, columns: options.columns ?? 80 },
     today: () => options.today ?? '2026-06-01',
-    readStdin: async () => options.standardInput ?? '',
+    readStdin: async () => ({ text: options.standardInput ?? '' }),
     readPaths: (_, paths, exclude) => {
       const matchedFiles = new Map<string, string>()
       const explicitFiles = new Set<string>()

@@ -70,10 +70,10 @@ describe('reading a folder', () => {
       { path: 'nowhere', reason: 'no such file or folder' },
     ])
   })
-  test('passes invalid bytes and a byte order mark on to the parsers', () => {
+  test('passes invalid bytes on to the parsers, and removes a byte order mark', () => {
     const readText = (path: string) => readFilesAtPaths(root, root, [path], () => false).files[0]!.text
     expect(readText('sub/x.cql')).toBe('\ufffd\u0000A')
-    expect(readText('sub/wg0.conf')).toBe('\ufeff[Interface]')
+    expect(readText('sub/wg0.conf')).toBe('[Interface]')
   })
   test('returns paths relative to the given root', () => {
     expect(readFilesAtPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([

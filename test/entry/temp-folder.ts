@@ -34,7 +34,7 @@ export function createTempFolder(
         write: append,
         writeStderr: append,
         terminal: { colors: false, columns: 120 },
-        readStdin: async () => '',
+        readStdin: async () => ({ text: '' }),
         startLanguageServer: async () => undefined,
         startMcpServer: async () => undefined,
       }

@@ -33,7 +33,7 @@ export async function runCalculateCommand(argv: readonly string[], host: CliHost
 }
 
 async function readInput(input: string, host: CliHost): Promise<string> {
-  if (input === '-') return host.readStdin()
+  if (input === '-') return (await host.readStdin()).text
   const file = host.readFile('.', input)
   if (!file.ok) throw new UsageError(`Cannot read ${input}: ${file.error.reason}`)
   return file.value.text

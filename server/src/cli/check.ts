@@ -52,7 +52,7 @@ async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise
   const overlay =
     stdinFilename === undefined
       ? undefined
-      : { path: host.toRootRelativePath('', stdinFilename), text: await host.readStdin() }
+      : { path: host.toRootRelativePath('', stdinFilename), ...(await host.readStdin()) }
   const skipBaseline = request.baseline !== undefined || request.updateBaseline
   return loadWorkspace(
     {

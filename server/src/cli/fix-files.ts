@@ -1,7 +1,7 @@
 /** Implements `--fix`: applies the safe fixes of the selected findings, and edits only files in the given paths. */
 import { collectSafeFixEdits } from '../core/editor/quick-fix.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
-import type { SourceFile } from '../core/source/source-file.ts'
+import { type SourceFile, withText } from '../core/source/source-file.ts'
 import { applyEdits } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { CliHost } from './host.ts'
@@ -66,9 +66,7 @@ function computeFixedFiles(findings: readonly Finding[], { isRequested }: Loaded
   }))
   const edits = collectSafeFixEdits(fixable)
   const files = [...new Set(edits.map(edit => edit.span.file))]
-  return files
-    .map(file => ({ path: file.path, text: applyEdits(file, edits) }))
-    .filter((file, i) => file.text !== files[i]!.text)
+  return files.map(file => withText(file, applyEdits(file, edits))).filter((file, i) => file.text !== files[i]!.text)
 }
 
 /**

@@ -37,7 +37,7 @@ export interface CliHost {
   readonly terminal: { readonly colors: boolean; readonly columns: number }
   /** Returns the date in the user's time zone, as `YYYY-MM-DD`. */
   today(): string
-  readStdin(): Promise<string>
+  readStdin(): Promise<Omit<SourceFile, 'path'>>
   /**
    * Reads the files in and below directories whose names may be relevant, and every file that is named directly.
    *

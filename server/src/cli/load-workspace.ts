@@ -5,7 +5,7 @@ import { err } from '../core/control-flow/result.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
-import { baseName, dirName, isInFolder, type SourceFile } from '../core/source/source-file.ts'
+import { baseName, dirName, hasSameContents, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { listDeploymentErrorFindings } from '../core/workspace/internal-error-findings.ts'
 import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -99,11 +99,7 @@ function computeChange(previous: LoadedWorkspace | undefined, files: readonly So
   const set = files.map(file => {
     const previousFile = previousFiles.get(file.path)
     previousFiles.delete(file.path)
-    const isSame =
-      previousFile?.text === file.text &&
-      previousFile.readError === file.readError &&
-      previousFile.invalidUtf8Offset === file.invalidUtf8Offset
-    return isSame ? previousFile : file
+    return previousFile && hasSameContents(previousFile, file) ? previousFile : file
   })
   return { set, remove: [...previousFiles.keys()] }
 }
@@ -188,7 +184,7 @@ function collectFiles(
   if (discoveredFile) files.set(discoveredFile.path, discoveredFile)
   if (request.overlay) {
     const path = host.toRootRelativePath(root, request.overlay.path)
-    files.set(path, { path, text: request.overlay.text })
+    files.set(path, { ...request.overlay, path })
   }
   // Each foretell.yaml references files for its own directory. A file given by `--config` replaces all of them.
   const discoveredConfigs = request.isolated ? [] : [...files.values()].filter(isForetellFile)

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { enableCompileCache } from './compile-cache.ts'
+import { decodeFileText, type FileText } from './file-text.ts'
 import { createNodeJsCliHost } from './node-host.ts'
 import { createSandboxedCliRunner } from './sandboxed-host.ts'
 import { getStderr, getStdout, getTerminalStream, writeStdout } from './standard-streams.ts'
@@ -22,10 +23,10 @@ function getTerminalWidth(): number {
   return Number.isInteger(width) && width > 0 ? Math.min(Math.max(width, 40), 160) : 80
 }
 
-async function readStdin(): Promise<string> {
+async function readStdin(): Promise<FileText> {
   const chunks: Buffer[] = []
   for await (const chunk of process.stdin) chunks.push(chunk as Buffer)
-  return Buffer.concat(chunks).toString('utf8')
+  return decodeFileText(Buffer.concat(chunks))
 }
 
 const output: string[] = []

@@ -5,7 +5,7 @@ import type { Connection } from 'vscode-languageserver'
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
 import { configFilesGlob, excludedFoldersGlob, schemaCandidatesGlob } from '../lsp/file-globs.ts'
-import type { LanguageServerHost } from '../lsp/host.ts'
+import type { FileText, LanguageServerHost } from '../lsp/host.ts'
 
 export function createClientFileAccess(
   connection: Connection,
@@ -13,8 +13,7 @@ export function createClientFileAccess(
   const read = async (uri: string, isNamed: boolean) => {
     const params: ReadFileParams = { uri, isNamed }
     try {
-      const text: unknown = await connection.sendRequest(readFileRequest, params)
-      return typeof text === 'string' ? { text } : undefined
+      return parseReadFileResponse(await connection.sendRequest(readFileRequest, params))
     } catch {
       return undefined
     }
@@ -43,6 +42,12 @@ export function createClientFileAccess(
     // A path that foretell.yaml references is below its folder, whichever client is used.
     readReferencedFile: async uri => (await read(uri, true)) ?? { text: '', readError: fileNotFoundError },
   }
+}
+
+/** A client responds with the text, or with an object if the file is not plain UTF-8 or cannot be read. */
+function parseReadFileResponse(response: unknown): FileText | undefined {
+  if (typeof response === 'string') return { text: response }
+  return typeof (response as Partial<FileText> | null)?.text === 'string' ? (response as FileText) : undefined
 }
 
 /** Each file costs a request to the editor, and often a download. */

@@ -189,7 +189,7 @@ function hasUndecodableName(name: string, path: string): boolean {
 /** Reads a file. `path` becomes the path of the result. */
 export function readSourceFile(absolute: string, path: string): Result<SourceFile, FileAccessError> {
   try {
-    return ok({ path, ...decodeFileText(readBytes(absolute), absolute) })
+    return ok({ path, ...decodeFileText(readBytes(absolute)) })
   } catch (error) {
     return err({
       path,

@@ -1,47 +1,46 @@
 /**
  * Reads, decodes and encodes the contents of files.
  *
- * Files are UTF-8. YAML is decoded as SnakeYAML does it: a byte order mark (BOM) is removed, and it can select UTF-16.
- * Other programs read a BOM as part of the first line.
+ * Every file is decoded as it was saved, even if the program that reads it accepts only plain UTF-8. The encoding is
+ * recorded, so that it can be reported, and secrets are recognized in any encoding.
  */
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
+import { type DetectedEncoding, detectEncoding } from '../core/source/file-encoding.ts'
+import { inputLimits } from '../core/source/limits.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 
 /** In bytes. A larger file is not a configuration file. */
-export const maxFileSize = 128 * 2 ** 20
+export const maxFileSize = inputLimits.fileSize.max * 2 ** 20
 
 export type FileText = Omit<SourceFile, 'path'>
 
-const byteOrderMarks = { utf8: [0xef, 0xbb, 0xbf], littleEndian: [0xff, 0xfe], bigEndian: [0xfe, 0xff] } as const
-type ByteOrderMark = keyof typeof byteOrderMarks
-
 /** Decodes a file. Invalid UTF-8 becomes U+FFFD, and the offset of its first occurrence is recorded. */
-export function decodeFileText(bytes: Buffer, path: string): FileText {
-  const bom = detectByteOrderMark(bytes, path)
-  const body = bom ? bytes.subarray(byteOrderMarks[bom].length) : bytes
-  if (bom && bom !== 'utf8') return { text: convertByteOrder(body, bom).toString('utf16le') }
+export function decodeFileText(bytes: Buffer): FileText {
+  const detected = detectEncoding(bytes)
+  const body = bytes.subarray(detected?.bomLength)
+  if (detected && detected.charset !== 'utf-8')
+    return { text: convertByteOrder(body, detected).toString('utf16le'), encoding: detected.encoding }
   const text = body.toString('utf8')
   const invalidUtf8Offset = text.includes('\ufffd') ? findInvalidUtf8(body, text) : undefined
-  return invalidUtf8Offset === undefined ? { text } : { text, invalidUtf8Offset }
+  return {
+    text,
+    ...(detected ? { encoding: detected.encoding } : {}),
+    ...(invalidUtf8Offset === undefined ? {} : { invalidUtf8Offset }),
+  }
 }
 
-/** Encodes a text with the encoding and BOM of the file's previous contents. */
-export function encodeFileText(text: string, previousBytes: Buffer, path: string): Buffer {
-  const bom = detectByteOrderMark(previousBytes, path)
-  const body = bom && bom !== 'utf8' ? convertByteOrder(Buffer.from(text, 'utf16le'), bom) : Buffer.from(text, 'utf8')
-  return bom ? Buffer.concat([Buffer.from(byteOrderMarks[bom]), body]) : body
+/** Encodes a text with the encoding and byte order mark of the file's previous contents. */
+export function encodeFileText(text: string, previousBytes: Buffer): Buffer {
+  const detected = detectEncoding(previousBytes)
+  if (!detected) return Buffer.from(text)
+  const body =
+    detected.charset === 'utf-8' ? Buffer.from(text) : convertByteOrder(Buffer.from(text, 'utf16le'), detected)
+  return Buffer.concat([previousBytes.subarray(0, detected.bomLength), body])
 }
 
-function detectByteOrderMark(bytes: Buffer, path: string): ByteOrderMark | undefined {
-  if (!/\.ya?ml(?:\.\w+)?$/i.test(path)) return undefined
-  return (Object.keys(byteOrderMarks) as ByteOrderMark[]).find(bom =>
-    byteOrderMarks[bom].every((byte, i) => bytes[i] === byte),
-  )
-}
-
-/** Converts between the BOM's byte order and little-endian, in either direction. */
-function convertByteOrder(bytes: Buffer, bom: 'littleEndian' | 'bigEndian'): Buffer {
-  return bom === 'littleEndian' ? bytes : Buffer.from(bytes.subarray(0, bytes.length & ~1)).swap16()
+/** Converts between the file's byte order and little-endian, in either direction. */
+function convertByteOrder(bytes: Buffer, { charset }: DetectedEncoding): Buffer {
+  return charset === 'utf-16le' ? bytes : Buffer.from(bytes.subarray(0, bytes.length & ~1)).swap16()
 }
 
 /** Finds the offset of the first U+FFFD in the text that is not literally encoded in the bytes. */

@@ -67,7 +67,7 @@ function readObjects(
   return paths.map(path => {
     const bytes = blobs.get(objects.get(path) ?? '')
     return bytes
-      ? ok({ path, ...decodeFileText(bytes, path) })
+      ? ok({ path, ...decodeFileText(bytes) })
       : err({ path, reason: 'its content at the base revision is not available in this clone' })
   })
 }

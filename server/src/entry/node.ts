@@ -43,7 +43,7 @@ function readRegularFile(uri: string): FileText {
   try {
     const path = fileURLToPath(uri)
     if (!lstatSync(path).isFile()) return { text: '', readError: 'it is not a regular file' }
-    return decodeFileText(readBytes(path), path)
+    return decodeFileText(readBytes(path))
   } catch (error) {
     return { text: '', readError: describeFileError(error) }
   }

@@ -15,9 +15,9 @@ export function replaceDiskFile(path: string, text: string, expectedText?: strin
   try {
     const target = pathExists(path) ? realpathSync(path) : path
     const oldBytes = expectedText === undefined ? undefined : readFileSync(target)
-    if (oldBytes && decodeFileText(oldBytes, target).text !== expectedText)
+    if (oldBytes && decodeFileText(oldBytes).text !== expectedText)
       return 'it changed while Foretell was running. Run the command again'
-    const bytes = oldBytes ? encodeFileText(text, oldBytes, target) : text
+    const bytes = oldBytes ? encodeFileText(text, oldBytes) : text
     const stats = pathExists(target) ? statSync(target) : undefined
     if (stats && !stats.isFile()) {
       // A terminal or pipe, such as /dev/stdout, cannot be replaced by renaming.

@@ -30,7 +30,7 @@ function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'wri
   const host = createNodeJsCliHost(root, {
     ...streams,
     terminal: { colors: false, columns: 100 },
-    readStdin: async () => '',
+    readStdin: async () => ({ text: '' }),
     startLanguageServer: async () => undefined,
     startMcpServer: async () => undefined,
   })

@@ -1,7 +1,9 @@
 /** Searches a file on disk for a schema with one read into a shared buffer. This runs for every source file. */
 import { closeSync, openSync, readSync } from 'node:fs'
 import { lazy } from '../core/cache/memoize.ts'
+import { detectEncoding } from '../core/source/file-encoding.ts'
 import { maxSchemaSearchLength, mentionsCqlSchema } from '../core/syntax/file-kind.ts'
+import { decodeFileText } from './file-text.ts'
 
 const getBuffer = lazy(() => Buffer.allocUnsafe(maxSchemaSearchLength))
 
@@ -14,8 +16,9 @@ export function fileMentionsCqlSchema(path: string): boolean {
   try {
     descriptor = openSync(path, 'r')
     const buffer = getBuffer()
-    // The keywords are ASCII, so the text need not be decoded as UTF-8.
-    return mentionsCqlSchema(path, buffer.toString('latin1', 0, readSync(descriptor, buffer)))
+    const bytes = buffer.subarray(0, readSync(descriptor, buffer))
+    // The keywords are ASCII, so plain UTF-8 need not be decoded.
+    return mentionsCqlSchema(path, detectEncoding(bytes) ? decodeFileText(bytes).text : bytes.toString('latin1'))
   } catch {
     return false
   } finally {

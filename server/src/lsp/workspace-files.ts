@@ -5,7 +5,7 @@
  * edits are checked only once.
  */
 import { createFileInterner, type FileInterner } from '../core/source/file-interner.ts'
-import type { SourceFile } from '../core/source/source-file.ts'
+import { hasSameContents, type SourceFile, withText } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 
 export interface LspWorkspaceFiles {
@@ -102,9 +102,6 @@ function resolveFile(
   document: string | undefined,
   onDisk: SourceFile | undefined,
 ): SourceFile | undefined {
-  return document === undefined || document === onDisk?.text ? onDisk : { path, text: document }
-}
-
-function hasSameContents(a: SourceFile, b: SourceFile): boolean {
-  return a.text === b.text && a.readError === b.readError && a.invalidUtf8Offset === b.invalidUtf8Offset
+  if (document === undefined || document === onDisk?.text) return onDisk
+  return onDisk ? withText(onDisk, document) : { path, text: document }
 }

@@ -11,6 +11,26 @@ export interface SourceFile {
   readonly readError?: string
   /** The offset of the first bytes that are not valid UTF-8. The text has U+FFFD there. */
   readonly invalidUtf8Offset?: number
+  /** How the file was saved, unless it is plain UTF-8. The text is always decoded, without the byte order mark. */
+  readonly encoding?: FileEncoding
+}
+
+/** UTF-8 with a byte order mark, or UTF-16 in either byte order with or without one. */
+export type FileEncoding = 'utf-8-bom' | 'utf-16' | 'utf-16-no-bom'
+
+/** Checks whether two versions of a file have the same text and were read in the same way. */
+export function hasSameContents(a: SourceFile, b: SourceFile): boolean {
+  return (
+    a.text === b.text &&
+    a.readError === b.readError &&
+    a.invalidUtf8Offset === b.invalidUtf8Offset &&
+    a.encoding === b.encoding
+  )
+}
+
+/** Returns a file as it will be once it is saved with another text. It keeps its encoding. */
+export function withText({ path, encoding }: SourceFile, text: string): SourceFile {
+  return encoding ? { path, text, encoding } : { path, text }
 }
 
 /** The `readError` of a file that does not exist. */
