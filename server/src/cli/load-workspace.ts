@@ -6,6 +6,7 @@ import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
 import { baseName, dirName, hasSameContents, isInFolder, type SourceFile } from '../core/source/source-file.ts'
+import { collectNamedFiles } from '../core/syntax/named-files.ts'
 import { listDeploymentErrorFindings } from '../core/workspace/internal-error-findings.ts'
 import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -63,7 +64,8 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
   const scope = requestedPaths.map(path => host.toRootRelativePath(root, path))
   const isRequested = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
   const incomplete = reportReadErrors(readResult, request, isRequested, host)
-  const files = collectFiles(readResult, resolved, request, host)
+  const foundFiles = collectFiles(readResult, resolved, request, host)
+  const files = isolated ? foundFiles : [...foundFiles, ...readNamedFiles(foundFiles, paths, root, host)]
   const options: WorkspaceOptions = {
     today: host.today(),
     isolated,
@@ -193,6 +195,21 @@ function collectFiles(
     for (const file of readReferencedFiles(configFile, root, request, host))
       if (!files.has(file.path)) files.set(file.path, file)
   return [...files.values()]
+}
+
+/** Reads the files that deployment files name, if they are inside the workspace of one of the paths. */
+function readNamedFiles(
+  files: readonly SourceFile[],
+  paths: readonly string[],
+  root: string,
+  host: CliHost,
+): readonly SourceFile[] {
+  const workspaces = [...new Set(paths.map(path => host.toRootRelativePath(root, host.resolveWorkspaceRoot(path))))]
+  return collectNamedFiles(files, path => {
+    const isAllowed = workspaces.some(folder => host.validateConfiguredPath(root, folder, path) === undefined)
+    const result = isAllowed ? host.readFile(root, path) : undefined
+    return result?.ok ? result.value : undefined
+  })
 }
 
 const isForetellFile = ({ path }: SourceFile) => baseName(path) === 'foretell.yaml'

@@ -204,10 +204,14 @@ export function readSourceFile(absolute: string, path: string): Result<SourceFil
  * arguments are absolute.
  */
 export function validateProjectConfigPath(folder: string, path: string): string | undefined {
-  const error = validateInsideFolder(folder, path)
-  if (error !== undefined || path === folder) return error
-  const stats = lstatSync(path, { throwIfNoEntry: false })
-  return stats && !stats.isFile() ? 'it is not a regular file' : undefined
+  try {
+    const error = validateInsideFolder(folder, path)
+    if (error !== undefined || path === folder) return error
+    const stats = lstatSync(path, { throwIfNoEntry: false })
+    return stats && !stats.isFile() ? 'it is not a regular file' : undefined
+  } catch (error) {
+    return describeFileError(error)
+  }
 }
 
 /**

@@ -9,7 +9,15 @@ import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.t
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { fileNotFoundError, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { isIrrelevantFile, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
-import { createIgnoreMatcher, isSkippedByWalk, listFiles, readSourceFile, relativePath } from './disk-files.ts'
+import { collectNamedFiles } from '../core/syntax/named-files.ts'
+import {
+  createIgnoreMatcher,
+  isSkippedByWalk,
+  listFiles,
+  readSourceFile,
+  relativePath,
+  validateProjectConfigPath,
+} from './disk-files.ts'
 import { type GitRevision, openGitRevision } from './git-revision.ts'
 import { fileMentionsCqlSchema } from './schema-scan.ts'
 
@@ -36,11 +44,31 @@ function loadRevision(name: string, folder: string): Result<RevisionContents> {
     ...revision.read(paths.filter(path => !isSchemaCandidate(path))),
     ...readSchemaCandidates(revision, paths.filter(isSchemaCandidate)),
   ]
+  const ignored = readIgnoredFiles(folder, revision, findIgnoredPart)
+  const files = [...texts.flatMap(result => (result.ok ? [result.value] : [])), ...ignored.values()]
+  const named = collectNamedFiles(files, path =>
+    isInFolder(path, folderInRepository) ? readNamedFile(path, revision, findIgnoredPart) : undefined,
+  )
+  const results: readonly FileResult[] = [...texts, ...named.map(file => ok(file))]
   return ok({
     revision,
-    texts: new Map(texts.map(result => [result.ok ? result.value.path : result.error.path, result])),
-    ignored: readIgnoredFiles(folder, revision, findIgnoredPart),
+    texts: new Map(results.map(result => [result.ok ? result.value.path : result.error.path, result])),
+    ignored,
   })
+}
+
+/** Reads a file that a deployment file names from the revision, or from disk if git ignores it. */
+function readNamedFile(
+  path: string,
+  revision: GitRevision,
+  findIgnoredPart: ReturnType<typeof createIgnoreMatcher>,
+): SourceFile | undefined {
+  const absolute = join(revision.root, path)
+  const isOnDiskOnly = () =>
+    validateProjectConfigPath(revision.root, absolute) === undefined && findIgnoredPart(path) !== undefined
+  if (!revision.objects.has(path) && !isOnDiskOnly()) return undefined
+  const result = revision.objects.has(path) ? revision.read([path])[0]! : readSourceFile(absolute, path)
+  return result.ok ? result.value : undefined
 }
 
 const candidatesPerBatch = 2000

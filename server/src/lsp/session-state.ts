@@ -49,8 +49,10 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   /** By canonical URI. */
   readonly documents: Map<string, OpenDocument>
   roots: readonly WorkspaceRoot[]
-  /** The paths that foretell.yaml references, whatever their names are. */
+  /** The paths that foretell.yaml and deployment files reference, whatever their names are. */
   referencedPaths: ReadonlySet<string>
+  /** The referenced paths that are left out of the workspace if they cannot be read. */
+  optionalPaths: ReadonlySet<string>
   settings: EditorSettings
   folderSettings: ReadonlyMap<string, EditorSettings>
   /** The workspaces have not received the current settings or date yet. */

@@ -7,6 +7,7 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
+import { listNamedPaths } from '../core/syntax/named-files.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, isNonSchemaCandidate } from '../core/workspace/workspace.ts'
@@ -49,6 +50,7 @@ export function createLanguageServerSession(
     documents: new Map(),
     roots: [],
     referencedPaths: new Set(),
+    optionalPaths: new Set(),
     settings: defaultEditorSettings,
     folderSettings: new Map(),
     areOptionsStale: true,
@@ -255,12 +257,17 @@ function publishAll(session: LanguageServerSession, snapshot: Snapshot): void {
 }
 
 /**
- * Starts reading the files that foretell.yaml newly references, and returns whether there are any. The pass restarts
- * once they are read.
+ * Starts reading the files that foretell.yaml or a deployment file newly references, and returns whether there are any.
+ * The pass restarts once they are read.
  */
 function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot): boolean {
   const { host, referencedPaths, roots, folderGeneration } = session
-  const paths = [...new Set(snapshot.configs.all.flatMap(listReferencedPaths))]
+  const requiredPaths = snapshot.configs.all.flatMap(listReferencedPaths)
+  const namedPaths = [...snapshot.parsed.values()]
+    .flatMap(({ file }) => listNamedPaths(file))
+    .filter(path => !path.startsWith('../') && (referencedPaths.has(path) || !session.main.files.disk.has(path)))
+  session.optionalPaths = new Set(namedPaths.filter(path => !requiredPaths.includes(path)))
+  const paths = [...new Set([...requiredPaths, ...namedPaths])]
   const newPaths = paths.filter(path => !referencedPaths.has(path))
   if (newPaths.length > 0 || paths.length !== referencedPaths.size) {
     session.referencedPaths = new Set(paths)
@@ -328,13 +335,13 @@ async function readFiles(
 }
 
 async function readFromHost(
-  { host, roots, referencedPaths }: LanguageServerSession,
+  { host, roots, referencedPaths, optionalPaths }: LanguageServerSession,
   uri: string,
 ): Promise<FileText | undefined> {
   const path = uriToPath(roots, uri)
-  return path !== undefined && referencedPaths.has(path)
-    ? host.readReferencedFile(uri, findRootUri(roots, uri)!)
-    : host.readFile(uri)
+  if (path === undefined || !referencedPaths.has(path)) return host.readFile(uri)
+  const contents = await host.readReferencedFile(uri, findRootUri(roots, uri)!)
+  return contents.readError !== undefined && optionalPaths.has(path) ? undefined : contents
 }
 
 /**

@@ -3,12 +3,13 @@
  * Compose files, manifests, inventories, variable files and templates.
  *
  * Most files with a matching path have nothing to do with Cassandra or WireGuard, and a quick search of their text
- * excludes them.
+ * excludes them. A file that another one names is read in any case (see `named-files.ts`).
  */
 import { baseName } from '../source/source-file.ts'
 import { isOtherJvmServerConfig } from './jvm/detection.ts'
 
-const candidateNamePattern = /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory)$/i
+const candidateNamePattern =
+  /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory|ansible\.cfg|kustomization)$/i
 /** Ansible directories whose files need no extension and often contain no keyword that identifies them. */
 const ansibleDirectoryPattern =
   /(?:^|\/)(?:group_vars|host_vars|inventor(?:y|ies)|vars|roles\/[^/]+\/(?:tasks|defaults|vars|meta))\//
@@ -17,19 +18,22 @@ const ansibleDirectoryPattern =
 export function mayDeclareNodes(path: string): boolean {
   return (
     candidateNamePattern.test(baseName(path)) ||
-    (ansibleDirectoryPattern.test(path) && !/\.(?!\d)\w+$/.test(baseName(path)))
+    (ansibleDirectoryPattern.test(path) && !/\.(?!\d|json$)\w+$/.test(baseName(path)))
   )
 }
 
 /** A file that declares nodes contains at least one of these keywords. */
 const keywordPattern = /cassandra|scylla|wireguard|\[interface\]|ansible_|\bcreate[ \t]+keyspace\b/i
-const hostsKeyPattern = /^[ \t-]*hosts[ \t]*:/im
+const hostsKeyPattern = /^[ \t-]*(?:hosts|(?:ansible\.builtin\.)?import_playbook)[ \t]*:/im
 /** Kubernetes objects that pods are built from, even if they contain none of the keywords. */
 const podResourcePattern = /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|List)\b/m
 /** The names of small files that supply values to other files. */
 const variableFilePattern =
-  /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization\.ya?ml)$/i
+  /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg)$/i
 const maxSupportFileLength = 1_000_000
+
+/** Returns whether a YAML text has a top-level key of a Compose file. An override need not mention Cassandra. */
+export const hasComposeStructure = (text: string): boolean => /^["']?(?:services|include)["']?[ \t]*:/m.test(text)
 
 /** Returns whether a file may concern a cluster or a mesh, based on its path and text. */
 export function mayConcernClusterOrMesh(path: string, text: string): boolean {
@@ -44,6 +48,6 @@ export function mayConcernClusterOrMesh(path: string, text: string): boolean {
     isVariableFile ||
     keywordPattern.test(text) ||
     hostsKeyPattern.test(text) ||
-    (text.length <= maxSupportFileLength && podResourcePattern.test(text))
+    (text.length <= maxSupportFileLength && (podResourcePattern.test(text) || hasComposeStructure(text)))
   )
 }

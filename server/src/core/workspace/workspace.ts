@@ -26,6 +26,7 @@ import { baseName, type SourceFile } from '../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
 import { isIrrelevantFile, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
+import { collectNamedFiles } from '../syntax/named-files.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
@@ -66,6 +67,12 @@ const emptyConfig = createEmptyProjectConfig()
  */
 export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemory = false): Workspace {
   const files = new Map<string, SourceFile>()
+  /** Files that matter only while another file names them. */
+  const irrelevantFiles = new Map<string, SourceFile>()
+  const listFiles = () => [
+    ...files.values(),
+    ...collectNamedFiles([...files.values()], path => irrelevantFiles.get(path)),
+  ]
   const blocks = createYamlBlockCache(saveMemory ? 8 : 1500)
   const caches: WorkspaceCaches = {
     parse: memoize(file => parseSafely(file, blocks)),
@@ -76,16 +83,19 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
   let current: CheckableSnapshot | undefined
   const editTracker = createEditTracker()
   const snapshot = () => {
-    current ??= takeSnapshot([...files.values()], options, caches, editTracker.createPassRecorder())
+    current ??= takeSnapshot(listFiles(), options, caches, editTracker.createPassRecorder())
     return current
   }
   return {
     apply(change) {
-      for (const path of change.remove ?? []) files.delete(path)
+      for (const path of [...(change.remove ?? []), ...(change.set ?? []).map(file => file.path)]) {
+        files.delete(path)
+        irrelevantFiles.delete(path)
+      }
       if (change.options) options = change.options
       for (const file of change.set ?? []) {
         if (isIrrelevantFile(file) && !options.neverExcluded?.has(file.path) && !mayBeTokenFile(file))
-          files.delete(file.path)
+          irrelevantFiles.set(file.path, file)
         else files.set(file.path, file)
       }
       current = undefined

@@ -1,0 +1,126 @@
+/**
+ * Finds the files that a Compose file, kustomization or Ansible file names: overrides, patches, variable files and
+ * templates. Such a file is read whatever its name and content.
+ *
+ * This is a line scan, not a parse, because it runs on every candidate before the workspace is complete. It may list
+ * paths that do not exist, and hosts ignore those.
+ */
+import { memoize } from '../cache/memoize.ts'
+import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
+import { hasComposeStructure } from './deployment-candidates.ts'
+
+/** Lists the workspace paths that a file may refer to. */
+export const listNamedPaths: (file: SourceFile) => readonly string[] = memoize(file => {
+  const relativePaths = listNames(file).filter(name => /^[\w.@][^{}$*|<>:\\]*$/.test(name))
+  return [...new Set(relativePaths.map(name => joinPath(dirName(file.path), name)))].filter(path => path !== '')
+})
+
+/**
+ * Returns the files that `files` name, directly or through other named files, and that are not among `files`. `read`
+ * returns undefined for a path that is not a readable file of the workspace.
+ */
+export function collectNamedFiles(
+  files: readonly SourceFile[],
+  read: (path: string) => SourceFile | undefined,
+): readonly SourceFile[] {
+  const visitedPaths = new Set(files.map(({ path }) => path))
+  const queue = [...files]
+  for (const file of queue)
+    for (const path of listNamedPaths(file)) {
+      if (visitedPaths.has(path)) continue
+      visitedPaths.add(path)
+      const named = read(path)
+      if (named) queue.push(named)
+    }
+  return queue.slice(files.length)
+}
+
+function listNames(file: SourceFile): readonly string[] {
+  const name = baseName(file.path)
+  if (name === '.env') return readListOption(file.text, /^(?:export )?COMPOSE_(?:FILE|ENV_FILES)=(.*)/m)
+  if (name === 'ansible.cfg') return readListOption(file.text, /^inventory[ \t]*[=:](.*)/m)
+  if (/^kustomization(?:\.ya?ml)?$/i.test(name))
+    return listValues(removeSection(file.text, 'secretGenerator'), kustomizeKeyPattern)
+  // A workspace can have thousands of cassandra.yaml files, and they name no others.
+  if (!/\.ya?ml$/i.test(name) || name === 'cassandra.yaml') return []
+  return hasComposeStructure(file.text) ? listComposeNames(file.text) : listAnsibleNames(file)
+}
+
+const kustomizeKeyPattern =
+  /\b(?:resources|bases|patchesStrategicMerge|path|files|envs?|transformers|generators|configurations):/
+const composeKeyPattern = /\b(?:env_file|include|file|dockerfile):/
+const ansibleVariablesKeyPattern = /\b(?:vars_files|include_vars):/
+const ansibleIncludeKeyPattern = /\b(?:import_playbook|import_tasks|include_tasks|include):/
+
+const readListOption = (text: string, pattern: RegExp): readonly string[] =>
+  (pattern.exec(text)?.[1] ?? '').split(/[,:;]/).map(unquote)
+
+const unquote = (text: string): string => text.trim().replace(/^["']|["']$/g, '')
+
+/** Removes a top-level section. Files that only hold secrets are never read. */
+function removeSection(text: string, key: string): string {
+  let isInSection = false
+  const isKept = (line: string): boolean => {
+    if (/^\w/.test(line)) isInSection = line.startsWith(`${key}:`)
+    return !isInSection
+  }
+  return text.split('\n').filter(isKept).join('\n')
+}
+
+/** Lists the scalars at any depth below the keys that match a pattern. */
+function listValues(text: string, keyPattern: RegExp): readonly string[] {
+  if (!keyPattern.test(text)) return []
+  const values: string[] = []
+  let keyColumn = Number.POSITIVE_INFINITY
+  for (const line of text.split('\n')) {
+    const column = line.search(/\S/)
+    if (column < 0 || line[column] === '#') continue
+    const isBelowKey = column > keyColumn || (column === keyColumn && line[column] === '-')
+    if (!isBelowKey) keyColumn = keyPattern.test(line) ? line.search(/[^\s-]/) : Number.POSITIVE_INFINITY
+    if (keyColumn !== Number.POSITIVE_INFINITY) values.push(...splitValues(line))
+  }
+  return values
+}
+
+/** Splits a line into its scalars, without keys, list markers and the `name=` before a path. */
+function splitValues(line: string): readonly string[] {
+  const content = expandDefaults(line.split(' #', 1)[0]!)
+  if (content.includes('{{')) return []
+  return content.split(/[,[\]{}]/).map(part => {
+    const value = `${part.trim()} `.split(/[:-] |=/).at(-1)!
+    return unquote(value)
+  })
+}
+
+/** Replaces `${NAME:-default}` with its default, and the variables for the project's folder with `.`. */
+const expandDefaults = (text: string): string =>
+  text.replace(/\$\{PWD\}|\$PWD\b|\{\{ ?playbook_dir ?\}\}/g, '.').replace(/\$\{\w+:?-([^${}]*)\}/g, '$1')
+
+const mountTargetPattern = /\/(?:cassandra[\w-]{0,30}\.(?:ya?ml|properties|sh)|jvm[\w-]{0,30}\.options|wg\d+\.conf)\b/
+
+function listComposeNames(text: string): readonly string[] {
+  const lines = text.split('\n')
+  // Only files that are mounted as configuration are read, because any other mount may be large.
+  const mountSources = lines.flatMap((line, i) => {
+    if (!mountTargetPattern.test(line)) return []
+    if (!line.includes('target:')) return splitValues(line).map(mount => mount.split(':', 1)[0]!)
+    return lines.slice(Math.max(0, i - 2), i + 3).flatMap(near => (near.includes('source:') ? splitValues(near) : []))
+  })
+  return [...mountSources, ...listValues(removeSection(text, 'secrets'), composeKeyPattern)]
+}
+
+const templateNamePattern = /\.(?:j2|jinja2?|ya?ml|properties|options|conf|sh|tmpl|tpl|template)$/
+
+/** Ansible searches several folders for a name, both next to a playbook and in the role of a task file. */
+function listAnsibleNames({ path, text }: SourceFile): readonly string[] {
+  const root = baseName(dirName(path)) === 'tasks' ? '../' : ''
+  const writesNodeFiles = /cassandra|wireguard/i.test(path) || /cassandra|wireguard/i.test(text)
+  const sources = writesNodeFiles ? [...text.matchAll(/\bsrc(?:=|: )["']?([\w./-]+)/g)].map(match => match[1]!) : []
+  return [
+    ...listValues(text, ansibleIncludeKeyPattern),
+    ...listValues(text, ansibleVariablesKeyPattern).flatMap(name => (name ? [name, `${root}vars/${name}`] : [])),
+    ...sources
+      .filter(name => templateNamePattern.test(name) && !name.startsWith('/'))
+      .flatMap(name => [name, `${root}templates/${name}`, `${root}files/${name}`]),
+  ]
+}
