@@ -4,13 +4,11 @@
  * Since Cassandra 4.0, one port accepts both plain and TLS connections, but 3.x nodes still connect to the separate TLS
  * port.
  */
-import { isSeriesBefore, isSeriesBetween } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
-import { getBooleanSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
+import { getLegacySslPortKey, isLegacySslPortEnabled, needsLegacySslPort } from './upgrade-steps-table.ts'
 
 const settingName = 'server_encryption_options.internode_encryption'
 
@@ -71,23 +69,14 @@ upgradeTo: "4.1"
 `,
   *check(cluster) {
     const target = cluster.config.upgradeTo?.series
-    if (target === undefined || !isSeriesBetween(target, '4.0', '5.0')) return
-    const affectedNodes = cluster.nodes.filter(node => {
-      const mode = knownValue(getInternodeEncryption(node))
-      const isBefore40 = node.version.stated && isSeriesBefore(node.version.series, '4.0')
-      const legacyPortEnabled = getBooleanSetting(
-        node,
-        'server_encryption_options.legacy_ssl_storage_port_enabled',
-        false,
-      )
-      return isBefore40 && mode !== undefined && mode !== 'none' && knownValue(legacyPortEnabled) === false
-    })
+    if (target === undefined) return
+    const affectedNodes = cluster.nodes.filter(
+      node => needsLegacySslPort(node, target) && isLegacySslPortEnabled(node) === false,
+    )
     const [first] = affectedNodes
     if (!first) return
     const encryption = getInternodeEncryption(first)
-    const legacyPortKey = isSeriesBefore(target, '4.1')
-      ? 'enable_legacy_ssl_storage_port'
-      : 'legacy_ssl_storage_port_enabled'
+    const legacyPortKey = getLegacySslPortKey(target)
     yield {
       span: (encryption.kind === 'known' && encryption.span) || first.span,
       message: joinSentences(

@@ -1,0 +1,37 @@
+/** Checks and precautions on the running cluster that several procedures share. */
+import { joinSentences } from '../format/message-template.ts'
+import { nodetoolCommands } from './operator-commands.ts'
+import type { PlanPrecondition, PlanStepAction } from './procedure.ts'
+
+export const stableRingPrecondition: PlanPrecondition = {
+  description: 'Every node is up (UN), and none is joining (UJ), leaving (UL) or moving (UM).',
+  verifyWith: nodetoolCommands.status,
+}
+
+export const schemaAgreementPrecondition: PlanPrecondition = {
+  description: 'All nodes have the same schema version.',
+  verifyWith: nodetoolCommands.describeCluster,
+}
+
+/**
+ * `nodetool netstats` shows a repair only while it streams. The coordinator's pool (`Repair#N` in 3.11, `Repair-Task`
+ * since 4.0) is active for the whole repair, and ValidationExecutor while a replica builds its Merkle trees.
+ */
+export const pauseRepairsAction: PlanStepAction = {
+  kind: 'do',
+  instruction: joinSentences(
+    'Pause scheduled repairs, and wait for running repairs to end, because a repair fails when a replica restarts.',
+    'In Reaper, pause both the schedules and the running repairs. Also check for cron jobs.',
+  ),
+  verify: joinSentences(
+    'On every node, `nodetool tpstats` must show no active or pending tasks for `ValidationExecutor`,',
+    'or for any pool whose name starts with `Repair`.',
+  ),
+  undo: 'Resume the repairs.',
+}
+
+export const resumeRepairsAction: PlanStepAction = {
+  kind: 'do',
+  instruction: 'Resume the repairs that you paused.',
+  verify: 'The next repair of each table must finish within gc_grace_seconds of its last one.',
+}
