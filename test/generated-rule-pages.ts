@@ -87,6 +87,7 @@ function printExampleOutput(rule: AnyRule): string {
     requestedFiles: 1,
     nodes: 0,
     clusters: 0,
+    coverage: { complete: true, notAnalyzed: [] },
     fixCount: 0,
     columns: 80,
     colors: false,

@@ -12,7 +12,8 @@ export function createStatusItem(server: LanguageServerController): vscode.Dispo
   item.name = 'Foretell'
   item.command = 'foretell.menu'
   const subscription = server.onDidChangeState(state => {
-    const isHidden = state.kind === 'idle' || (state.kind === 'ready' && state.status.files === 0)
+    const isHidden =
+      state.kind === 'idle' || (state.kind === 'ready' && state.status.files === 0 && state.status.coverage.complete)
     if (isHidden) {
       item.hide()
       return
@@ -36,10 +37,12 @@ interface StatusItemContent {
 
 function describeServerState(state: LanguageServerState): StatusItemContent {
   if (state.kind === 'ready') {
-    const { nodes, datacenters, errors, warnings } = state.status
+    const { nodes, datacenters, errors, warnings, coverage } = state.status
+    const skippedFiles = new Set(coverage.notAnalyzed.map(({ file }) => file)).size
+    const gaps = coverage.complete ? '' : `, ${pluralize(skippedFiles, 'file')} not fully analyzed`
     const text = nodes > 0 ? `${pluralize(nodes, 'node')} in ${pluralize(datacenters, 'datacenter')}` : 'Foretell'
-    const label = `Foretell: ${pluralize(nodes, 'node')}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}`
-    return { text: `$(telescope) ${text}`, tooltip: buildTooltip(state.status), label }
+    const label = `Foretell: ${pluralize(nodes, 'node')}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${gaps}`
+    return { text: `$(telescope) ${text}${gaps}`, tooltip: buildTooltip(state.status), label }
   }
   if (state.kind === 'failed') {
     const tooltip = 'The Foretell language server is not running. Click to restart it or to see its log.'
@@ -48,6 +51,8 @@ function describeServerState(state: LanguageServerState): StatusItemContent {
   const tooltip = 'Foretell is reading the configuration files in this workspace.'
   return { text: '$(loading~spin) Foretell', tooltip, label: tooltip }
 }
+
+const maxListedGaps = 8
 
 function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
   const versions = status.releases.map(version =>
@@ -59,7 +64,7 @@ function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
     pluralize(status.nodes, 'node'),
     pluralize(status.keyspaces, 'keyspace'),
   ]
-  return new vscode.MarkdownString(
+  const tooltip = new vscode.MarkdownString(
     [
       `**Foretell**: ${counts.join(', ')}`,
       `${pluralize(status.files, 'configuration file')}: ${pluralize(status.errors, 'error')}, ${pluralize(status.warnings, 'warning')}, ${pluralize(status.infos, 'note')}`,
@@ -68,4 +73,13 @@ function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
       .filter(Boolean)
       .join('\n\n'),
   )
+  const { complete, notAnalyzed } = status.coverage
+  if (complete) return tooltip
+  tooltip.appendMarkdown('\n\n**Not analyzed**')
+  for (const { file, line, reason } of notAnalyzed.slice(0, maxListedGaps))
+    tooltip
+      .appendMarkdown('\n\n')
+      .appendText(`${file}${line === undefined ? '' : `:${line}`}: ${reason.replaceAll('`', '')}`)
+  const omitted = notAnalyzed.length - maxListedGaps
+  return omitted > 0 ? tooltip.appendMarkdown(`\n\n${omitted} more. Run \`foretell nodes\` to list all.`) : tooltip
 }

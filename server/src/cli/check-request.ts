@@ -28,6 +28,7 @@ export interface CheckRequest {
   readonly quiet: boolean
   readonly outputFile: string | undefined
   readonly allowEmpty: boolean
+  readonly requireComplete: boolean
 }
 
 export function parseCheckRequest(argv: readonly string[]): CheckRequest {
@@ -58,6 +59,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
     quiet: values.quiet,
     outputFile: values['output-file'],
     allowEmpty: values['allow-empty'],
+    requireComplete: values['require-complete'],
   }
 }
 

@@ -17,6 +17,7 @@ import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapsho
 import { type CheckRequest, matchesRuleSelector, meetsSeverityThreshold, parseCheckRequest } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
 import { defaultBaselinePath } from './command-table.ts'
+import { getCoverageStatus } from './coverage.ts'
 import { applySafeFixes, type FixResult } from './fix-files.ts'
 import type { CliHost } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
@@ -44,7 +45,8 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)
   const hasInternalErrors = reportInternalErrors(findings, run)
   if (workspace.incomplete || failedWrites > 0 || emptyError !== undefined || hasInternalErrors) return 2
-  return findings.some(({ severity }) => meetsSeverityThreshold(severity, request.failOn)) ? 1 : 0
+  if (findings.some(({ severity }) => meetsSeverityThreshold(severity, request.failOn))) return 1
+  return getCoverageStatus(snapshot.coverage, request.requireComplete)
 }
 
 async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise<LoadedWorkspace> {

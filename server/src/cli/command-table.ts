@@ -34,6 +34,10 @@ const workspaceOptions = {
   cluster: value('NAME', 'Only this cluster'),
 } as const satisfies CliOptionSpecs
 
+const coverageOptions = {
+  'require-complete': flag('Exit with status 1 if anything that may affect a cluster was not analyzed'),
+} as const satisfies CliOptionSpecs
+
 export const scenarioOptions = {
   replication: value(
     'SPEC',
@@ -50,6 +54,7 @@ export const scenarioOptions = {
   verbose: flag('Show all consistency levels, keyspaces and clients'),
   format: format('pretty', 'json', 'markdown'),
   ...workspaceOptions,
+  ...coverageOptions,
 } as const satisfies CliOptionSpecs
 
 const checkSections: readonly HelpSection[] = [
@@ -57,8 +62,8 @@ const checkSections: readonly HelpSection[] = [
     title: 'Exit status',
     rows: [
       ['0', 'No findings at or above --fail-on'],
-      ['1', 'Findings at or above --fail-on'],
-      ['2', 'Usage error, unreadable path, or nothing to check'],
+      ['1', 'Findings at or above --fail-on, or an incomplete analysis with --require-complete'],
+      ['2', 'Usage error, unreadable path, input beyond a size limit, or nothing to check'],
     ],
   },
   {
@@ -103,6 +108,7 @@ export const commandTable = {
       select: { ...value('RULE,…', 'Only these rules or groups, such as seeds,mtu/left-to-chance'), multiple: true },
       ignore: { ...value('RULE,…', 'Skip these rules or groups'), multiple: true },
       'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', severityThresholds),
+      ...coverageOptions,
       fix: flag('Apply safe fixes, then report the remaining findings'),
       diff: flag('With --fix, print a patch instead of changing files'),
       baseline: value('FILE', 'Hide the known findings that --update-baseline saved in this file'),
@@ -124,7 +130,8 @@ export const commandTable = {
   nodes: {
     synopsis: '[PATH]',
     summary: 'List clusters, nodes and keyspaces',
-    description: 'Lists the clusters, nodes and keyspaces in your files. Also lists each skipped file with the reason.',
+    description:
+      'Lists the clusters, nodes and keyspaces in your files. Also lists everything that was skipped or not analyzed, with the reason.',
     maxPositionals: 1,
     options: {
       settings: {
@@ -132,6 +139,7 @@ export const commandTable = {
         multiple: true,
       },
       verbose: flag('List every file of every node'),
+      ...coverageOptions,
       format: format('pretty', 'json'),
       ...workspaceOptions,
     },
@@ -212,6 +220,7 @@ export const commandTable = {
         multiple: true,
       },
       format: format('pretty', 'markdown', 'json'),
+      ...coverageOptions,
       ...workspaceOptions,
     },
     listSections: listProcedures,
@@ -250,6 +259,7 @@ export const commandTable = {
       format: format('pretty', 'json', 'markdown', 'sarif', 'github'),
       'output-file': outputFile,
       'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', severityThresholds),
+      ...coverageOptions,
       ...workspaceOptions,
       cluster: value('NAME', 'Has no effect, because all clusters are compared'),
     },
@@ -286,6 +296,7 @@ export const commandTable = {
       base: value('REF|DIR', 'Also show the changes since this revision or directory, as foretell diff does'),
       cassandra: workspaceOptions.cassandra,
       config: workspaceOptions.config,
+      ...coverageOptions,
     },
     examples: ['foretell report -o cluster.html'],
   },

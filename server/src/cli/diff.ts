@@ -77,10 +77,11 @@ function printInFormat(
         suppressed: [],
         version: host.version,
         isComplete: missing.length === 0,
+        coverage: report.coverage,
         formatPath,
       })
     case 'github':
-      return printGithub(findings, formatPath)
+      return printGithub(findings, report.coverage, formatPath)
     case 'pretty':
       return printChanges(report, formatPath, createTerminalLayout(host.terminal))
   }

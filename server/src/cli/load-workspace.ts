@@ -69,6 +69,7 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
   const options: WorkspaceOptions = {
     today: host.today(),
     isolated,
+    unreadPaths: [...readResult.openErrors, ...readResult.unreadable],
     ...(version ? { versionOverride: version } : {}),
     ...(resolved.explicitFile ? { configFile: resolved.explicitFile } : {}),
     ...(readResult.explicitFiles.size > 0 ? { neverExcluded: readResult.explicitFiles } : {}),

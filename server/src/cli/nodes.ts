@@ -6,6 +6,7 @@ import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
 import { buildNodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import { parseCliArguments } from './arguments.ts'
+import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace, selectClusters } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
@@ -32,7 +33,7 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
     const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount })
     host.write(renderTerminalDocument(document, createTerminalLayout(host.terminal)))
   }
-  return incomplete ? 2 : 0
+  return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }
 
 /**

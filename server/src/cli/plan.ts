@@ -6,7 +6,10 @@ import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { buildPlanReport } from '../core/plans/plan-report.ts'
 import { toPlanRequest } from '../core/plans/plan-request.ts'
+import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { parseCliArguments } from './arguments.ts'
+import { getCoverageStatus, printCoverage } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson, selectClusters } from './load-workspace.ts'
 import { printPlan } from './print-plan.ts'
@@ -32,8 +35,12 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
   }
   const request = requireOk(toPlanRequest(values))
   const plan = requireOk(generatePlan(procedure, request, { snapshot, cluster }))
-  if (format === 'json') host.write(`${printReportJson(buildPlanReport(plan), path => host.formatPath(root, path))}\n`)
-  else if (format === 'markdown') host.write(renderPlanMarkdown(buildPlanPage(plan)))
-  else host.write(printPlan(buildPlanPage(plan), createTerminalLayout(host.terminal)))
-  return incomplete ? 2 : 0
+  const formatPath = (path: string) => host.formatPath(root, path)
+  const coverage = mapCoveragePaths(snapshot.coverage, formatPath)
+  const layout = createTerminalLayout(host.terminal)
+  if (format === 'json')
+    host.write(`${printReportJson({ ...buildPlanReport(plan), coverage: snapshot.coverage }, formatPath)}\n`)
+  else if (format === 'markdown') host.write(renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(coverage))
+  else host.write(printPlan(buildPlanPage(plan), layout) + printCoverage(coverage, layout))
+  return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }

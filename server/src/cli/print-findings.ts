@@ -1,8 +1,11 @@
 /** Prints findings in the format that `--format` selects. */
+
 import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { listConfigurationPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
+import { warnAboutCoverage } from './coverage.ts'
 import { selectClusters } from './load-workspace.ts'
 import { printConciseFindings, printGitlab, printJunit } from './print-ci-formats.ts'
 import { type CheckSummary, printJsonFindings } from './print-json.ts'
@@ -11,7 +14,9 @@ import { printGithub, printMarkdownFindings } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
 
 export function printFindings(findings: readonly Finding[], run: CheckRun): string {
-  const { format } = run.request
+  const { format, quiet } = run.request
+  const omitsCoverage = ['concise', 'gitlab', 'junit'].includes(format) || (format === 'pretty' && quiet)
+  if (omitsCoverage) warnAboutCoverage(mapCoveragePaths(run.snapshot.coverage, run.formatPath), run.host)
   if (format === 'json' || format === 'sarif' || format === 'gitlab') return printInFormat(findings, run)
   // Machine-readable formats keep paths unchanged. The other formats keep each path on one line.
   const text = printInFormat(findings, { ...run, formatPath: path => escapeControlCharacters(run.formatPath(path)) })
@@ -30,10 +35,11 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
         suppressed: snapshot.suppressed.filter(({ finding }) => workspace.isRequested(finding.span.file.path)),
         version: host.version,
         isComplete: !workspace.incomplete && snapshot.failedRules.length === 0,
+        coverage: snapshot.coverage,
         formatPath,
       })
     case 'github':
-      return printGithub(findings, formatPath)
+      return printGithub(findings, snapshot.coverage, formatPath)
     case 'gitlab':
       return printGitlab(findings, formatPath)
     case 'junit':
@@ -57,5 +63,6 @@ function buildSummary({ snapshot, request, workspace }: CheckRun): CheckSummary 
     requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,
     nodes: request.isolated ? 0 : clusters.reduce((sum, cluster) => sum + cluster.nodes.length, 0),
     clusters: request.isolated ? 0 : clusters.length,
+    coverage: snapshot.coverage,
   }
 }

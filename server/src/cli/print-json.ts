@@ -5,6 +5,7 @@ import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
 import type { Fix } from '../core/rules/rule.ts'
+import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { redactLine } from '../core/source/redact-secrets.ts'
 import type { Span } from '../core/source/span.ts'
@@ -16,6 +17,7 @@ export interface CheckSummary {
   readonly requestedFiles: number
   readonly nodes: number
   readonly clusters: number
+  readonly coverage: Coverage
 }
 
 type PathFormatter = (path: string) => string
@@ -34,7 +36,7 @@ export type CheckReport = ReturnType<typeof buildCheckReport>
 /** Builds the object that `foretell check --format json` prints. */
 export function buildCheckReport(
   findings: readonly Finding[],
-  { files, nodes, clusters }: Omit<CheckSummary, 'requestedFiles'>,
+  { files, nodes, clusters, coverage }: Omit<CheckSummary, 'requestedFiles'>,
   version: string,
   formatPath: PathFormatter,
 ) {
@@ -52,6 +54,7 @@ export function buildCheckReport(
       hints: countSeverity('hint'),
     },
     findings: findings.map(finding => findingToJson(finding, formatPath)),
+    coverage: mapCoveragePaths(coverage, formatPath),
   }
 }
 
@@ -103,4 +106,8 @@ export function describeCheckScope({ files, requestedFiles, nodes, clusters }: C
   ]
   const totals = counts.filter(Boolean).join(', ')
   return requestedFiles === files ? totals : `${pluralize(requestedFiles, 'file')} (workspace: ${totals})`
+}
+
+export function describeEmptyCheck({ complete }: Coverage): string {
+  return complete ? 'No Cassandra or WireGuard configuration was found.' : 'No configuration could be analyzed.'
 }

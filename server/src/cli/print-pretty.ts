@@ -7,10 +7,13 @@ import { addToGroup } from '../core/collections/group-by.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
+import { formatAllClear } from '../core/reports/coverage-text.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
-import { describeCheckScope } from './print-json.ts'
+import { printCoverage } from './coverage.ts'
+import { type CheckSummary, describeCheckScope, describeEmptyCheck } from './print-json.ts'
 import { printSourceExcerpt } from './source-excerpt.ts'
 import {
   createTerminalLayout,
@@ -21,12 +24,8 @@ import {
   wordWrap,
 } from './terminal-text.ts'
 
-export interface PrettyReport {
+export interface PrettyReport extends CheckSummary {
   readonly findings: readonly Finding[]
-  readonly files: number
-  readonly requestedFiles: number
-  readonly nodes: number
-  readonly clusters: number
   /** The number of fixes that were applied before this report. */
   readonly fixCount: number
   readonly columns: number
@@ -64,9 +63,9 @@ export function printPrettyReport(report: PrettyReport): string {
     if (findings.length > maxFullFindings)
       lines.push(...printRemainingFindings(findings.slice(maxFullFindings), report, layout), '')
   }
-  if (!report.quiet) lines.push(...printSummary(report, layout.paint))
-  else if (lines.length === 0) return ''
-  return `${lines.join('\n')}\n`
+  if (report.quiet) return lines.length === 0 ? '' : `${lines.join('\n')}\n`
+  lines.push(...printSummary(report, layout.paint))
+  return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(report.coverage, report.formatPath), layout)}`
 }
 
 function getSeverityColor(severity: Severity, paint: TerminalPainter): (text: string) => string {
@@ -145,11 +144,15 @@ function printSummary(report: PrettyReport, paint: TerminalPainter): string[] {
   const totals = severityOrder.flatMap((severity, i) =>
     counts[i]! > 0 ? [getSeverityColor(severity, paint)(pluralize(counts[i]!, severity))] : [],
   )
-  const scope = `in ${describeCheckScope(report)}`
+  const { coverage } = report
+  const scope = describeCheckScope(report)
   const lines: string[] = []
-  if (report.requestedFiles === 0) lines.push('No Cassandra or WireGuard configuration was found.')
+  if (totals.length > 0) lines.push(`${totals.join(', ')} in ${scope}.`)
+  else if (report.requestedFiles === 0) lines.push(describeEmptyCheck(coverage))
   else
-    lines.push(totals.length === 0 ? `${paint.green('No problems found')} ${scope}.` : `${totals.join(', ')} ${scope}.`)
+    lines.push(
+      (coverage.complete ? paint.green : paint.yellow)(formatAllClear({ kind: 'no-findings', scope }, coverage)),
+    )
   if (report.fixCount > 0) lines.push(`${pluralize(report.fixCount, 'fix', 'fixes')} applied.`)
   const fixable = report.findings.filter(finding => finding.fixes().some(fix => fix.safe)).length
   if (fixable > 0)

@@ -9,9 +9,11 @@ import {
 } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatRuleReference } from '../core/help/documentation-url.ts'
+import { formatAllClear, notAnalyzedHeading, renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import type { Severity } from '../core/rules/rule.ts'
+import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
-import { type CheckSummary, describeCheckScope } from './print-json.ts'
+import { type CheckSummary, describeCheckScope, describeEmptyCheck } from './print-json.ts'
 import { replaceControlCharacters } from './terminal-text.ts'
 
 const workflowCommands: { readonly [S in Severity]: string } = {
@@ -21,8 +23,16 @@ const workflowCommands: { readonly [S in Severity]: string } = {
   hint: 'notice',
 }
 
-/** Prints one GitHub Actions workflow command per finding. */
-export function printGithub(findings: readonly Finding[], formatPath: (path: string) => string): string {
+/** Prints one GitHub Actions workflow command per finding, and a notice for each part that was not analyzed. */
+export function printGithub(
+  findings: readonly Finding[],
+  coverage: Coverage,
+  formatPath: (path: string) => string,
+): string {
+  const notices = coverage.notAnalyzed.map(({ file, line = 1, reason }) => {
+    const properties = `file=${escapeWorkflowProperty(formatPath(file))},line=${line},title=${notAnalyzedHeading}`
+    return `::notice ${properties}::${escapeWorkflowData(replaceControlCharacters(reason))}\n`
+  })
   return findings
     .map(({ span, severity, rule, message }) => {
       const { start, end } = toOneBasedRange(span)
@@ -36,6 +46,7 @@ export function printGithub(findings: readonly Finding[], formatPath: (path: str
       ]
       return `::${workflowCommands[severity]} ${properties.join(',')}::${escapeWorkflowData(replaceControlCharacters(message))}\n`
     })
+    .concat(notices)
     .join('')
 }
 
@@ -44,10 +55,14 @@ export function printMarkdownFindings(
   summary: CheckSummary,
   formatPath: (path: string) => string,
 ): string {
+  const { coverage, requestedFiles } = summary
   const scope = describeCheckScope(summary)
-  if (findings.length === 0 && summary.requestedFiles === 0)
-    return '### Foretell\n\nNo Cassandra or WireGuard configuration was found.\n'
-  if (findings.length === 0) return `### Foretell\n\nNo problems found in ${scope}.\n`
+  const coverageSection = renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath))
+  if (findings.length === 0) {
+    const result =
+      requestedFiles === 0 ? describeEmptyCheck(coverage) : formatAllClear({ kind: 'no-findings', scope }, coverage)
+    return `### Foretell\n\n${result}\n${coverageSection}`
+  }
   const severities: readonly Severity[] = ['error', 'warning', 'info', 'hint']
   const counts = severities.map(
     severity => [severity, findings.filter(finding => finding.severity === severity).length] as const,
@@ -63,5 +78,5 @@ export function printMarkdownFindings(
   })
   const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
   const header = `### Foretell\n\n${total} in ${scope}.\n\n| Severity | Location | Problem | Rule |\n|---|---|---|---|`
-  return `${header}\n${table.join('\n')}\n${omittedNote}`
+  return `${header}\n${table.join('\n')}\n${omittedNote}${coverageSection}`
 }

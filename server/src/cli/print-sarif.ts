@@ -1,11 +1,14 @@
 /** Prints findings as SARIF 2.1.0, the format that code scanning tools read. */
-import type { Log, MultiformatMessageString, ReportingDescriptor, Result } from 'sarif'
+
+import type { Log, MultiformatMessageString, Notification, ReportingDescriptor, Result } from 'sarif'
 import type { Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
 import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/escape.ts'
 import { formatExplainCommand, getOnlineUrl, getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { findRuleById, getDefaultSeverity, renderRulePage } from '../core/help/rule-page.ts'
+import { notAnalyzedHeading } from '../core/reports/coverage-text.ts'
 import type { AnyRule, Fix, Severity } from '../core/rules/rule.ts'
+import type { Coverage } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { Span } from '../core/source/span.ts'
 import { listPrintableFixes } from './print-json.ts'
@@ -23,6 +26,7 @@ export interface SarifReport {
   readonly version: string
   /** Whether every requested path could be read. */
   readonly isComplete: boolean
+  readonly coverage: Coverage
   formatPath(path: string): string
 }
 
@@ -48,7 +52,7 @@ export function printSarif(report: SarifReport): string {
     runs: [
       {
         tool: { driver },
-        invocations: [{ executionSuccessful: isComplete }],
+        invocations: [{ executionSuccessful: isComplete, toolExecutionNotifications: toSarifNotifications(report) }],
         columnKind: 'utf16CodeUnits',
         results: [
           ...findings.map(toIndexedResult),
@@ -65,6 +69,21 @@ export function printSarif(report: SarifReport): string {
     ],
   }
   return `${stringifyCiSafeJson(log)}\n`
+}
+
+function toSarifNotifications({ coverage, formatPath }: SarifReport): Notification[] {
+  return coverage.notAnalyzed.map(({ file, line, reason }) => ({
+    level: 'warning',
+    message: { text: `${notAnalyzedHeading}: ${reason}` },
+    locations: [
+      {
+        physicalLocation: {
+          artifactLocation: { uri: encodePathAsUri(formatPath(file)) },
+          ...(line === undefined ? {} : { region: { startLine: line } }),
+        },
+      },
+    ],
+  }))
 }
 
 function toSarifRule(id: string): ReportingDescriptor {

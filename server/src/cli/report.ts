@@ -10,13 +10,16 @@ import { pluralize } from '../core/format/text-format.ts'
 import { formatExplainCommand, getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { type AssertionReportEntry, buildAssertionReport } from '../core/reports/assertion-report.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
+import { formatAllClear, listNotAnalyzed, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
 import { precomputeSimulations } from '../core/reports/precomputed-simulations.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
+import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
-import { countCheckedSubjects } from '../core/workspace/snapshot.ts'
+import { summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { parseCliArguments } from './arguments.ts'
 import { severityThresholds } from './command-table.ts'
+import { getCoverageStatus } from './coverage.ts'
 import { compareDirectoryWithBase } from './diff.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
@@ -33,7 +36,7 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const check = buildCheckReport(snapshot.findings, countCheckedSubjects(snapshot), host.version, path =>
+  const check = buildCheckReport(snapshot.findings, summarizeCheckScope(snapshot), host.version, path =>
     host.formatPath(root, path),
   )
   const comparison =
@@ -62,10 +65,12 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const writeError = host.writeFile('', values.output, page)
   if (writeError) throw new UsageError(`Cannot write ${values.output}: ${writeError.reason}`)
   host.writeStderr(`Wrote ${values.output} (${Math.round(page.length / 1024)} kB).\n`)
-  return incomplete || comparison?.incomplete ? 2 : 0
+  if (incomplete || comparison?.incomplete) return 2
+  const coverages = comparison ? [snapshot.coverage, comparison.report.coverage] : [snapshot.coverage]
+  return Math.max(...coverages.map(coverage => getCoverageStatus(coverage, values['require-complete'])))
 }
 
-function renderFindingsSection({ summary, findings }: CheckReport, date: string): string {
+function renderFindingsSection({ summary, findings, coverage }: CheckReport, date: string): string {
   const counts = [
     pluralize(summary.files, 'file'),
     pluralize(summary.nodes, 'node'),
@@ -81,11 +86,19 @@ function renderFindingsSection({ summary, findings }: CheckReport, date: string)
   })
   return [
     '<section aria-labelledby="findings" class="findings">',
-    `<h2 id="findings">${items.length === 0 ? 'No findings' : pluralize(items.length, 'finding')}</h2>`,
+    `<h2 id="findings">${items.length === 0 ? 'Findings' : pluralize(items.length, 'finding')}</h2>`,
     `<p class="quiet">${counts.join(', ')}, checked on ${date}</p>`,
-    items.length > 0 ? `<ol>${items.join('')}</ol>` : '',
+    items.length > 0
+      ? `<ol>${items.join('')}</ol>`
+      : `<p>${formatAllClear({ kind: 'no-findings', scope: 'these files' }, coverage)}</p>`,
+    renderNotAnalyzed(coverage),
     '</section>',
   ].join('')
+}
+
+function renderNotAnalyzed(coverage: Coverage): string {
+  const items = listNotAnalyzed(coverage).map(line => `<li class="unknown"><p>${renderHtmlText(line)}</p></li>`)
+  return coverage.complete ? '' : `<h3>${notAnalyzedHeading}</h3><ol>${items.join('')}</ol>`
 }
 
 function renderRuleReference(ruleId: string): string {
@@ -113,6 +126,7 @@ function renderChangesSection({ base, report, formatPath }: ReturnType<typeof co
     '<section aria-labelledby="changes" class="findings">',
     `<h2 id="changes">Changes since ${escapeHtml(base)}: ${escapeHtml(summarizeChangeReport(report))}</h2>`,
     ...groups,
+    renderNotAnalyzed(mapCoveragePaths(report.coverage, formatPath)),
     renderSubsection(
       'Procedures',
       report.procedures.map(({ title, explanation, isOutOfOrder }) =>

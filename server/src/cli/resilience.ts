@@ -1,9 +1,12 @@
 /** `foretell resilience`: the failures that each keyspace tolerates, and the nodes that can be restarted together. */
 
+import { buildCoverageBlocks } from '../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { parseCliArguments, toScenarioRequest } from './arguments.ts'
+import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
@@ -20,12 +23,13 @@ export async function runResilienceCommand(argv: readonly string[], host: CliHos
   const { report, pages } = requireOk(buildResilienceReport(snapshot, toScenarioRequest(values)))
   if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)
   else {
-    const document = buildResilienceDocument(pages, values.verbose)
+    const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))
+    const document = [...buildResilienceDocument(pages, values.verbose), ...buildCoverageBlocks(coverage)]
     host.write(
       format === 'markdown'
         ? renderMarkdown(document)
         : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
     )
   }
-  return incomplete ? 2 : 0
+  return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }

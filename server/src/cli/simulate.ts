@@ -1,8 +1,10 @@
 /** `foretell simulate`: which requests succeed and fail while nodes, racks, datacenters or tunnels are down. */
 
+import { buildCoverageBlocks } from '../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildFailureDocument } from '../core/reports/failure-document.ts'
 import { buildFailureReport } from '../core/reports/failure-report.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import {
   createInvalidCliValueError,
   parseCliArguments,
@@ -11,6 +13,7 @@ import {
   toScenarioRequest,
 } from './arguments.ts'
 import { scenarioOptions } from './command-table.ts'
+import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
@@ -40,12 +43,13 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
   const result = requireOk(buildFailureReport(snapshot, { ...toScenarioRequest(values), lose, forSeconds }))
   if (format === 'json') host.write(`${printReportJson(result.report, path => host.formatPath(root, path))}\n`)
   else {
-    const document = buildFailureDocument(result, values.verbose)
+    const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))
+    const document = [...buildFailureDocument(result, values.verbose), ...buildCoverageBlocks(coverage)]
     host.write(
       format === 'markdown'
         ? renderMarkdown(document)
         : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
     )
   }
-  return incomplete ? 2 : 0
+  return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }

@@ -17,7 +17,7 @@ import {
   type ResilienceReport,
   type ResilienceRequest,
 } from '../core/reports/resilience-report.ts'
-import { countCheckedSubjects } from '../core/workspace/snapshot.ts'
+import { summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'
 
@@ -75,7 +75,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   const snapshot = workspace.snapshot()
   const { clusters, findings } = snapshot
   return {
-    check: buildCheckReport(findings, countCheckedSubjects(snapshot), toolVersion, path => path),
+    check: buildCheckReport(findings, summarizeCheckScope(snapshot), toolVersion, path => path),
     nodes: (settings = []) => prepareNodesReportForOutput(buildNodesReport(snapshot, clusters, settings), path => path),
     simulate: request => unwrapReport(buildFailureReport(snapshot, request)),
     resilience: (request = {}) => unwrapReport(buildResilienceReport(snapshot, request)),

@@ -10,6 +10,7 @@ import type { ChangeGroup } from '../core/change-review/change-groups.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import type { OutageAdvice } from '../core/reports/outage-advice.ts'
 import type { SmallestFailure } from '../core/reports/smallest-failure.ts'
+import type { Coverage } from '../core/source/not-analyzed.ts'
 
 /** Client → server. */
 export const failureTargetsRequest = 'foretell/losableThings'
@@ -206,6 +207,7 @@ export interface WorkspaceStatus {
   readonly infos: number
   /** The version series in use, such as `4.1`. An inferred one ends with a question mark: `5.0?`. */
   readonly releases: readonly string[]
+  readonly coverage: Coverage
 }
 
 export interface ListFilesParams {

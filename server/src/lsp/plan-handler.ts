@@ -1,10 +1,12 @@
 /** Handler for `foretell/plan`, which returns the plan of a procedure and the file edits of its next step. */
+
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { generatePlan, type PlannedFileChange } from '../core/plans/generate-plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { parsePlanRequest } from '../core/plans/plan-request.ts'
+import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { PlanParams, PlanResponse } from './custom-requests.ts'
 import { toLspRange, type UriResolver } from './to-lsp.ts'
@@ -41,7 +43,7 @@ export function handlePlanRequest(
   const edit = next && toPlanEdit(next.files, toUri)
   return {
     ...listing,
-    markdown: renderPlanMarkdown(buildPlanPage(plan)),
+    markdown: renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(snapshot.coverage),
     ...(edit ? { next: { number: nextIndex + 1, title: next.title, files: next.files.length, edit } } : {}),
   }
 }

@@ -5,6 +5,7 @@
 import type { Task } from '../core/control-flow/task.ts'
 import { escapeMarkdownText } from '../core/format/escape.ts'
 import type { Keyspace } from '../core/model/cluster/cluster.ts'
+import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { compareFailureWithBase } from '../core/reports/failure-comparison.ts'
 import { buildFailureDocument } from '../core/reports/failure-document.ts'
@@ -42,7 +43,7 @@ export function* handleSimulate(
   const result = yield* buildFailureReportTask(snapshot, params)
   if (!result.ok) return { problem: result.error, markdown: '' }
   const simulation = result.value
-  const markdown = renderMarkdown(buildFailureDocument(simulation, false))
+  const markdown = renderMarkdown(buildFailureDocument(simulation, false)) + renderCoverageMarkdown(snapshot.coverage)
   const { report, pages } = simulation
   const [clusterReport] = report.clusters
   if (cluster === undefined || !clusterReport) return { markdown, report }
@@ -68,8 +69,8 @@ function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
     .join('\n\n')
 }
 
-export function renderRestartPlan({ clusters }: Snapshot): string {
-  return `# Rolling restart\n\n${renderMarkdown(buildRestartDocument(clusters))}`
+export function renderRestartPlan({ clusters, coverage }: Snapshot): string {
+  return `# Rolling restart\n\n${renderMarkdown(buildRestartDocument(clusters))}${renderCoverageMarkdown(coverage)}`
 }
 
 export function computeWorkspaceStatus(snapshot: Snapshot): WorkspaceStatus {
@@ -86,5 +87,6 @@ export function computeWorkspaceStatus(snapshot: Snapshot): WorkspaceStatus {
     warnings: counts.warning,
     infos: counts.info + counts.hint,
     releases: [...versions].sort(),
+    coverage: snapshot.coverage,
   }
 }

@@ -11,6 +11,7 @@ import type { Finding, FindingOccurrence } from '../findings/finding.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatDecimal } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
+import { formatAllClear } from '../reports/coverage-text.ts'
 import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
@@ -179,15 +180,12 @@ function describeLiveCommand(command: string): string {
     : `Apply the change with ${code(command)}.`
 }
 
-/** Returns true if the report has nothing to show. */
+/** Returns true if the report has no changes or findings. Parts of the edit may still not have been analyzed. */
 export function isEmptyChangeReport({ added, fixed, changes, resilience }: ChangeReport): boolean {
   return [added, fixed, changes, resilience].every(list => list.length === 0)
 }
 
-/**
- * Summarizes the effect of the edit in one sentence. An all-clear claims only what was compared, because an edit can do
- * harm in ways that Foretell does not model.
- */
+/** Summarizes the effect of the edit in one sentence. */
 export function summarizeChangeReport(report: ChangeReport): string {
   const { added, resilience, procedures } = report
   const rejected = added.filter(({ effect }) => effect === 'refuses')
@@ -203,13 +201,13 @@ export function summarizeChangeReport(report: ChangeReport): string {
   if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
     return 'This edit skips or combines steps that must be done in order.'
   if (warnings > 0) return msg`This edit causes ${warnings} new [warning|warnings].`
-  if (isEmptyChangeReport(report)) return 'No changes to the configuration that Foretell reads.'
+  if (isEmptyChangeReport(report)) return formatAllClear({ kind: 'no-changes' }, report.coverage)
   const regressions = summarizeToleranceChanges(resilience).filter(({ isRegression }) => isRegression)
   if (regressions.some(({ changesAvailability }) => changesAvailability))
     return 'After this edit, some reads will fail even with all nodes up.'
   return regressions.length > 0
     ? 'After this edit, the cluster will tolerate fewer failures.'
-    : 'No new errors or warnings in the configuration that Foretell reads.'
+    : formatAllClear({ kind: 'no-new-findings' }, report.coverage)
 }
 
 /** Lists the names of the nodes that the given occurrences of findings refer to. */

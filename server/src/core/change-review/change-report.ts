@@ -12,6 +12,7 @@ import type { Finding } from '../findings/finding.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/cluster-projection.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { compareRevisions } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -25,6 +26,7 @@ export interface ChangeReport {
   /** The procedures that the edit is a step of. */
   readonly procedures: readonly RecognizedProcedure[]
   readonly unknown: readonly MissingFact[]
+  readonly coverage: Coverage
 }
 
 /** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
@@ -42,5 +44,6 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
     moved: clusters.flatMap(computeMovedData),
     procedures: recognizeProcedures(before, after, comparison),
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
+    coverage: after.coverage,
   }
 }

@@ -40,6 +40,7 @@ import {
   evaluateWorkloads,
   getOutcomeKey,
 } from '../simulation/workload-results.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { noClusterText } from './document.ts'
 import { describeScenario } from './scenario-lines.ts'
@@ -121,6 +122,7 @@ export interface FailureTextReportData {
 export interface FailureReport {
   readonly version: 1
   readonly clusters: readonly ClusterFailureReport[]
+  readonly coverage: Coverage
 }
 
 export interface FailureReportResult {
@@ -150,10 +152,18 @@ export function* buildFailureReportTask(
     if (!target.ok) return target
     if (!targets.includes(target.value)) targets.push(target.value)
   }
-  const candidates = selected.map(({ scenario, unassigned }) => {
+  const candidates = selected.map(({ scenario, unassigned, coverage }) => {
     const { named: namedFailure, unknownTargets } = parseFailure(targets, getClusterAnalysisInput(scenario.cluster))
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
-    return { scenario, unassigned, filter, namedFailure, targets: clusterTargets, forSeconds: request.forSeconds }
+    return {
+      scenario,
+      unassigned,
+      coverage,
+      filter,
+      namedFailure,
+      targets: clusterTargets,
+      forSeconds: request.forSeconds,
+    }
   })
   const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
   if (missing !== undefined) return err(describeUnknownFailureTarget(missing, getKnownTargets()))
@@ -164,12 +174,12 @@ export function* buildFailureReportTask(
     clusters.push(failure)
     pages.push(page)
   }
-  return ok({ report: { version: 1, clusters }, pages })
+  return ok({ report: { version: 1, clusters, coverage: snapshot.coverage }, pages })
 }
 
 interface ClusterRequest
   extends Pick<FailureTextReportData, 'scenario' | 'filter' | 'targets' | 'forSeconds'>,
-    Pick<SelectedScenario, 'unassigned'> {
+    Pick<SelectedScenario, 'unassigned' | 'coverage'> {
   readonly namedFailure: FailureWithNames
 }
 

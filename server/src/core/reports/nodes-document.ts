@@ -7,6 +7,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { OmittedFile } from '../model/omitted-files.ts'
 import { dirName } from '../source/source-file.ts'
+import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
 import type { NodesReport, ReportedCluster, ReportedFact, ReportedNode, ReportedUnknownFact } from './nodes-report.ts'
 
@@ -40,6 +41,7 @@ export function buildNodesDocument(
     ...buildLeftOutBlock('Templates for an unknown number of nodes', report.templates),
     ...buildLeftOutBlock('Not counted as nodes', report.notNodes),
     ...buildLeftOutBlock('Not used', report.skipped),
+    ...buildReportListBlock(notAnalyzedHeading, listNotAnalyzed(report.coverage)),
   ]
 }
 

@@ -2,6 +2,7 @@
  * The stable JSON of `foretell nodes`: the clusters and nodes that were recognized, the files of each node, effective
  * settings with the locations they come from, and what was left out.
  */
+
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import type { Node } from '../model/node/node.ts'
@@ -9,6 +10,7 @@ import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import { isSecretValue, redactMessage } from '../source/redact-secrets.ts'
 import { getOriginChain, resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
@@ -64,6 +66,7 @@ export interface ReportedCluster {
 export interface NodesReport extends OmittedFiles {
   readonly version: 1
   readonly clusters: readonly ReportedCluster[]
+  readonly coverage: Coverage
 }
 
 /**
@@ -71,11 +74,16 @@ export interface NodesReport extends OmittedFiles {
  * nested keys.
  */
 export function buildNodesReport(
-  snapshot: Pick<Snapshot, 'omitted'>,
+  snapshot: Pick<Snapshot, 'omitted' | 'coverage'>,
   clusters: readonly Cluster[],
   settings: readonly string[],
 ): NodesReport {
-  return { version: 1, clusters: clusters.map(cluster => toReportedCluster(cluster, settings)), ...snapshot.omitted }
+  return {
+    version: 1,
+    clusters: clusters.map(cluster => toReportedCluster(cluster, settings)),
+    ...snapshot.omitted,
+    coverage: snapshot.coverage,
+  }
 }
 
 /**

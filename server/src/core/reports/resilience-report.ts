@@ -21,6 +21,7 @@ import {
   type KeyspaceRepresentatives,
 } from '../simulation/representative-keyspaces.ts'
 import { listLoginRequests } from '../simulation/summary-requests.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { type ClusterRestartPlan, getRestartPlan } from './restart-plan.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
@@ -52,6 +53,7 @@ export interface ResilienceTextReportData extends Pick<ClusterResilience, 'workl
 export interface ResilienceReport {
   readonly version: 1
   readonly clusters: readonly ClusterResilience[]
+  readonly coverage: Coverage
 }
 
 export type ResilienceRequest = ScenarioRequest
@@ -81,7 +83,7 @@ export function buildResilienceReport(snapshot: Snapshot, request: ResilienceReq
       }
     },
   )
-  return ok({ report: { version: 1, clusters }, pages })
+  return ok({ report: { version: 1, clusters, coverage: snapshot.coverage }, pages })
 }
 
 function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResilienceTextReportData {

@@ -1,4 +1,5 @@
 /** The lines of a report that describe its scenario: the assumptions behind it, and what could not be simulated. */
+
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { capitalize, pluralize } from '../format/text-format.ts'
@@ -8,6 +9,7 @@ import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts
 import type { MissingFact } from '../simulation/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario.ts'
 import { describeKeyspaces } from '../simulation/summary-lines.ts'
+import { formatCoverageWarning } from './coverage-text.ts'
 import type { ReportStatusLine } from './document.ts'
 import type { SelectedScenario } from './select-scenarios.ts'
 
@@ -25,7 +27,7 @@ export function describeCluster({ name, version }: Scenario['cluster']): string 
 }
 
 export function describeScenario(
-  { scenario, unassigned }: Pick<SelectedScenario, 'scenario' | 'unassigned'>,
+  { scenario, unassigned, coverage }: Pick<SelectedScenario, 'scenario' | 'unassigned' | 'coverage'>,
   filter: SimulationFilter,
 ): readonly ReportStatusLine[] {
   const { cluster, notices, skippedKeyspaces } = scenario
@@ -45,7 +47,9 @@ export function describeScenario(
   )
   const mayHaveMoreNodes = !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })
   const nodes = pluralize(cluster.nodes.length, 'node')
+  const warning = formatCoverageWarning(coverage)
   return [
+    ...(warning === undefined ? [] : [{ status: 'NOTE', text: warning } as const]),
     ...notices.map((text): ReportStatusLine => ({ status: 'NOTE', text })),
     ...(mayHaveMoreNodes
       ? [{ status: 'NOTE', text: `The cluster may have more nodes than the ${nodes} in these files.` } as const]

@@ -12,6 +12,7 @@ import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { UnassignedKeyspace } from '../model/keyspace/schema-assignment.ts'
 import { parseReplicationOption } from '../simulation/replication-option.ts'
 import { buildScenario, type Scenario } from '../simulation/scenario.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ScenarioRequest {
@@ -30,6 +31,8 @@ export interface SelectedScenario {
   readonly scenario: Scenario
   /** Keyspaces in the workspace that match no cluster. They may still be meant for this one. */
   readonly unassigned: readonly UnassignedKeyspace[]
+  /** The coverage of the workspace. A file that was not analyzed may belong to any cluster. */
+  readonly coverage: Coverage
 }
 
 export function selectScenarios(
@@ -47,7 +50,12 @@ export function selectScenarios(
   const keyspaceError = checkKeyspace(clusters, request)
   if (keyspaceError) return keyspaceError
   const unassigned = request.keyspace === undefined ? snapshot.unassignedKeyspaces : []
-  const selected = clusters.map(original => ({ original, scenario: buildScenario(original, request), unassigned }))
+  const selected = clusters.map(original => ({
+    original,
+    scenario: buildScenario(original, request),
+    unassigned,
+    coverage: snapshot.coverage,
+  }))
   const filter = parseFilter(request, selected)
   return filter.ok ? ok({ selected, filter: filter.value }) : filter
 }

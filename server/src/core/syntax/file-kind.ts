@@ -23,6 +23,7 @@ import { parseJvmOptions } from './jvm/jvm-options.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseSnitchProperties } from './properties/properties.ts'
 import { isVendored } from './source-code/source-role.ts'
+import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
 import type { YamlBlockCache } from './yaml/block-cache.ts'
@@ -54,7 +55,12 @@ export function detectFileKindByName(path: string): FileKind | undefined {
 
 /** Returns whether a host must read a file, based on its path. */
 export function shouldReadFile(path: string): boolean {
-  return hasSchemaCandidateExtension(path) || detectFileKindByName(path) !== undefined || mayDeclareNodes(path)
+  return (
+    hasSchemaCandidateExtension(path) ||
+    detectFileKindByName(path) !== undefined ||
+    mayDeclareNodes(path) ||
+    isUnreadFormCandidate(path)
+  )
 }
 
 /** Returns whether a file is read only because it may contain a schema. Hosts discard it unless it mentions one. */
@@ -67,6 +73,8 @@ export function isSchemaCandidate(path: string): boolean {
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
   if (isSchemaCandidate(path)) return !mentionsCqlSchema(path, file.text)
+  if (detectUnreadForm(file)) return false
+  if (isUnreadFormCandidate(path)) return true
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
   return isUndecided && !mayConcernClusterOrMesh(path, file.text)

@@ -12,6 +12,7 @@ import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
@@ -26,13 +27,14 @@ export function listConfigurationPaths({ parsed, deployments }: Pick<Snapshot, '
   )
 }
 
-/** Counts the files, nodes and clusters that were checked. */
-export function countCheckedSubjects(snapshot: Pick<Snapshot, 'parsed' | 'deployments' | 'clusters'>) {
-  const { clusters } = snapshot
+/** Counts the files, nodes and clusters that were checked, and says what was not. */
+export function summarizeCheckScope(snapshot: Pick<Snapshot, 'parsed' | 'deployments' | 'clusters' | 'coverage'>) {
+  const { clusters, coverage } = snapshot
   return {
     files: listConfigurationPaths(snapshot).length,
     nodes: clusters.reduce((sum, cluster) => sum + cluster.nodes.length, 0),
     clusters: clusters.length,
+    coverage,
   }
 }
 
@@ -46,6 +48,8 @@ export interface Snapshot {
   readonly templates: readonly Node[]
   /** The files that belong to no cluster, with the reasons, for users who wonder why a file is missing. */
   readonly omitted: OmittedFiles
+  /** What may affect a cluster or a mesh, but was not analyzed. */
+  readonly coverage: Coverage
   readonly keyspaces: readonly Keyspace[]
   readonly unassignedKeyspaces: Model['unassignedKeyspaces']
   readonly reportingClusters: Model['reportingClusters']

@@ -18,4 +18,6 @@ export interface WorkspaceOptions {
   readonly today?: string
   /** Paths that are checked even if foretell.yaml excludes them, because the user named them individually. */
   readonly neverExcluded?: ReadonlySet<string>
+  /** Files and folders that the host could not read. Each reason is worded to follow a colon. */
+  readonly unreadPaths?: readonly { readonly path: string; readonly reason: string }[]
 }

@@ -31,6 +31,7 @@ import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
+import { computeCoverage } from './coverage.ts'
 import { ignoreForeignJvmOptions } from './foreign-jvm-options.ts'
 import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
@@ -213,24 +214,18 @@ function takeSnapshot(
   // them.
   const getChecked = () => checked ?? runToCompletion(check())
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(parsed, included)))
+  const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   return {
     parsed: filesByPath,
-    clusters: model.clusters,
-    nodes: model.nodes,
-    templates: model.templates,
+    ...model,
     get omitted() {
       return getOmitted()
     },
-    keyspaces: model.keyspaces,
-    unassignedKeyspaces: model.unassignedKeyspaces,
-    reportingClusters: model.reportingClusters,
-    meshes: model.meshes,
-    configs: model.configs,
-    deployments: model.deployments,
-    renderedFiles: model.renderedFiles,
+    get coverage() {
+      return getCoverage()
+    },
     findFile: path => getAllFilesByPath().get(path),
-    getFallbackVersion: model.getFallbackVersion,
     get findings() {
       return getChecked().findings
     },

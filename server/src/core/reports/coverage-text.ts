@@ -1,0 +1,76 @@
+/**
+ * The text for coverage: the list of what was not analyzed, and every sentence that says that all is well. No other
+ * module words an all-clear, so none can be printed for an incomplete analysis.
+ */
+import { groupBy } from '../collections/group-by.ts'
+import { msg } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import type { Coverage, NotAnalyzed } from '../source/not-analyzed.ts'
+import { buildReportListBlock, type ReportBlock, renderMarkdown } from './document.ts'
+
+/** A result without problems. `scope` is what was checked, and `claim` is what the simulation of a plan showed. */
+export type CleanResult =
+  | { readonly kind: 'no-findings'; readonly scope: string }
+  | { readonly kind: 'no-changes' }
+  | { readonly kind: 'no-new-findings' }
+  | { readonly kind: 'safe-plan'; readonly claim: string }
+
+/** Returns the all-clear for a result without problems. If the coverage is incomplete, says that instead. */
+export function formatAllClear(result: CleanResult, coverage: Coverage): string {
+  const files = countFiles(coverage)
+  switch (result.kind) {
+    case 'no-findings':
+      return coverage.complete
+        ? `No problems found in ${result.scope}.`
+        : msg`The check is incomplete because ${files} [file was|files were] not fully analyzed. The rest has no findings.`
+    case 'no-changes':
+    case 'no-new-findings':
+      if (!coverage.complete)
+        return msg`Review this edit yourself, because ${files} [file was|files were] not fully analyzed.`
+      return result.kind === 'no-changes' ? 'No changes to cluster configuration.' : 'No new errors or warnings.'
+    case 'safe-plan':
+      return coverage.complete
+        ? result.claim
+        : msg`This plan could not be verified, because ${files} [file was|files were] not fully analyzed.`
+  }
+}
+
+const countFiles = ({ notAnalyzed }: Coverage): number => new Set(notAnalyzed.map(({ file }) => file)).size
+
+/** Returns the warning that precedes the results of a simulation, or undefined if the coverage is complete. */
+export function formatCoverageWarning(coverage: Coverage): string | undefined {
+  if (coverage.complete) return undefined
+  return msg`These results may be wrong, because ${countFiles(coverage)} [file was|files were] not fully analyzed.`
+}
+
+export const notAnalyzedHeading = 'Not analyzed'
+
+export function formatNotAnalyzedLocation({ file, line }: NotAnalyzed): string {
+  return line === undefined ? file : `${file}:${line}`
+}
+
+const maxGroups = 5
+
+/** Formats one line per reason, for the first few reasons. `listAllCommand` is the command that prints the rest. */
+export function summarizeNotAnalyzed({ notAnalyzed }: Coverage, listAllCommand = 'foretell nodes'): readonly string[] {
+  const groups = [...groupBy(notAnalyzed, ({ reason }) => reason)]
+  const lines = groups
+    .slice(0, maxGroups)
+    .map(([reason, entries]) => `${formatList(entries.map(formatNotAnalyzedLocation))}: ${reason}`)
+  const omitted = groups.slice(maxGroups).reduce((sum, [, entries]) => sum + entries.length, 0)
+  return omitted > 0 ? [...lines, `${omitted} more. Run \`${listAllCommand}\` to list all.`] : lines
+}
+
+export function listNotAnalyzed({ notAnalyzed }: Coverage): readonly string[] {
+  return notAnalyzed.map(entry => `${formatNotAnalyzedLocation(entry)}: ${entry.reason}`)
+}
+
+/** Builds the block that ends a report, or no block if the coverage is complete. */
+export function buildCoverageBlocks(coverage: Coverage): readonly ReportBlock[] {
+  return buildReportListBlock(notAnalyzedHeading, summarizeNotAnalyzed(coverage))
+}
+
+/** Renders the section that ends a Markdown page, after an empty line. Returns an empty string for complete coverage. */
+export function renderCoverageMarkdown(coverage: Coverage): string {
+  return coverage.complete ? '' : `\n${renderMarkdown(buildCoverageBlocks(coverage))}`
+}

@@ -1,0 +1,196 @@
+/**
+ * Recognizes files that declare Cassandra nodes or WireGuard interfaces in a form that Foretell does not read, so that
+ * they can be listed as not analyzed.
+ *
+ * A mention is not enough. Applications name Cassandra in their own deployments, and those files must not be listed.
+ */
+import { memoize } from '../cache/memoize.ts'
+import { findMappedSpan, mapWholeFile } from '../source/mapped-text.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { parseShellCommands } from './shell/shell-commands.ts'
+
+export interface UnreadForm {
+  /** What the file declares, in a sentence. */
+  readonly reason: string
+  readonly offset: number
+}
+
+interface FormDetector {
+  readonly path: RegExp
+  readonly reason: string
+  /** Returns the offset of the declaration, or -1. Comment lines in the text are blanked. */
+  readonly find: (file: SourceFile) => number
+}
+
+const search =
+  (pattern: RegExp) =>
+  ({ text }: SourceFile): number =>
+    text.search(pattern)
+
+const doesNotRead = (form: string, subject = 'Cassandra') =>
+  `It sets up ${subject} with ${form}, which Foretell does not read.`
+const helmReason = `${doesNotRead('Helm')} Save the output of \`helm template\` in a file and check that.`
+
+const databasePattern = /cassandra|scylla|k8ssandra/i
+const yamlPath = /\.ya?ml$/i
+
+/** Forms with file names that no reader uses. */
+const foreignDetectors: readonly FormDetector[] = [
+  { path: /\.(?:tf|tofu)$/i, reason: doesNotRead('Terraform'), find: findTerraformBlock },
+  {
+    path: /\.nomad(?:\.hcl)?$/i,
+    reason: doesNotRead('Nomad'),
+    find: search(/\bimage[ \t]*=[ \t]*"(?:[\w.:-]{1,99}\/){0,3}(?:cassandra|scylla)[":@]/),
+  },
+  {
+    path: /\.pp$/i,
+    reason: doesNotRead('Puppet'),
+    find: search(
+      /\b(?:class|include|contain|package|service)[\s{'":]{1,20}cassandra(?:::[\w:]{1,99})?(?![\w-])|\bcassandra\.yaml/,
+    ),
+  },
+  {
+    path: /\.sls$/i,
+    reason: doesNotRead('Salt'),
+    find: search(
+      /\bcassandra\.yaml|^cassandra[\w-]{0,40}:\s{1,99}(?:(?:pkg|service)\.|(?:cluster_name|seeds|config|version):)/m,
+    ),
+  },
+  {
+    path: /\.nix$/i,
+    reason: doesNotRead('Nix'),
+    find: search(/\bservices\.cassandra\b|\bcassandra[ \t]*=[ \t]*\{\s{0,99}enable\b/),
+  },
+  {
+    path: /\.nix$/i,
+    reason: doesNotRead('Nix', 'WireGuard'),
+    find: search(/\bnetworking\.(?:wireguard|wg-quick)\b/),
+  },
+  {
+    path: /\.netdev$/i,
+    reason: doesNotRead('systemd-networkd', 'WireGuard'),
+    find: search(/^Kind[ \t]*=[ \t]*wireguard/m),
+  },
+  {
+    path: /(?:^|\/)(?:recipes|attributes)\/[^/]{1,99}\.rb$/,
+    reason: doesNotRead('Chef'),
+    find: search(/\bcassandra\.yaml|\b(?:include_recipe|package|service)[ (]{1,3}['"]cassandra(?:-dse)?['":]/),
+  },
+  { path: /(?:^|\/)(?:GNUm|[Mm])akefile$|\.mk$/, reason: doesNotRead('a script'), find: findStartCommand },
+]
+
+/** Forms with file names that the readers use too. */
+const sharedDetectors: readonly FormDetector[] = [
+  { path: /(?:^|\/)templates\/[^\n]{1,300}\.ya?ml$/i, reason: helmReason, find: findHelmWorkload },
+  { path: /(?:^|\/)(?:Chart|requirements)\.yaml$/, reason: helmReason, find: findChartDependency },
+  { path: yamlPath, reason: helmReason, find: findHelmRelease },
+  { path: yamlPath, reason: helmReason, find: findChartValues },
+  {
+    path: yamlPath,
+    reason: doesNotRead('Puppet'),
+    find: search(/^cassandra::(?:settings|cluster_name|seeds|dc|rack)\b/m),
+  },
+  {
+    path: yamlPath,
+    reason: doesNotRead('netplan', 'WireGuard'),
+    find: search(/^[ \t]{2,20}mode:[ \t]*["']?wireguard\b/m),
+  },
+  { path: /\.(?:sh|bash)$/i, reason: doesNotRead('a script'), find: findStartCommand },
+]
+
+/** Returns whether a file is read only because it may be such a declaration. */
+export function isUnreadFormCandidate(path: string): boolean {
+  return foreignDetectors.some(detector => detector.path.test(path))
+}
+
+export const detectUnreadForm: (file: SourceFile) => UnreadForm | undefined = memoize(({ path, text }) => {
+  const detectors = [...foreignDetectors, ...sharedDetectors].filter(detector => detector.path.test(path))
+  if (detectors.length === 0) return undefined
+  if (!databasePattern.test(path) && !/cassandra|scylla|k8ssandra|wireguard|wg-quick|\bccm\b/i.test(text))
+    return undefined
+  const code = { path, text: text.replace(/^[ \t]*(?:#|\/\/).*/gm, comment => ' '.repeat(comment.length)) }
+  for (const { reason, find } of detectors) {
+    const offset = find(code)
+    if (offset >= 0) return { reason, offset }
+  }
+  return undefined
+})
+
+/** Resource types that run something, as opposed to networks, DNS records and permissions. */
+const computeResourcePattern =
+  /(?:instance(?:_template|_group_manager|_request)?|virtual_machine(?:_scale_set)?|droplet|server|launch_(?:template|configuration)|autoscaling_group|container|helm_release|stateful_set|task_definition|manifest|libvirt_domain|vm|vm_qemu|cassandra_(?:cluster|datacenter|keyspace))(?:_v\d)?$/
+/** Managed services that only speak Cassandra's protocol. */
+const managedServicePattern = /^(?:aws_keyspaces|azurerm_cosmosdb_cassandra_keyspace|astra)/
+/** The attributes that say what a resource is. Others, such as environment variables, say what it connects to. */
+const identityAttributePattern = /^[ \t]*(?:name|Name|hostname|image|chart|source|role|Role|user_data)[ \t]*=.{0,200}/gm
+const clientNamePattern = /client|bastion|app\b|driver|loader|stress|security|firewall|\bsg\b|iam|dns/i
+
+function findTerraformBlock({ path, text }: SourceFile): number {
+  const headers = [...text.matchAll(/^(?:resource[ \t]+"([\w-]{1,99})"|module)[ \t]+"([\w-]{1,99})"/gm)]
+  const header = headers.find(({ 1: type, 2: name = '', index }, position) => {
+    if (type !== undefined && (!computeResourcePattern.test(type) || managedServicePattern.test(type))) return false
+    if (clientNamePattern.test(name.replaceAll('_', ' '))) return false
+    const attributes = text.slice(index, headers[position + 1]?.index).match(identityAttributePattern) ?? []
+    const identity = attributes.filter(line => !/=[ \t]*"[A-Z_]+"/.test(line))
+    return [type ?? '', name, type === undefined ? '' : path, ...identity].some(part => databasePattern.test(part))
+  })
+  return header?.index ?? -1
+}
+
+function findHelmWorkload({ path, text }: SourceFile): number {
+  if (!/\{\{[^\n}]{0,200}(?:\.Values|\.Release|\.Chart|\b(?:include|template) ")/.test(text)) return -1
+  const operatorResource = text.search(
+    /^kind:[ \t]*(?:CassandraDatacenter|K8ssandraCluster|CassandraCluster|ScyllaCluster)/m,
+  )
+  if (operatorResource >= 0) return operatorResource
+  const isServer =
+    /\bimage:[^\n]{0,200}(?:cassandra|scylla)(?![-_]?(?:exporter|reaper|medusa|web|client))|\bCASSANDRA_(?:SEEDS|NUM_TOKENS)\b/i.test(
+      text,
+    ) ||
+    (databasePattern.test(path) && /^kind:[ \t]*StatefulSet/m.test(text))
+  return isServer ? text.search(/^kind:[ \t]*(?:StatefulSet|Deployment|DaemonSet)/m) : -1
+}
+
+function findChartDependency({ text }: SourceFile): number {
+  return /^dependencies:/m.test(text)
+    ? text.search(/^[ \t]*(?:- | )[ \t]*name:[ \t]*["']?(?:cassandra|k8ssandra|scylla)["']?[ \t\r]*$/m)
+    : -1
+}
+
+/** Finds the chart of a Flux HelmRelease, an Argo CD Application or a helmfile. */
+function findHelmRelease({ text }: SourceFile): number {
+  return text.search(
+    /^[ \t-]{1,40}chart:[ \t]*["']?(?:[\w.:/-]{1,200}\/)?(?:cassandra|k8ssandra|scylla)["']?[ \t\r]*$/m,
+  )
+}
+
+/** Finds the keys that only the values of the Bitnami and K8ssandra charts have. */
+function findChartValues({ path, text }: SourceFile): number {
+  if (/^(?:kind|services):/m.test(text) || !/values|helm/i.test(path)) return -1
+  const bitnamiKey = text.search(/^[ \t]{0,8}(?:dbUser|seedCount):/m)
+  if (bitnamiKey >= 0) return bitnamiKey
+  if (/^cassandra:/m.test(text) && /^[ \t]{1,8}datacenters:/m.test(text)) return text.search(/^cassandra:/m)
+  return databasePattern.test(baseName(path)) && /^cluster:/m.test(text) ? text.search(/^replicaCount:/m) : -1
+}
+
+const serverImagePattern = /^(?:[\w.:-]{1,99}\/){0,3}(?:cassandra|scylla|dse-server)(?:[:@]\S{1,200})?$/
+/** The options of `docker run` that take no value. Any other option consumes the next word. */
+const runFlagPattern = /^(?:-[dit]{1,3}|-P|--(?:rm|detach|interactive|tty|privileged|init|read-only)|-[\w-]{1,40}=.*)$/s
+
+/** Finds a `docker run` that starts a server, or a `ccm create`. A container that only runs a client does not count. */
+function findStartCommand(file: SourceFile): number {
+  for (const { words } of parseShellCommands(mapWholeFile(file))) {
+    const argv = words.map(({ text }) => text)
+    const program = argv.findIndex(word => /^@?(?:docker|podman|ccm)$/.test(word))
+    const action = argv.findIndex((word, index) => index > program && /^(?:run|create)$/.test(word))
+    if (program < 0 || action < 0 || action > program + 2 || /^(?:compose|network|volume)$/.test(argv[program + 1]!))
+      continue
+    let image = action + 1
+    while (argv[image]?.startsWith('-')) image += runFlagPattern.test(argv[image]!) ? 1 : 2
+    const isServer =
+      serverImagePattern.test(argv[image] ?? '') &&
+      !argv.some(word => /\b(?:cqlsh|nodetool|cassandra-stress)\b/.test(word))
+    if (isServer || argv[program] === 'ccm') return findMappedSpan(words[program]!)?.start ?? 0
+  }
+  return -1
+}

@@ -1,0 +1,89 @@
+/** Collects everything in a workspace that may affect a cluster or a mesh, but was not analyzed. */
+
+import { allVersionSeries } from '../catalog/versions/version-series.ts'
+import type { Deployment } from '../deployments/deployment.ts'
+import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
+import type { Model } from '../model/build-model.ts'
+import { isTestResource } from '../model/node/node-role.ts'
+import { LimitExceededError } from '../source/limits.ts'
+import { type Coverage, createCoverage, type NotAnalyzed, notAnalyzedAt } from '../source/not-analyzed.ts'
+import { dirName } from '../source/source-file.ts'
+import { createSpan, type Span } from '../source/span.ts'
+import type { CqlStatement, ParsedCql } from '../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { isVendored } from '../syntax/source-code/source-role.ts'
+import { detectUnreadForm } from '../syntax/unread-forms.ts'
+import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
+import { validateCqlSyntax } from '../validation/cql/grammar/validate-syntax.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
+
+export function computeCoverage(model: Model, files: readonly ParsedFile[], options: WorkspaceOptions): Coverage {
+  const baselines = new Set(
+    model.configs.all.flatMap(config =>
+      config.files.flatMap(({ purpose, path }) => (purpose === 'baseline' ? path : [])),
+    ),
+  )
+  const isDeployable = ({ file: { path } }: ParsedFile) =>
+    !isVendored(path) && !isTestResource(path, dirName(model.configs.getConfig(path).file?.path ?? ''))
+  return createCoverage([
+    ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
+    ...files.filter(({ file }) => !baselines.has(file.path)).flatMap(listFileGaps),
+    ...model.renderedFiles.flatMap(listFileGaps),
+    ...files.filter(isDeployable).flatMap(listUnreadForms),
+    ...model.deployments.flatMap(listDeploymentGaps),
+    ...(options.isolated ? [] : listUnrenderedTemplates(model, files.filter(isDeployable))),
+  ])
+}
+
+function describeUnreadFile(file: string, cause: string): NotAnalyzed {
+  return { file, reason: `It could not be read: ${cause}.` }
+}
+
+function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
+  const { path, readError } = parsed.file
+  if (readError !== undefined) return [describeUnreadFile(path, readError)]
+  if (parsed.encryption) return [{ file: path, reason: 'It is encrypted.' }]
+  if (parsed.kind === 'unrecognised' && parsed.error !== undefined)
+    return [{ file: path, reason: 'It could not be parsed because of a bug in Foretell.' }]
+  const [problem] = parsed.problems
+  if (problem) {
+    const reason = problem.kind === 'merge-conflict' ? 'It has an unresolved merge conflict.' : 'It has a syntax error.'
+    return [notAnalyzedAt(problem.span, reason)]
+  }
+  if (parsed.kind === 'cql')
+    return listInvalidStatements(parsed).map(span => notAnalyzedAt(span, 'The statement has a syntax error.'))
+  const product = parsed.kind === 'cassandra-yaml' ? detectOtherProduct(parsed) : undefined
+  return product ? [notAnalyzedAt(product.span, `It configures ${product.name}, which Foretell does not support.`)] : []
+}
+
+/** Lists the statements that no Cassandra version can parse. */
+function listInvalidStatements({ statements }: ParsedCql): readonly Span[] {
+  const isInvalid = (statement: CqlStatement) =>
+    allVersionSeries.every(series => {
+      const result = validateCqlSyntax(statement, series)
+      return result.accepted === false && result.reason === 'grammar'
+    })
+  return statements.filter(isInvalid).map(({ span }) => span)
+}
+
+function listUnreadForms({ file, kind }: ParsedFile): readonly NotAnalyzed[] {
+  const form = kind === 'unrecognised' || kind === 'image-script' ? detectUnreadForm(file) : undefined
+  return form ? [notAnalyzedAt(createSpan(file, form.offset, form.offset), form.reason)] : []
+}
+
+function listDeploymentGaps({ notAnalyzed = [], readError, scope }: Deployment): readonly NotAnalyzed[] {
+  if (!readError) return notAnalyzed
+  const { error, span } = readError
+  const cause = error instanceof LimitExceededError ? `a limit (${error.message})` : 'a bug in Foretell'
+  return [...notAnalyzed, notAnalyzedAt(span, `None of the ${scope} were analyzed because of ${cause}.`)]
+}
+
+/** A template that no deployment renders is checked on its own, but the nodes that it stands for are not. */
+function listUnrenderedTemplates({ deployments }: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
+  const rendered = new Set(deployments.filter(({ nodes }) => nodes.length > 0).flatMap(listDeploymentPaths))
+  const reason = 'It is a template, and the hosts and values for it were not found. Only its fixed values were checked.'
+  return files
+    .filter(parsed => 'template' in parsed && parsed.template && !parsed.encryption && !rendered.has(parsed.file.path))
+    .filter(({ kind }) => kind !== 'cql')
+    .map(({ file }) => ({ file: file.path, reason }))
+}
