@@ -5,12 +5,14 @@
  */
 
 import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import { describeDataRisks } from '../changes/data-risks.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
 import { computeLineEdits } from '../source/line-diff.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { checkDataSafety } from './data-safety.ts'
 import type {
   PlanClusterState,
   PlanPrecondition,
@@ -73,6 +75,8 @@ export interface PlanStepResult {
   readonly guarantee: StepGuaranteeResult
   /** Errors and warnings that the cluster's files did not have before the procedure. */
   readonly findings: readonly Finding[]
+  /** Describes how the step can lose data or let reads miss it, the worst risk first. Empty if the step is safe. */
+  readonly dataRisks: readonly string[]
 }
 
 export function generatePlan(procedure: Procedure, request: PlanRequest, start: PlanClusterState): Result<Plan> {
@@ -87,12 +91,13 @@ export function generatePlan(procedure: Procedure, request: PlanRequest, start: 
     steps.push(planned.value)
     state = planned.value.after
   }
+  const dataRisks = checkDataSafety(start, steps).map(describeDataRisks)
   return ok({
     name: procedure.name,
     cluster: start.cluster.name,
     title: outline.title,
     rationale: outline.rationale,
-    steps,
+    steps: steps.map((step, index) => ({ ...step, result: { ...step.result, dataRisks: dataRisks[index]! } })),
   })
 }
 
@@ -129,6 +134,8 @@ function applyStep(step: PlanStep, before: PlanClusterState, start: PlanClusterS
       isUnchanged: tolerance.join('\n') === describeClientTolerance(oldRows).join('\n'),
       guarantee: evaluateStepGuarantee(step.guarantee, oldRows, newRows),
       findings: listNewFindings(start.snapshot, snapshot),
+      // Filled in when all steps are known.
+      dataRisks: [],
     },
     after,
   })

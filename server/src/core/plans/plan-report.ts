@@ -27,6 +27,7 @@ function toStepJson({ title, preconditions, files, actions, guarantee, result, o
       kept: result.guarantee.isMet ?? null,
       because: result.guarantee.reasons,
       says: result.tolerance,
+      dataRisks: result.dataRisks,
       rows: result.rows.map(
         ({ keyspace, operation, level, commitLevel, clientDatacenter, smallestFatal, tolerates }) => ({
           keyspace,

@@ -4,10 +4,10 @@
  * Each step defines its file edits, its preconditions, the commands to run, and what goes wrong if it is done out of
  * order. A step does not state which failures the cluster tolerates afterwards. That is simulated in generate-plan.ts.
  */
+import type { DataOperation } from '../changes/data-operation.ts'
 import type { Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { DataOperation } from './data-operation.ts'
 
 /** A cluster and its workspace, before or after a step. */
 export interface PlanClusterState {

@@ -1,0 +1,27 @@
+/** What an action of a plan does to the data on the nodes. The data-safety check and operator plans both read it. */
+
+import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
+
+/** A temporary change to the reads of clients. `normal` ends it. */
+export type ReadRestriction = ConsistencyLevel | 'paused' | 'normal'
+
+/** An empty list of keyspaces stands for all keyspaces, as it does in nodetool. */
+export type DataOperation =
+  | {
+      readonly kind: 'repair'
+      readonly keyspaces: readonly string[]
+      readonly nodes: readonly string[]
+      /** With `-pr`, a repair is complete only after it has run on the nodes of every datacenter with replicas. */
+      readonly isPrimaryRangeOnly?: boolean
+    }
+  | {
+      readonly kind: 'rebuild'
+      readonly keyspaces: readonly string[]
+      readonly nodes: readonly string[]
+      readonly sourceDatacenter: string
+    }
+  | { readonly kind: 'cleanup'; readonly keyspaces: readonly string[]; readonly nodes: readonly string[] }
+  | { readonly kind: 'bootstrap' | 'decommission' | 'remove-node' | 'replace'; readonly nodes: readonly string[] }
+  /** The operator confirms that the nodes are dead. Whatever only they stored was lost before the plan began. */
+  | { readonly kind: 'confirm-dead'; readonly nodes: readonly string[] }
+  | { readonly kind: 'restrict-reads'; readonly keyspaces: readonly string[]; readonly to: ReadRestriction }

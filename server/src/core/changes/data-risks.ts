@@ -1,0 +1,63 @@
+/** The results of the data-safety check, and their messages. */
+
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { code, msg } from '../format/message-template.ts'
+import type { ClientAccess } from './replica-layout.ts'
+
+export interface DataRisk {
+  /**
+   * - `data-lost`: for some token range, no replica with the existing data remains.
+   * - `writes-lost`: every replica that acknowledged a write may be gone.
+   * - `empty-read`: a read can get all of its responses from empty replicas.
+   * - `stale-read`: a read that was certain to see an acknowledged write can now miss it.
+   * - `no-source`: a rebuild names a datacenter that has no replicas.
+   * - `left-empty`: replicas are still empty after the last step.
+   */
+  readonly kind: 'data-lost' | 'writes-lost' | 'empty-read' | 'stale-read' | 'no-source' | 'left-empty'
+  readonly keyspace: string
+  /** The writes or reads that are affected. */
+  readonly access?: ClientAccess
+  /** The source of the rebuild, or the datacenter with empty replicas. */
+  readonly datacenter?: string
+}
+
+const kindsBySeverity: readonly DataRisk['kind'][] = [
+  'data-lost',
+  'writes-lost',
+  'no-source',
+  'empty-read',
+  'stale-read',
+  'left-empty',
+]
+
+/** Describes the risks, the worst first. Risks that differ only in the datacenter share a message. */
+export function describeDataRisks(risks: readonly DataRisk[]): readonly string[] {
+  const sorted = risks.toSorted((a, b) => kindsBySeverity.indexOf(a.kind) - kindsBySeverity.indexOf(b.kind))
+  const groups = groupBy(sorted, ({ kind, keyspace, access }) => `${kind} ${keyspace} ${access?.level}`)
+  return [...groups.values()].map(describeGroup)
+}
+
+function describeGroup(risks: readonly DataRisk[]): string {
+  const { kind, access } = risks[0]!
+  const keyspace = `keyspace ${code(risks[0]!.keyspace)}`
+  const datacenters = [...new Set(risks.flatMap(risk => risk.datacenter ?? risk.access?.datacenter ?? []))]
+  const from = access && isLocalLevel(access.level) && msg` in ${datacenters}`
+  const level = msg`${access?.level}${access?.origin === 'assumed' && ' (assumed)'}${from}`
+  switch (kind) {
+    case 'data-lost':
+      return `Data in ${keyspace} will be lost, because none of the remaining replicas has it.`
+    case 'writes-lost':
+      return `Writes to ${keyspace} at ${level} can be lost, because the replicas that acknowledged them are removed before a repair.`
+    case 'no-source':
+      return msg`The rebuild will fail, because ${keyspace} has no replicas in [datacenter|datacenters] ${datacenters}.`
+    case 'empty-read':
+      return access?.origin === 'login'
+        ? `Logins can fail, because empty replicas of ${keyspace} can answer reads at ${level}.`
+        : `Reads of ${keyspace} at ${level} can return no data, because empty replicas can answer them.`
+    case 'stale-read':
+      return `Reads of ${keyspace} at ${level} can miss acknowledged writes until the keyspace is repaired.`
+    case 'left-empty':
+      return msg`Replicas of ${keyspace}${datacenters.length > 0 && msg` in ${datacenters}`} stay empty until you run a repair or rebuild.`
+  }
+}

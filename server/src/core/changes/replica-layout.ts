@@ -1,0 +1,103 @@
+/** The input of the data-safety check: a cluster's nodes, the replication of its keyspaces, and their clients. */
+
+import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
+import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { memoize } from '../cache/memoize.ts'
+import { isSince } from '../catalog/cassandra-version.ts'
+import { type Cluster, isClusterComplete, type Keyspace } from '../model/cluster/cluster.ts'
+import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
+import { getRingReplication, getWorkloads, type WorkloadOperation } from '../model/keyspace/workload.ts'
+import { findJoiningNodes } from '../simulation/joining-nodes.ts'
+import { listReplicaDatacenters, resolveClientDatacenters } from '../simulation/workload-requests.ts'
+
+/** The reads or writes that the clients of one datacenter make at one consistency level. */
+export interface ClientAccess {
+  readonly level: ConsistencyLevel
+  readonly datacenter: string
+  /** `assumed` is LOCAL_QUORUM, the default where foretell.yaml declares no consistency level. */
+  readonly origin: 'declared' | 'assumed' | 'login'
+}
+
+export interface KeyspaceLayout {
+  readonly replication: RingReplication
+  /** The files do not set the replication of this system keyspace, so it is Cassandra's default. */
+  readonly isAssumed: boolean
+  readonly reads: readonly ClientAccess[]
+  readonly writes: readonly ClientAccess[]
+}
+
+export interface ReplicaLayout {
+  readonly datacenterByNode: ReadonlyMap<string, string>
+  /** Whether every node is known. If so, a datacenter has at most as many replicas as nodes. */
+  readonly isComplete: boolean
+  /** Whether SimpleStrategy and NetworkTopologyStrategy choose the same nodes. */
+  readonly isPlacementSameInBothStrategies: boolean
+  /** Datacenters that foretell.yaml declares as not rebuilt yet. */
+  readonly joiningDatacenters: ReadonlySet<string>
+  /** User keyspaces with known replication, and `system_auth` if authentication is enabled or the files define it. */
+  readonly keyspaces: ReadonlyMap<string, KeyspaceLayout>
+}
+
+export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(cluster => {
+  const { datacenters } = cluster
+  const joiningDatacenters = findJoiningNodes(cluster).datacenters
+  const keyspaces = new Map<string, KeyspaceLayout>()
+  for (const keyspace of cluster.keyspaces) {
+    const replication = keyspace.isSystem ? undefined : getRingReplication(keyspace)
+    if (!replication) continue
+    const list = (kind: WorkloadOperation) => listAccesses(cluster, keyspace, replication, kind)
+    keyspaces.set(keyspace.name, { replication, isAssumed: false, reads: list('read'), writes: list('write') })
+  }
+  const auth = getAuthLayout(cluster)
+  if (auth) keyspaces.set(authKeyspaceName, auth)
+  return {
+    datacenterByNode: new Map(datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node.name, name] as const))),
+    isComplete: isClusterComplete(cluster),
+    isPlacementSameInBothStrategies:
+      datacenters.length === 1 &&
+      datacenters.every(({ racks, racksUnknown, nodes }) => !racksUnknown && [1, nodes.length].includes(racks.length)),
+    joiningDatacenters,
+    keyspaces,
+  }
+})
+
+function listAccesses(
+  cluster: Cluster,
+  keyspace: Keyspace,
+  replication: RingReplication,
+  kind: WorkloadOperation,
+): readonly ClientAccess[] {
+  const joining = findJoiningNodes(cluster).datacenters
+  return getWorkloads(keyspace).flatMap(workload => {
+    const { clients, clientsUnknown } = resolveClientDatacenters(cluster, replication, workload)
+    const areClientsDeclared = workload.config !== undefined && !clientsUnknown
+    const use = workload.uses.find(({ kinds }) => kinds.includes(kind))
+    const origin = use && !workload.levelsAssumed ? 'declared' : 'assumed'
+    return clients
+      .filter(datacenter => areClientsDeclared || !joining.has(datacenter))
+      .map((datacenter): ClientAccess => ({ level: use?.level ?? 'LOCAL_QUORUM', datacenter, origin }))
+  })
+}
+
+/** Roles are written at LOCAL_ONE before 4.1, and since then at `auth_write_consistency_level` (EACH_QUORUM). */
+function getAuthLayout(cluster: Cluster): KeyspaceLayout | undefined {
+  const logins = findLoginWorkload(cluster)
+  const keyspace = logins ? logins.keyspace : cluster.keyspaces.find(({ name }) => name === authKeyspaceName)
+  const assumed: RingReplication | undefined = logins && {
+    kind: 'simple',
+    rf: { total: logins.defaultRf, transient: 0 },
+  }
+  const replication = keyspace ? getRingReplication(keyspace) : assumed
+  if (!replication) return undefined
+  if (!logins) return { replication, isAssumed: false, reads: [], writes: [] }
+  const joining = findJoiningNodes(cluster).datacenters
+  const datacenters = listReplicaDatacenters(cluster, replication).filter(name => !joining.has(name))
+  const list = (level: ConsistencyLevel) =>
+    datacenters.map((datacenter): ClientAccess => ({ level, datacenter, origin: 'login' }))
+  return {
+    replication,
+    isAssumed: !keyspace,
+    reads: list(logins.level),
+    writes: list(isSince(cluster.version.series, '4.1') ? 'EACH_QUORUM' : 'LOCAL_ONE'),
+  }
+}
