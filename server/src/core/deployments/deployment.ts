@@ -3,11 +3,13 @@
  * nodes, and the files that they will start with. Every reader returns these types, so later stages do not depend on
  * the kind of deployment.
  */
+
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
+import type { ContainerFacts, OperatorFacts } from './runtime-facts.ts'
 
 export type DeploymentKind =
   | 'compose'
@@ -75,6 +77,10 @@ export interface DeployedNode {
   /** The node is declared but not running, as with an operator's `stopped` field. */
   readonly isStopped?: boolean
   readonly faults?: readonly DeploymentFault[]
+  /** Set for a Compose service or a pod of a plain manifest. */
+  readonly container?: ContainerFacts
+  /** Set for a pod of cass-operator or K8ssandra. */
+  readonly operator?: OperatorFacts
 }
 
 /**

@@ -7,6 +7,7 @@ import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, NonCassandraService } from '../deployment.ts'
 import { findCqlInArgv } from '../embedded-cql/cql-in-shell.ts'
 import type { Container } from '../image/container.ts'
+import { createContainerFacts } from '../image/container-facts.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
 import { getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
@@ -16,6 +17,7 @@ import { getComposeServiceExposure, listContainerPorts } from './service-exposur
 import type { ServiceInProject } from './service-in-project.ts'
 import { readServiceMounts } from './service-mounts.ts'
 import { readServiceNetworks } from './service-networks.ts'
+import { readServiceVolumes } from './service-storage.ts'
 import { parseComposeVariableEntries, readServiceVariables } from './service-variables.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
@@ -59,6 +61,7 @@ export function buildComposeServiceNodes(
       ...files,
       addresses,
       hostNames,
+      container: createContainerFacts(base.image, readServiceVolumes(projectService)),
       ...getComposeServiceExposure(projectService),
       ...faultFields,
     })

@@ -33,6 +33,7 @@ export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDa
   const rejected = hasSecret || !serverVersion ? [] : findRejectedSections(config, serverVersion)
   return {
     file,
+    resource: { object, spec },
     objectName: name,
     namespace,
     clusterName,

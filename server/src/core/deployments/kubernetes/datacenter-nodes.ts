@@ -1,4 +1,5 @@
 /** Builds a node, with its rendered files, for each pod of a cass-operator datacenter. */
+
 import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
@@ -12,6 +13,7 @@ import {
   type OperatorDatacenter,
   type OperatorPod,
 } from './operator-datacenter.ts'
+import { readOperatorFacts } from './operator-facts.ts'
 import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
 
 /**
@@ -29,6 +31,7 @@ export function buildOperatorDatacenterNodes(
   const options = renderJvmOptionFiles(datacenter.options, span)
   const versionField = serverVersion && parseCassandraVersion(serverVersion.value) ? { version: serverVersion } : {}
   const faults = [...datacenter.faults, ...findDatacenterSizeFaults(datacenter), ...findOverwrittenSettings(datacenter)]
+  const operatorField = datacenter.resource && { operator: readOperatorFacts(datacenter, datacenter.resource) }
   return listOperatorPods(datacenter).map((pod, index) => {
     const inPod = (rendered: RenderedFile): RenderedFile => ({
       ...rendered,
@@ -39,6 +42,7 @@ export function buildOperatorDatacenterNodes(
       name: pod.name,
       span,
       ...versionField,
+      ...operatorField,
       cassandraYaml: inPod(pod.hasComputedTokens ? addComputedTokens(yaml) : yaml),
       rackdc: inPod(renderRackdcFile(datacenter.datacenterName, pod.rack, span)),
       jvmOptions: options.filter(optionFile => optionFile !== script).map(inPod),

@@ -55,6 +55,7 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
   )
   return {
     file,
+    resource: { object, spec: merged },
     objectName,
     namespace: readManifestString(item, 'metadata', 'namespace')?.value ?? namespace,
     clusterName: readManifestString(cluster, 'clusterName') ?? name,

@@ -8,10 +8,19 @@ import type { Located, Span } from '../../source/span.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import { toDnsLabel, toDnsSubdomain } from './object-names.ts'
+import type { KubernetesObject } from './objects.ts'
 import type { JvmOptionLine } from './option-lines.ts'
+
+/** The parts of a resource that describe one datacenter. */
+export interface OperatorResource {
+  readonly object: KubernetesObject
+  /** The `spec` of a CassandraDatacenter, or an item of `datacenters` merged over the cluster-wide fields. */
+  readonly spec: YamlMapping | undefined
+}
 
 export interface OperatorDatacenter {
   readonly file: SourceFile
+  readonly resource?: OperatorResource
   /** `metadata.name`, from which the names of Kubernetes objects are derived. */
   readonly objectName: Located<string>
   readonly namespace: string | undefined

@@ -15,6 +15,7 @@ import type { ConfigMaps } from './config-maps.ts'
 import { isKustomization } from './kustomize/kustomizations.ts'
 import { type KubernetesObject, listManifests } from './objects.ts'
 import { readPodMounts } from './pod-mounts.ts'
+import { readPodContainerFacts } from './pod-storage.ts'
 import { type PodInstance, readPodVariables } from './pod-variables.ts'
 import { findManifestField, readKubernetesListField, readManifestCount, readManifestString } from './resource-fields.ts'
 
@@ -99,7 +100,8 @@ function startPods(
       return { ...empty, nonNodes: [{ name: object.name.value, span: object.name.span, reason }] }
     }
     const { kind: _, usedPaths: files, ...rest } = started
-    nodes.push({ node: { name, span: object.name.span, ...rest }, object, service, template })
+    const facts = readPodContainerFacts(pod, container, image)
+    nodes.push({ node: { name, span: object.name.span, ...rest, container: facts }, object, service, template })
     usedPaths.push(...files, ...listMountedPaths(rest))
   }
   return { nodes, nonNodes: [], usedPaths, mayHaveMorePods: !isCertain }

@@ -52,6 +52,7 @@ export function assembleCluster({
     mayHaveExternalNodes: mayHaveExternalNodes(nodes),
     isOnlyCluster,
     keyspaces,
+    schemas,
     mesh:
       meshes.find(mesh => mesh.interfaces.some(iface => iface.node !== undefined && members.has(iface.node))) ??
       findGatewayMesh(meshes, nodes),

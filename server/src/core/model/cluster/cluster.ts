@@ -3,7 +3,7 @@
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
-import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
+import type { CqlKeyspaceStatement, CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Mesh } from '../mesh/mesh.ts'
@@ -30,6 +30,8 @@ export interface Cluster {
   /** The workspace has no other cluster, so every name in foretell.yaml is expected to be in this one. */
   readonly isOnlyCluster: boolean
   readonly keyspaces: readonly Keyspace[]
+  /** The CQL files that apply to the cluster, including rollback scripts. */
+  readonly schemas: readonly ParsedCql[]
   readonly mesh: Mesh | undefined
   readonly version: CassandraVersion
   readonly config: ProjectConfig
