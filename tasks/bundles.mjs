@@ -8,6 +8,8 @@ const node = {
   format: 'cjs',
   target: 'node20.19',
   define: { 'import.meta.dirname': '__dirname' },
+  // The package's Node build cannot be tree-shaken, and prints the parsed text if LOG_TOKENS or LOG_STREAM is set.
+  alias: { yaml: './node_modules/yaml/browser/index.js' },
 }
 const browser = { platform: 'browser', target: 'es2023', mainFields: ['browser', 'module', 'main'] }
 

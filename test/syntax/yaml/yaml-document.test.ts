@@ -8,7 +8,7 @@ import {
   parseYamlInteger,
   resolveImplicitType,
 } from '../../../server/src/core/syntax/yaml/snake-yaml.ts'
-import { parseYamlDocument, splitYamlDocuments } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
+import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlNode } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
 
 type PlainValue = string | null | PlainValue[] | { [key: string]: PlainValue }
@@ -57,33 +57,6 @@ describe('syntax trees', () => {
     }
     visit(parse(text).root)
     expect(spanTexts).toEqual(['a', "'x y'", 'b', 'c', '12'])
-  })
-})
-
-describe('multi-document files', () => {
-  const text = 'a: 1\n---\nb: |\n  ---\n  x\n--- # third\n\tno\n---\nc: [*a, 2]\nd: 3\n'
-  const file = { path: 'all.yaml', text }
-  const documents = splitYamlDocuments(text).map(range => parseYamlDocument(file, { range }))
-
-  test('parses each document into its own tree', () => {
-    expect(documents.map(({ root }) => toPlainValue(root))).toEqual([
-      { a: '1' },
-      { b: '---\nx\n' },
-      null,
-      { c: [null, '2'], d: '3' },
-    ])
-  })
-  test('an error in one document does not affect the others', () => {
-    expect(documents.map(({ problems }) => problems.map(({ kind }) => kind))).toEqual([
-      [],
-      [],
-      ['tab-as-blank'],
-      ['undefined-alias'],
-    ])
-  })
-  test('spans are relative to the whole file', () => {
-    const root = documents[3]!.root!
-    expect(text.slice(root.span.start, root.span.end)).toBe('c: [*a, 2]\nd: 3')
   })
 })
 

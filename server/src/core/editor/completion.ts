@@ -6,6 +6,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlCompletions } from './cassandra-yaml/completion.ts'
 import { getCqlCompletions } from './cql/completion.ts'
+import { completeHalfTypedLine } from './deployments/half-typed-line.ts'
 import { getContainerVariableCompletions } from './deployments/variable-completion.ts'
 import type { CompletionItem } from './editor-types.ts'
 import { getProjectConfigCompletions } from './foretell-yaml/completion.ts'
@@ -16,8 +17,12 @@ import { getSuppressionCompletions } from './suppression-comments.ts'
 import { getWireGuardCompletions } from './wireguard/completion.ts'
 
 export function getCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
+  const parsed = snapshot.parsed.get(path)
+  const complete = (source: Snapshot) => collectCompletions(source, path, offset)
+  const finishedItems =
+    parsed?.kind === 'unrecognised' ? completeHalfTypedLine(snapshot, parsed.file, offset, complete) : undefined
   // An incomplete `dc=` declares a datacenter with an empty name.
-  return collectCompletions(snapshot, path, offset).filter(
+  return (finishedItems?.length ? finishedItems : complete(snapshot)).filter(
     ({ label }) => label !== '' && !containsRedactedKey(redactWireGuardKeysInName(label)),
   )
 }

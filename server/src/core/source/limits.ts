@@ -18,6 +18,8 @@ export const inputLimits = {
   declaredNodes: { max: 10_000, counted: 'declared nodes' },
 
   // YAML
+  yamlDepth: { max: 100, counted: 'levels of nesting in a YAML document' },
+  yamlAliasExpansion: { max: 1_000_000, counted: 'values that the aliases of a YAML document expand to' },
 
   // Compose and images
 

@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { MappedText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
+import { parseComposeYaml } from '../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { parseEnvFile } from './env-file.ts'
 import type { ComposeInterpolationVariables } from './interpolation.ts'
@@ -20,11 +20,8 @@ export interface ComposeFile {
   readonly changeToken: object
 }
 
-/** More YAML aliases than any real Compose file has, yet few enough to expand safely. */
-const maxAliases = 5000
-
 export const parseComposeRoot: (file: SourceFile) => YamlMapping | undefined = memoize(file => {
-  const { root } = parseYamlDocument(file, { maxAliases })
+  const { root } = parseComposeYaml(file)
   return root?.kind === 'mapping' ? root : undefined
 })
 

@@ -45,7 +45,7 @@ export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDa
     isStopped: readManifestBoolean(spec, 'stopped') === true,
     settings: hasSecret ? undefined : addNodePortSettings(findManifestMapping(config, 'cassandra-yaml'), spec),
     settingsField: 'spec.config.cassandra-yaml',
-    incompleteKeys: findHalfTypedSettingKeys(object, findManifestField(config, 'cassandra-yaml')),
+    incompleteKeys: findHalfTypedSettingKeys(findManifestField(config, 'cassandra-yaml')),
     options: hasSecret ? [] : readOperatorJvmOptionLines(removeRejected(config, rejected)),
     hasAdditionalSeeds: readKubernetesListField(spec, 'additionalSeeds').length > 0,
     isExposed: usesHostNetworkOrNodePort(spec),
@@ -58,23 +58,8 @@ export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDa
  * Finds half-typed keys in a settings block. Until it has a colon, the first key of a block parses as the block's
  * value.
  */
-export function findHalfTypedSettingKeys(
-  { incompleteKeys, file }: KubernetesObject,
-  value: YamlNode | undefined,
-): readonly Span[] {
-  const getLineUpTo = (offset: number) => file.text.slice(file.text.lastIndexOf('\n', offset - 1) + 1, offset)
-  const isSetting = ({ start }: Span) => {
-    const column = getLineUpTo(start).length
-    let lineEnd = file.text.lastIndexOf('\n', start - 1)
-    while (lineEnd > 0) {
-      const line = getLineUpTo(lineEnd)
-      if (line.trim() !== '' && line.length - line.trimStart().length < column)
-        return /^[\s-]*["']?(?:cassandra-yaml|cassandraYaml)["']?:\s*$/.test(line)
-      lineEnd = file.text.lastIndexOf('\n', lineEnd - 1)
-    }
-    return false
-  }
-  return [...incompleteKeys.filter(isSetting), ...(value?.kind === 'scalar' ? [value.span] : [])]
+export function findHalfTypedSettingKeys(value: YamlNode | undefined): readonly Span[] {
+  return value?.kind === 'scalar' ? [value.span] : []
 }
 
 export function usesHostNetworkOrNodePort(spec: YamlMapping | undefined): boolean {

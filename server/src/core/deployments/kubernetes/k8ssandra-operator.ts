@@ -67,7 +67,7 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
     isStopped: readManifestBoolean(item, 'stopped') === true,
     settings: hasPerNodeConfig ? undefined : addNodePortSettings(settings, merged),
     settingsField: 'spec.cassandra.config.cassandraYaml',
-    incompleteKeys: findHalfTypedSettingKeys(object, findManifestField(merged, 'config', 'cassandraYaml')),
+    incompleteKeys: findHalfTypedSettingKeys(findManifestField(merged, 'config', 'cassandraYaml')),
     options: readK8ssandraJvmOptions(findManifestMapping(merged, 'config', 'jvmOptions'), series),
     hasAdditionalSeeds: readKubernetesListField(cluster, 'additionalSeeds').length > 0,
     isExposed: usesHostNetworkOrNodePort(merged),

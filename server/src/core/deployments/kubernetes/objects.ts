@@ -5,9 +5,8 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { createSpan, type Located, type Span } from '../../source/span.ts'
-import { parseYamlDocument, splitYamlDocuments, type YamlDocumentRange } from '../../syntax/yaml/yaml-document.ts'
-import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
+import type { Located } from '../../source/span.ts'
+import { parseKubernetesYaml, splitYamlDocuments, type YamlDocumentRange } from '../../syntax/yaml/tool-yaml.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { readKubernetesListField, readManifestString } from './resource-fields.ts'
 
@@ -19,8 +18,6 @@ export interface KubernetesObject {
   readonly namespace: string | undefined
   readonly root: YamlMapping
   readonly file: SourceFile
-  /** Half-typed keys that have no colon yet. The rest of the document is parsed without them. */
-  readonly incompleteKeys: readonly Span[]
 }
 
 /** One document of a file, not yet parsed. */
@@ -49,13 +46,13 @@ export const listManifests = memoize((file: SourceFile): readonly KubernetesMani
 export const parseKubernetesManifest = memoize((manifest: KubernetesManifest): readonly KubernetesObject[] => {
   const { file, part } = manifest
   const document = file.text.slice(part.start, part.end)
-  const { root, incompleteKeys } = parseWithRecovery(manifest)
+  const { root } = parseKubernetesYaml(file, part)
   if (!root || (/\{[{%]/.test(document) && isTemplate(root, manifest))) return []
   const items = isKubernetesListKind(manifest.kind) ? readKubernetesListField(root, 'items') : []
-  return (items.length > 0 ? items : [root]).flatMap(node => readObject(node, file, incompleteKeys))
+  return (items.length > 0 ? items : [root]).flatMap(node => readObject(node, file))
 })
 
-function readObject(root: YamlNode, file: SourceFile, incompleteKeys: readonly Span[]): KubernetesObject[] {
+function readObject(root: YamlNode, file: SourceFile): KubernetesObject[] {
   const kind = readManifestString(root, 'kind')?.value
   const name = readManifestString(root, 'metadata', 'name')
   if (root.kind !== 'mapping' || kind === undefined || !name) return []
@@ -69,46 +66,8 @@ function readObject(root: YamlNode, file: SourceFile, incompleteKeys: readonly S
       namespace: readManifestString(root, 'metadata', 'namespace')?.value,
       root,
       file,
-      incompleteKeys,
     },
   ]
-}
-
-/** More keys than a user would leave half-typed at once. */
-const maxIncompleteKeys = 3
-
-/**
- * Parses a document with half-typed keys blanked out, because a key without a colon would break the rest of the
- * document.
- */
-function parseWithRecovery({ file, part: range }: KubernetesManifest): {
-  root: YamlNode | undefined
-  incompleteKeys: readonly Span[]
-} {
-  const incompleteKeys: Span[] = []
-  let { text } = file
-  for (;;) {
-    const { root, problems } = parseYamlDocument(file, { range, text })
-    const keySpan = problems.flatMap(problem => findKeyWithoutColon(problem, text) ?? [])[0]
-    if (!keySpan || incompleteKeys.length === maxIncompleteKeys) return { root, incompleteKeys }
-    incompleteKeys.push(keySpan)
-    text = text.slice(0, keySpan.start) + ' '.repeat(keySpan.end - keySpan.start) + text.slice(keySpan.end)
-  }
-}
-
-/**
- * Finds a key without a colon. It is on the problem's line, or on the line above if the parser joined it with the next
- * key.
- */
-function findKeyWithoutColon({ kind, span }: YamlProblem, text: string): Span | undefined {
-  if (kind !== 'key-without-colon' && kind !== 'second-colon') return undefined
-  const lineStart = text.lastIndexOf('\n', span.start - 1) + 1
-  const start = kind === 'second-colon' ? text.lastIndexOf('\n', lineStart - 2) + 1 : lineStart
-  const [, indent, key] =
-    /^( *(?:- +)*)(\w[\w.-]*)[ \t]*\r?$/.exec(text.slice(start, start + 1000).split('\n', 1)[0]!) ?? []
-  return key === undefined
-    ? undefined
-    : createSpan(span.file, start + indent!.length, start + indent!.length + key.length)
 }
 
 /** Detects templates such as Helm's, which have expressions outside block scalars. Block scalars are data. */

@@ -4,7 +4,7 @@
 
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
-import { parseYamlDocument, splitYamlDocuments } from '../../syntax/yaml/yaml-document.ts'
+import { parseKubernetesYaml, splitYamlDocuments } from '../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 
 export interface VariableAssignment {
@@ -16,7 +16,7 @@ export interface VariableAssignment {
 
 export function findVariableAssignment(file: SourceFile, offset: number): VariableAssignment | undefined {
   const range = splitYamlDocuments(file.text).find(({ end }) => offset <= end)
-  const { root } = range ? parseYamlDocument(file, { range }) : { root: undefined }
+  const { root } = range ? parseKubernetesYaml(file, range) : { root: undefined }
   // An inventory's `[group]` header also parses as a YAML list.
   return (root && findInNode(root, offset)) ?? findInLine(file, offset)
 }

@@ -8,7 +8,7 @@ import { isOnCommentLine } from '../../source/comment-lines.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { trimEndChars } from '../../strings/trim.ts'
-import { parseYamlDocument, splitYamlDocuments } from '../../syntax/yaml/yaml-document.ts'
+import { parseKubernetesYaml, splitYamlDocuments } from '../../syntax/yaml/tool-yaml.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 
 export interface HostNameOccurrence {
@@ -58,7 +58,7 @@ function findKeyPaths(file: SourceFile, spans: readonly Span[]): ReadonlyMap<Spa
         walk(value, [...keys, key.text])
       }
   }
-  for (const range of splitYamlDocuments(file.text)) walk(parseYamlDocument(file, { range }).root, [])
+  for (const range of splitYamlDocuments(file.text)) walk(parseKubernetesYaml(file, range).root, [])
   return keyPaths
 }
 

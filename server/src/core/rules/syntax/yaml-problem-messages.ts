@@ -17,7 +17,11 @@ const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
   'block-text-header': 'Unexpected text follows the `|` or `>` that starts a block scalar.',
   'quote-not-closed': 'This quote is never closed.',
   'quote-open-at-document-end': 'This quote is not closed before the end of the document.',
-  'blocks-too-deep': 'Blocks are nested too deeply.',
+  'bad-indentation':
+    'This line is not aligned with the other keys or list entries of its block. Check the indentation.',
+  'unexpected-text': 'This text is not allowed here. Check the indentation, and quote a value with special characters.',
+  'duplicate-key': 'This key occurs twice in the same mapping. Remove or rename one of the two.',
+  'unquoted-template': 'A value that starts with `{{` needs quotes around the whole value.',
   'value-expected': 'A value is expected here.',
   'tag-on-collection': 'This tag is not allowed on a list or mapping.',
   'collection-tag-on-text': 'This tag is for a list or mapping, but the value is a scalar. Remove the tag.',
@@ -54,6 +58,10 @@ export function describeYamlProblem(detail: YamlErrorDetail): string {
       return `The escape sequence \`\\${detail.letter}\` needs ${detail.digits} hexadecimal digits.`
     case 'control-character':
       return `YAML does not allow the character ${formatCodePoint(detail.character)}.`
+    case 'non-ascii-space':
+      return `This character (${formatCodePoint(detail.character)}) looks like a space, but YAML treats it as text. Replace it with an ordinary space.`
+    case 'over-limit':
+      return `The file has more than ${detail.limit.max.toLocaleString('en-US')} ${detail.limit.counted}.`
     case 'too-many-aliases':
       return `The file has more than ${detail.limit} aliases of lists and mappings.`
     default:

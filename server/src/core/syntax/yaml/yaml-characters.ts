@@ -3,9 +3,9 @@ import type { YamlLexerProblem } from './yaml-problem.ts'
 
 const nonPrintablePattern = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu
 
-/** Returns the first disallowed character at or after an offset. */
-export function findControlCharacter(text: string, from = 0): YamlLexerProblem | undefined {
-  nonPrintablePattern.lastIndex = from
+/** Returns the first disallowed character. */
+export function findControlCharacter(text: string): YamlLexerProblem | undefined {
+  nonPrintablePattern.lastIndex = 0
   const match = nonPrintablePattern.exec(text)
   if (!match || (match.index === 0 && match[0] === '\ufeff')) return undefined
   return {

@@ -1,13 +1,12 @@
 /**
- * Parser for one YAML document that builds a tree with spans, resolving aliases and merge keys. Any further document is
- * left out.
+ * Parser for cassandra.yaml that builds a tree with spans, resolving aliases and merge keys. The YAML of other tools is
+ * parsed in tool-yaml.ts.
  *
  * It accepts what SnakeYAML accepts and reports what SnakeYAML would reject. Error recovery preserves the meaning of
  * the rest of the file. The types of plain scalars are not resolved here.
  */
 
 import type { SourceFile } from '../../source/source-file.ts'
-import { computeAliasBudget } from './alias-expansion.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { tokenizeYaml } from './yaml-lexer.ts'
 import { parseYamlNode } from './yaml-node-parser.ts'
@@ -33,39 +32,15 @@ export interface YamlDocumentOptions {
   readonly text?: string
   /** Returns whether a range overlaps a placeholder. Scalars in such a range are marked as placeholders. */
   readonly overlapsPlaceholder?: (start: number, end: number) => boolean
-  /** The document to parse in a file with several documents. Defaults to the first one. */
-  readonly range?: YamlDocumentRange
-  /** The maximum number of aliases of collections. Defaults to SnakeYAML's limit. */
-  readonly maxAliases?: number
-}
-
-const snakeYamlMaxAliases = 50
-
-/** The range of one document in a YAML stream, including its start marker. */
-export interface YamlDocumentRange {
-  readonly start: number
-  readonly end: number
 }
 
 /**
- * Splits a YAML stream into documents without parsing them. Every `---` marker at the start of a line ends a document,
- * in any context.
- */
-export function splitYamlDocuments(text: string): readonly YamlDocumentRange[] {
-  const starts = [0]
-  for (const { index } of text.matchAll(/^---(?=[ \t\r\n]|$)/gm)) if (index > 0) starts.push(index)
-  return starts.map((start, i) => ({ start, end: starts[i + 1] ?? text.length }))
-}
-
-/**
- * Parses one document of a file, and returns its tree and the errors that SnakeYAML would report. Never throws, and
+ * Parses the first document of a file, and returns its tree and the errors that SnakeYAML would report. Never throws, and
  * runs in linear time.
  */
 export function parseYamlDocument(file: SourceFile, options: YamlDocumentOptions = {}): YamlDocument {
-  const source = options.text ?? file.text
-  const from = options.range?.start ?? 0
-  const text = options.range ? source.slice(0, options.range.end) : source
-  const lexed = tokenizeYaml(text, from)
+  const text = options.text ?? file.text
+  const lexed = tokenizeYaml(text)
   const parser: YamlParserState = {
     file,
     text,
@@ -75,14 +50,13 @@ export function parseYamlDocument(file: SourceFile, options: YamlDocumentOptions
     index: 0,
     depth: 0,
     aliasCount: 0,
-    maxAliases: options.maxAliases ?? snakeYamlMaxAliases,
-    aliasBudget: computeAliasBudget(text.length - from),
+    expansion: { size: 0 },
     rootColumn: -1,
     anchors: new Map(),
     openCollections: new Set(),
     tagHandles: new Set(['!', '!!']),
   }
-  const controlProblem = findControlCharacter(text, from)
+  const controlProblem = findControlCharacter(text)
   if (controlProblem) addYamlProblem(parser, controlProblem.detail, controlProblem)
   for (const problem of lexed.problems) addYamlProblem(parser, problem.detail, problem)
   return { root: parseDocument(parser), problems: parser.problems }

@@ -35,8 +35,8 @@ interface PossibleKey {
 /** The maximum length of a simple key in YAML 1.1. */
 const maxSimpleKeyLength = 1024
 
-export function createYamlLexer(text: string, from: number): YamlLexer {
-  const offset = from === 0 && text.charCodeAt(0) === 0xfeff ? 1 : from
+export function createYamlLexer(text: string): YamlLexer {
+  const offset = text.charCodeAt(0) === 0xfeff ? 1 : 0
   return {
     text,
     offset,

@@ -47,9 +47,9 @@ const maxFlowLevel = 500
 /** A text with more errors is not YAML, and recovering from each would take quadratic time. */
 const maxProblems = 100
 
-/** Tokenizes a text from an offset, and returns the tokens and errors. Never fails, and runs in linear time. */
-export function tokenizeYaml(text: string, from = 0): YamlLexerResult {
-  const lexer = createYamlLexer(text, from)
+/** Tokenizes a text, and returns the tokens and errors. Never fails, and runs in linear time. */
+export function tokenizeYaml(text: string): YamlLexerResult {
+  const lexer = createYamlLexer(text)
   const { tokens, problems } = lexer
   let lastRecovery = -1
   for (;;) {

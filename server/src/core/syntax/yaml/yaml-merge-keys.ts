@@ -1,7 +1,7 @@
 /** Support for YAML merge keys: `<<: *name` and `<<: [*a, *b]` insert the entries of other mappings. */
 import type { YamlEntry } from './yaml-tree.ts'
 
-const isMergeEntry = (entry: YamlEntry): boolean => entry.key.text === '<<' && entry.key.style === 'plain'
+export const isMergeEntry = (entry: YamlEntry): boolean => entry.key.text === '<<' && entry.key.style === 'plain'
 
 /**
  * Resolves the merge keys of a mapping, and returns the merged entries followed by the explicit ones. An explicit key

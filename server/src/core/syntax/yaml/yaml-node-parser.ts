@@ -2,7 +2,8 @@
  * Recursive descent parser from YAML tokens to nodes, modeled on SnakeYAML's parser and composer. It handles anchors,
  * tags, block and flow collections, aliases and merge keys.
  */
-import { measureYamlAliasExpansion } from './alias-expansion.ts'
+import { inputLimits } from '../../source/limits.ts'
+import { findExceededAliasLimit } from './alias-expansion.ts'
 import { resolveMergeKeys } from './yaml-merge-keys.ts'
 import {
   addYamlProblem,
@@ -27,7 +28,8 @@ import {
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from './yaml-tree.ts'
 
-const maxDepth = 100
+/** SnakeYAML's limit on aliases of collections. */
+const maxAliases = 50
 
 /** The context of a node, which determines the styles that can start there. */
 export type YamlNodeContext =
@@ -47,9 +49,10 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
 /** Parses the next node. Throws `UnexpectedYamlTokenError` if no node can start here. */
 export function parseYamlNode(parser: YamlParserState, context: YamlNodeContext): YamlNode | undefined {
-  if (++parser.depth > maxDepth) {
+  if (++parser.depth > inputLimits.yamlDepth.max) {
     parser.depth = 0
-    throwYamlSyntaxError(parser, 'blocks-too-deep')
+    const detail = { kind: 'over-limit', limit: inputLimits.yamlDepth } as const
+    throw new UnexpectedYamlTokenError(detail, peekYamlToken(parser), parser.index)
   }
   const node = isNextYamlToken(parser, 'alias')
     ? resolveAlias(parser, consumeYamlToken(parser))
@@ -132,19 +135,18 @@ function resolveAlias(parser: YamlParserState, token: YamlToken): YamlNode | und
     return undefined
   }
   const target = parser.anchors.get(token.text)
-  if (target && target.kind !== 'scalar' && ++parser.aliasCount === parser.maxAliases + 1)
-    addYamlProblem(parser, { kind: 'too-many-aliases', limit: parser.maxAliases }, token)
-  if (parser.aliasCount > parser.maxAliases) return undefined
+  if (target && target.kind !== 'scalar' && ++parser.aliasCount === maxAliases + 1)
+    addYamlProblem(parser, { kind: 'too-many-aliases', limit: maxAliases }, token)
+  if (parser.aliasCount > maxAliases) return undefined
   if (target && parser.openCollections.has(target)) {
     addYamlProblem(parser, { kind: 'recursive-alias' }, token)
     return undefined
   }
   if (!target) return undefined
-  const { size, depth } = measureYamlAliasExpansion(target)
-  if (size > parser.aliasBudget || depth > maxDepth)
-    return createEmptyYamlScalar(createYamlSpan(parser, token.start, token.end), true)
-  parser.aliasBudget -= size
-  return target
+  const limit = findExceededAliasLimit(parser.expansion, target)
+  if (!limit) return target
+  addYamlProblem(parser, { kind: 'over-limit', limit }, token)
+  return createEmptyYamlScalar(createYamlSpan(parser, token.start, token.end), true)
 }
 
 /** Registers a collection under its anchor while it is still being parsed. */

@@ -1,6 +1,7 @@
 /** The state of the YAML parser (tokens, current index, anchors and problems) and the basic operations on it. */
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
+import type { AliasExpansion } from './alias-expansion.ts'
 import type { SimpleYamlProblemKind, YamlErrorDetail, YamlProblem } from './yaml-problem.ts'
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 import type { YamlNode, YamlScalar } from './yaml-tree.ts'
@@ -18,9 +19,7 @@ export interface YamlParserState {
   depth: number
   /** The number of aliases of collections so far. */
   aliasCount: number
-  readonly maxAliases: number
-  /** The number of values that further aliases may expand to. An alias that exceeds it becomes an unknown value. */
-  aliasBudget: number
+  readonly expansion: AliasExpansion
   /** The column of the root mapping's keys, or -1 until that mapping is opened. */
   rootColumn: number
   readonly anchors: Map<string, YamlNode | undefined>

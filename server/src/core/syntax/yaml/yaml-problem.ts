@@ -1,7 +1,7 @@
 /**
- * The syntax errors that SnakeYAML reports, as kinds with the data that their messages need. The messages are in
- * rules/syntax.
+ * YAML syntax errors, as kinds with the data that their messages need. The messages are in rules/syntax.
  */
+import type { InputLimit } from '../../source/limits.ts'
 import type { Span } from '../../source/span.ts'
 
 /** Error kinds that need no further data. */
@@ -26,7 +26,11 @@ export type SimpleYamlProblemKind =
   | 'quote-not-closed'
   | 'quote-open-at-document-end'
   // Nodes
-  | 'blocks-too-deep'
+  | 'bad-indentation'
+  | 'unexpected-text'
+  | 'duplicate-key'
+  /** A value starts with `{{` and has no quotes. */
+  | 'unquoted-template'
   | 'value-expected'
   | 'tag-on-collection'
   | 'collection-tag-on-text'
@@ -58,12 +62,16 @@ export type YamlErrorDetail =
         /** `character` is the one after the backslash. */
         | 'unknown-escape'
         | 'control-character'
+        /** A no-break space or a similar character, where YAML needs a space. */
+        | 'non-ascii-space'
       readonly character: string
     }
   /** A `\x`, `\u` or `\U` escape with too few digits. */
   | { readonly kind: 'escape-without-digits'; readonly letter: string; readonly digits: number }
   /** More aliases of collections than the loader allows. */
   | { readonly kind: 'too-many-aliases'; readonly limit: number }
+  /** The document may be valid, but it exceeds a limit of Foretell. */
+  | { readonly kind: 'over-limit'; readonly limit: InputLimit }
 
 /** An error that the lexer found, with its offsets in the text. */
 export interface YamlLexerProblem {

@@ -9,7 +9,7 @@ import { createExcerptFactory, type ExcerptFactory } from '../../../source/excer
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
 import { parseYamlBoolean, parseYamlInteger } from '../../../syntax/yaml/snake-yaml.ts'
-import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
+import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { resolvePyYamlType } from '../jinja/pyyaml-types.ts'
 import {
@@ -34,7 +34,7 @@ const isEncrypted = (file: SourceFile): boolean => file.text.startsWith('$ANSIBL
 export function readVariablesFile(file: SourceFile, cache: GenerationalCache): AnsibleVariableSet {
   return cache.getOrCompute(`variables ${file.path}`, [file], () => {
     if (isEncrypted(file)) return { values: new Map(), hasUnknownVariables: true }
-    const { root } = parseYamlDocument(file)
+    const { root } = parseAnsibleYaml(file)
     if (root?.kind !== 'mapping') return { values: new Map(), hasUnknownVariables: root !== undefined && !isNull(root) }
     return { values: readVariableMapping(root, createExcerptFactory(file, cache)), hasUnknownVariables: false }
   })
@@ -56,7 +56,7 @@ export function readVariableMapping(mapping: YamlMapping, excerpt: ExcerptFactor
 }
 
 const parseExcerptValue = memoize((excerpt: SourceFile): JinjaValue => {
-  const { root } = parseYamlDocument(excerpt)
+  const { root } = parseAnsibleYaml(excerpt)
   return root?.kind === 'mapping' ? toJinjaValue(root.entries[0]?.value) : jinjaNoneValue
 })
 

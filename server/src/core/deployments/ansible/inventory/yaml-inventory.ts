@@ -4,7 +4,7 @@ import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, type ExcerptFactory, getExcerptSpan } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
+import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { createJinjaInteger, type JinjaValue } from '../jinja/value.ts'
 import { parseHostRange } from './host-range.ts'
@@ -20,7 +20,7 @@ const isEmpty = (node: YamlNode | undefined): boolean =>
 /** Returns the top-level groups of a YAML inventory, or undefined for any other file. */
 export const findYamlInventoryRoot = memoize((file: SourceFile): YamlMapping | undefined => {
   if (!inventoryKeyPattern.test(file.text)) return undefined
-  const { root } = parseYamlDocument(file)
+  const { root } = parseAnsibleYaml(file)
   if (root?.kind !== 'mapping' || root.entries.length === 0) return undefined
   const isGroup = ({ value }: YamlEntry) =>
     isEmpty(value) || (value?.kind === 'mapping' && value.entries.every(({ key }) => groupKeys.has(key.text)))
@@ -95,7 +95,7 @@ function readHost(
   if (!isSelfContained) return createHostEntry(entry, excerpt)
   const hostExcerpt = excerpt(start, end)
   return cache.getOrCompute(`host of ${file.path}\n${hostExcerpt.text}`, [hostExcerpt], () => {
-    const { root } = parseYamlDocument(hostExcerpt)
+    const { root } = parseAnsibleYaml(hostExcerpt)
     const excerptEntry = root?.kind === 'mapping' ? root.entries[0] : undefined
     return createHostEntry(
       excerptEntry ?? entry,

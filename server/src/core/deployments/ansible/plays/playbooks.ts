@@ -2,7 +2,7 @@
 
 import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
+import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { toJinjaValue } from '../inventory/variables-file.ts'
 import { type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
@@ -20,7 +20,7 @@ export interface Play {
 /** Parses the plays of a file. Returns none for YAML that is not a playbook. */
 export const parsePlaybook = memoize((file: SourceFile): readonly Play[] => {
   if (!/^(?:-[ \t]+|[ \t]+)["']?hosts["']?[ \t]*:/m.test(file.text)) return []
-  const { root } = parseYamlDocument(file)
+  const { root } = parseAnsibleYaml(file)
   if (root?.kind !== 'sequence') return []
   return root.items.flatMap(item =>
     item?.kind === 'mapping' && findYamlEntry(item, 'hosts') ? [readPlay(file, item)] : [],

@@ -5,7 +5,7 @@
 
 import { memoize } from '../../../cache/memoize.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
-import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
+import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import type { AnsibleFiles } from '../inventory/ansible-files.ts'
@@ -68,6 +68,6 @@ export function findRoleMainFiles(
 }
 
 const readDependencies = memoize((meta: SourceFile): readonly string[] => {
-  const { root } = parseYamlDocument(meta)
+  const { root } = parseAnsibleYaml(meta)
   return root?.kind === 'mapping' ? readAnsibleRoleNames(findYamlEntry(root, 'dependencies')?.value) : []
 })

@@ -5,7 +5,7 @@
 
 import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
+import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { toJinjaStringOrTemplate, toJinjaValue } from '../inventory/variables-file.ts'
 import { createJinjaString, type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
@@ -32,7 +32,7 @@ export type AnsibleTask = AnsibleTaskContext &
 
 /** Parses the tasks of a file, in order. */
 export const parseAnsibleTaskFile = memoize((file: SourceFile): readonly AnsibleTask[] => {
-  const { root } = parseYamlDocument(file)
+  const { root } = parseAnsibleYaml(file)
   return parseAnsibleTasks(root, emptyAnsibleTaskContext, 0)
 })
 

@@ -2,7 +2,7 @@
 
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
-import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
+import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import type { KubernetesObject } from '../objects.ts'
@@ -14,7 +14,7 @@ export function generateConfigMaps({ byPath, cache }: DeploymentSources): readon
   const maps: KubernetesObject[] = []
   for (const file of byPath.values()) {
     if (!isKustomization(file) || !file.text.includes('configMapGenerator')) continue
-    const paths = readKubernetesListField(parseYamlDocument(file).root, 'configMapGenerator').flatMap(generator =>
+    const paths = readKubernetesListField(parseKubernetesYaml(file).root, 'configMapGenerator').flatMap(generator =>
       listSourcePaths(generator, file),
     )
     const generate = () => runGenerators(file, byPath)
@@ -25,7 +25,7 @@ export function generateConfigMaps({ byPath, cache }: DeploymentSources): readon
 }
 
 function runGenerators(file: SourceFile, byPath: DeploymentSources['byPath']): readonly KubernetesObject[] {
-  return readKubernetesListField(parseYamlDocument(file).root, 'configMapGenerator').flatMap(
+  return readKubernetesListField(parseKubernetesYaml(file).root, 'configMapGenerator').flatMap(
     (generator): KubernetesObject[] => {
       const name = readManifestString(generator, 'name')
       if (!name) return []
@@ -38,7 +38,7 @@ function runGenerators(file: SourceFile, byPath: DeploymentSources['byPath']): r
         ...data,
         entries: [{ key: createScalar('data', generator.span), value: data, span: generator.span }],
       }
-      return [{ kind: 'ConfigMap', group: '', name, namespace: undefined, root, file, incompleteKeys: [] }]
+      return [{ kind: 'ConfigMap', group: '', name, namespace: undefined, root, file }]
     },
   )
 }

@@ -5,7 +5,7 @@
 
 import { memoize } from '../../../cache/memoize.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
-import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
+import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { type KubernetesObject, listManifests, parseKubernetesManifest } from '../objects.ts'
@@ -114,7 +114,7 @@ function readKustomization(file: SourceFile, byPath: DeploymentSources['byPath']
   }
 }
 
-const parseRoot = memoize((file: SourceFile) => parseYamlDocument(file).root)
+const parseRoot = (file: SourceFile) => parseKubernetesYaml(file).root
 
 const parsePatchFile = memoize((file: SourceFile): readonly YamlNode[] => {
   const objects = listManifests(file).flatMap(parseKubernetesManifest)
@@ -124,7 +124,7 @@ const parsePatchFile = memoize((file: SourceFile): readonly YamlNode[] => {
 
 /** Parses an inline patch. Its spans refer to the patch text as a whole. */
 function parseInlinePatch(scalar: YamlScalar): readonly YamlNode[] {
-  const { root } = parseYamlDocument({ path: scalar.span.file.path, text: scalar.text })
+  const { root } = parseKubernetesYaml({ path: scalar.span.file.path, text: scalar.text })
   return root ? [root] : []
 }
 

@@ -1,0 +1,99 @@
+/**
+ * Parses the YAML of Compose, Kubernetes, Ansible and foretell.yaml with the `yaml` package.
+ *
+ * The package implements YAML 1.2, whereas those tools use descendants of libyaml. This adapter accepts and rejects what
+ * each tool does. As with cassandra.yaml, scalars stay text, and the reader of each tool resolves their types.
+ */
+import { Composer, type Document, Parser } from 'yaml'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { inputLimits } from '../../source/limits.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import { type YamlDialect, yamlDialects } from './tool-yaml-dialects.ts'
+import { lexToolYaml, type ToolYamlScan } from './tool-yaml-lexer.ts'
+import { selectFirstProblem, toLexerProblem } from './tool-yaml-problems.ts'
+import { buildToolYamlTree } from './tool-yaml-tree.ts'
+import { findControlCharacter } from './yaml-characters.ts'
+import type { YamlProblem } from './yaml-problem.ts'
+import type { YamlNode } from './yaml-tree.ts'
+
+export interface ToolYamlDocument {
+  /** Undefined if the document is empty. If there is a problem, parts of the tree are missing or misplaced. */
+  readonly root: YamlNode | undefined
+  /** The first syntax error. Later errors usually follow from it. */
+  readonly problem: YamlProblem | undefined
+}
+
+/** The range of one document in a YAML stream, including its start marker. */
+export interface YamlDocumentRange {
+  readonly start: number
+  readonly end: number
+}
+
+/** Parses a Compose file. The tree is that of its first document. */
+export const parseComposeYaml = memoize((file: SourceFile) => parseToolYaml(file, yamlDialects.compose))
+
+/** Parses an inventory, a playbook, or a file of variables or tasks. */
+export const parseAnsibleYaml = memoize((file: SourceFile) => parseToolYaml(file, yamlDialects.ansible))
+
+/** Parses one document of a manifest, kustomization or patch. `range` defaults to the whole file. */
+export function parseKubernetesYaml(file: SourceFile, range?: YamlDocumentRange): ToolYamlDocument {
+  return getRangeParser(file, range?.start ?? 0)(file, range?.end ?? file.text.length)
+}
+
+const getRangeParser = memoizeByKey((_file: SourceFile, start: number) =>
+  memoizeByKey((file: SourceFile, end: number) =>
+    parseToolYaml(file, yamlDialects.kubernetes, file.text.slice(start, end), start),
+  ),
+)
+
+/**
+ * Splits a YAML stream into documents without parsing them, as kubectl does. Every `---` marker at the start of a line
+ * ends a document, in any context.
+ */
+export function splitYamlDocuments(text: string): readonly YamlDocumentRange[] {
+  const starts = [0]
+  for (const { index } of text.matchAll(/^---(?=[ \t\r\n]|$)/gm)) if (index > 0) starts.push(index)
+  return starts.map((start, i) => ({ start, end: starts[i + 1] ?? text.length }))
+}
+
+/** Parses `source`, which stands at `offset` in the file. Never throws. */
+export function parseToolYaml(
+  file: SourceFile,
+  dialect: YamlDialect,
+  source = file.text,
+  offset = 0,
+): ToolYamlDocument {
+  // The package does not treat a lone carriage return as a line break.
+  const text = source.replace(/\r(?!\n)/g, '\n')
+  const scan: ToolYamlScan = { text, dialect, problems: [], multilineValues: [] }
+  const toSpan = (start: number, end: number) => createSpan(file, offset + start, offset + end)
+  const documents = composeDocuments(scan)
+  const roots = documents.map(({ contents }) => buildToolYamlTree(contents, scan, toSpan))
+  const errors = documents.flatMap(({ errors }) => errors.flatMap(error => toLexerProblem(error, scan) ?? []))
+  const secondStart = dialect.allowsSeveralDocuments ? undefined : documents[1]?.range[0]
+  if (secondStart !== undefined)
+    scan.problems.push({ detail: { kind: 'several-documents' }, start: secondStart, end: secondStart + 3 })
+  const controlCharacter = findControlCharacter(text)
+  const first = controlCharacter ?? selectFirstProblem([...scan.problems, ...errors], scan)
+  return { root: roots[0], problem: first && { ...first.detail, span: toSpan(first.start, first.end) } }
+}
+
+function composeDocuments(scan: ToolYamlScan): readonly Document.Parsed[] {
+  const parser = new Parser()
+  // The package's own check for duplicate keys takes quadratic time.
+  const composer = new Composer({ schema: 'failsafe', uniqueKeys: false, strict: false })
+  const documents: Document.Parsed[] = []
+  const compose = (tokens: ReturnType<Parser['end']>) => {
+    for (const token of tokens) documents.push(...composer.next(token))
+  }
+  for (const lexeme of lexToolYaml(scan)) {
+    compose(parser.next(lexeme))
+    if (parser.stack.length <= inputLimits.yamlDepth.max + 2) continue
+    const detail = { kind: 'over-limit', limit: inputLimits.yamlDepth } as const
+    scan.problems.push({ detail, start: parser.offset - 1, end: parser.offset })
+    return documents
+  }
+  compose(parser.end())
+  return [...documents, ...composer.end(true, scan.text.length)]
+}
