@@ -2,7 +2,8 @@
  * Limits the number of declared nodes, because a few lines can declare more nodes than fit in memory. Over the limit no
  * nodes are created, since a partial cluster would get findings for the nodes that it lacks.
  */
-import { inputLimits, LimitExceededError } from '../source/limits.ts'
+import { inputLimits, LimitExceededError, throwIfOverLimit } from '../source/limits.ts'
+import type { Located } from '../source/span.ts'
 import type { DeployedNode } from './deployment.ts'
 
 /** Maps declarations that create nodes. Throws `LimitExceededError` as soon as their total exceeds the limit. */
@@ -27,4 +28,13 @@ export function readDeploymentsWithinNodeLimit<T, R extends { readonly nodes: re
   read: (declaration: T) => R | undefined,
 ): R[] {
   return mapOrThrowAtNodeLimit(declarations, read, result => result?.nodes ?? []).filter(result => result !== undefined)
+}
+
+/** Checks the node counts of declarations before any node is built, so that a huge count stops the run at once. */
+export function throwIfTooManyNodes(counts: readonly Located<number>[]): void {
+  let total = 0
+  for (const { value, span } of counts) {
+    total += value
+    throwIfOverLimit(inputLimits.declaredNodes, total, span)
+  }
 }

@@ -22,8 +22,13 @@ export const inputLimits = {
   yamlAliasExpansion: { max: 1_000_000, counted: 'values that the aliases of a YAML document expand to' },
 
   // Compose and images
+  composeExtendsDepth: { max: 1000, counted: 'levels of `extends` in a Compose service' },
+  dockerfileInstructions: { max: 2000, counted: 'instructions in a Dockerfile' },
 
   // Kubernetes
+  kustomizeDepth: { max: 100, counted: 'levels of Kustomize overlays' },
+  kustomizeSteps: { max: 200_000, counted: 'bases and objects that one Kustomize overlay processes' },
+  operatorSettings: { max: 50_000, counted: 'values in the settings of an operator resource' },
 
   // Ansible
 } as const satisfies Record<string, InputLimit>

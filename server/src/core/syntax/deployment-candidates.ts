@@ -23,7 +23,8 @@ export function mayDeclareNodes(path: string): boolean {
 }
 
 /** A file that declares nodes contains at least one of these keywords. */
-const keywordPattern = /cassandra|scylla|wireguard|\[interface\]|ansible_|\bcreate[ \t]+keyspace\b/i
+const keywordPattern =
+  /cassandra|scylla|datastax|k8ssandra|elassandra|wireguard|\[interface\]|ansible_|\bcreate[ \t]+keyspace\b/i
 const hostsKeyPattern = /^[ \t-]*(?:hosts|(?:ansible\.builtin\.)?import_playbook)[ \t]*:/im
 /** Kubernetes objects that pods are built from, even if they contain none of the keywords. */
 const podResourcePattern = /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|List)\b/m

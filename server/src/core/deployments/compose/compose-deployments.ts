@@ -1,66 +1,113 @@
 /** Reads deployments from Compose projects, and from Dockerfiles that copy Cassandra configuration into an image. */
 
 import { memoizeByKey } from '../../cache/memoize.ts'
-import type { MappedText } from '../../source/mapped-text.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
-import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
-import { type ComposeProject, findComposeProjects, loadComposeProjectFiles } from './compose-projects.ts'
+import { mapOrThrowAtNodeLimit, throwIfTooManyNodes } from '../node-limit.ts'
+import { createSkippedDeployments, hasHiddenNodes, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
+import type { ComposeFile } from './compose-files.ts'
+import { selectActiveServices } from './compose-profiles.ts'
+import {
+  type ComposeProject,
+  findComposeProjects,
+  listComposeFiles,
+  loadComposeProjectFiles,
+} from './compose-projects.ts'
 import { collectComposeServices } from './compose-service.ts'
 import { readDockerfileDeployments } from './image-deployments.ts'
-import { readServiceLinks } from './service-networks.ts'
-import { buildComposeServiceNodes } from './service-nodes.ts'
+import { relateServices, type ServiceInProject } from './service-in-project.ts'
+import { type ComposeServiceNodes, readComposeServiceNodes } from './service-nodes.ts'
 import { type ComposeWorkspaceFiles, cacheWithFileReads } from './tracked-sources.ts'
+import { type ProjectNodeServices, skipUnusedComposeFile } from './unused-compose-files.ts'
 
-export function readComposeDeployments(sources: DeploymentSources): readonly Deployment[] {
-  const projects = readDeploymentsWithinNodeLimit(findComposeProjects(sources), project => {
-    const paths = project.files.map(({ path }) => path).join(' ')
-    return cacheWithFileReads(sources, { key: `compose ${paths}` }, files => readProject(files, project))
-  })
-  return [...projects, ...readDockerfileDeployments(sources)]
+interface ProjectResult extends ProjectNodeServices {
+  readonly deployment: Deployment | undefined
+  /** The Compose files and Dockerfiles that the project consists of. */
+  readonly paths: readonly string[]
 }
 
-function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): Deployment | undefined {
-  const files = loadComposeProjectFiles(sources, project)
-  const services = collectComposeServices(sources, files)
-  const links = services.flatMap(readServiceLinks)
-  const seedWords = new Set(files.flatMap(({ file }) => listSeedWords(file.text)))
-  const results = readDeploymentsWithinNodeLimit(services, service => {
-    const isSeed = seedWords.has(service.name)
-    const linkAliases = links.filter(link => link.service === service.name).map(({ alias }) => alias)
-    const cacheKey = {
-      key: `service ${service.name} of ${project.main.path}`,
-      inputs: [
-        service.span,
-        ...service.layers.flatMap(({ mapping, composeFile }) => [mapping, composeFile.environment, composeFile.folder]),
-        ...files.map(({ changeToken }) => changeToken),
-        ...linkAliases,
-        isSeed,
-      ],
-    }
-    return cacheWithFileReads(sources, cacheKey, tracked =>
-      buildComposeServiceNodes(tracked, { service, files, linkAliases, isSeed }),
-    )
-  })
-  const nodes = deduplicateFaults(results.flatMap(result => result.nodes))
-  const cql: readonly MappedText[] = results.flatMap(result => result.cql)
-  const usedPaths = new Set(results.flatMap(result => result.usedPaths))
+export function readComposeDeployments(sources: DeploymentSources): readonly Deployment[] {
+  const readCached = (project: ComposeProject) => {
+    const key = `compose ${[...project.paths, ...project.envPaths].join(' ')}`
+    return cacheWithFileReads(sources, { key }, files => readProject(files, project))
+  }
+  const results = mapOrThrowAtNodeLimit(
+    findComposeProjects(sources),
+    readCached,
+    result => result.deployment?.nodes ?? [],
+  )
+  const usedPaths = new Set(results.flatMap(({ paths }) => paths))
+  const unusedFiles = listComposeFiles(sources).filter(({ path }) => !usedPaths.has(path))
+  return [
+    ...results.flatMap(({ deployment }) => deployment ?? []),
+    ...unusedFiles.flatMap(file => createSkippedDeployments('compose', skipUnusedComposeFile(file, results))),
+    ...readDockerfileDeployments(sources, usedPaths),
+  ]
+}
+
+function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): ProjectResult {
+  const projectSkipped: SkippedInput[] = []
+  const files = loadComposeProjectFiles(sources, project, projectSkipped)
+  const seedWords = new Set(files.flatMap(listSeedWords))
+  const declared = collectComposeServices(sources, files)
+  const services = files.length === 0 ? [] : selectActiveServices(declared, files.at(-1)!, seedWords)
+  const results = relateServices(services, files, seedWords).map(service => readService(sources, service, project))
+  const nodeServices = results.filter(({ isNode }) => isNode)
+  const isRelevant = nodeServices.length > 0 || files.some(({ file }) => /cassandra/i.test(file.text))
+  const skipped = [...(isRelevant ? projectSkipped : []), ...results.flatMap(result => result.skipped)]
+  const counted = hasHiddenNodes(skipped) ? [] : nodeServices
+  throwIfTooManyNodes(counted.map(({ count }) => count))
+  const nodes = deduplicateFaults(counted.flatMap(result => result.getNodes()))
+  const cql = results.flatMap(result => result.cql)
   const nonNodes = results.flatMap(({ nonNode }) => nonNode ?? [])
-  if (nodes.length === 0 && nonNodes.length === 0 && cql.length === 0) return undefined
-  return {
+  const scope = project.paths[0]!
+  const deployment: Deployment = {
     kind: 'compose',
-    scope: project.main.path,
+    scope,
     nodes,
     nonNodes,
-    schemas: toSchemaFiles(cql, project.main.path),
-    usedPaths,
+    schemas: toSchemaFiles(cql, scope),
+    usedPaths: new Set(results.flatMap(result => result.usedPaths)),
+    notAnalyzed: listNotAnalyzed(skipped),
+  }
+  const layerFiles = declared.flatMap(({ layers }) => layers.map(({ composeFile }) => composeFile))
+  return {
+    deployment: nodes.length + nonNodes.length + cql.length + skipped.length === 0 ? undefined : deployment,
+    folder: project.folder,
+    names: new Set(nodeServices.map(({ name }) => name)),
+    paths: [
+      ...new Set([...files, ...layerFiles].map(({ file }) => file.path)),
+      ...results.flatMap(({ dockerfilePath }) => dockerfilePath ?? []),
+    ],
   }
 }
 
+function readService(
+  sources: ComposeWorkspaceFiles,
+  projectService: ServiceInProject,
+  project: ComposeProject,
+): ComposeServiceNodes {
+  const { service, files, linkAliases, isSeed, builder, volumeSources = [], replicaSeeds = [] } = projectService
+  const layers = [service, ...(builder ? [builder] : []), ...volumeSources].flatMap(related => related.layers)
+  const inputs = [
+    service.span,
+    service.missingBase?.span,
+    ...layers.flatMap(({ mapping, composeFile }) => [mapping, composeFile.environment, composeFile.folder]),
+    ...files.map(({ changeToken }) => changeToken),
+    ...linkAliases,
+    replicaSeeds.join(),
+    isSeed,
+  ]
+  const key = `service ${service.name} of ${project.paths.join(' ')}`
+  return cacheWithFileReads(sources, { key, inputs }, tracked => readComposeServiceNodes(tracked, projectService))
+}
+
 /** The words in the values of variables such as CASSANDRA_SEEDS. */
-function listSeedWords(text: string): readonly string[] {
-  return [...text.matchAll(/SEEDS?[=:]([^\n]*)/g)].flatMap(match => match[1]!.split(/[^\w-]/))
+function listSeedWords({ file, environment }: ComposeFile): readonly string[] {
+  const inFile = [...file.text.matchAll(/SEEDS?[=:]([^\n]*)/g)].map(match => match[1]!)
+  const inDotEnv = [...environment].flatMap(([name, { text }]) => (name.includes('SEED') ? [text] : []))
+  return [...inFile, ...inDotEnv].flatMap(text => text.split(/[^\w-]/))
 }
 
 /** Removes duplicate faults, so that a mistake shared through an anchor or an extended service is reported once. */

@@ -2,7 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import type { MappedText } from '../../source/mapped-text.ts'
-import type { SourceFile } from '../../source/source-file.ts'
+import { joinPath, type SourceFile } from '../../source/source-file.ts'
 import { parseComposeYaml } from '../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { parseEnvFile } from './env-file.ts'
@@ -15,10 +15,14 @@ export interface ComposeFile {
   readonly file: SourceFile
   /** The folder that relative paths are resolved against. */
   readonly folder: string
+  /** The folder that Compose is run in, which `${PWD}` stands for. */
+  readonly workingFolder: string
   readonly environment: ComposeInterpolationVariables
   /** A token that stays the same object until something outside `services` changes. */
   readonly changeToken: object
 }
+
+export type ComposeFileContext = Pick<ComposeFile, 'folder' | 'workingFolder' | 'environment'>
 
 export const parseComposeRoot: (file: SourceFile) => YamlMapping | undefined = memoize(file => {
   const { root } = parseComposeYaml(file)
@@ -29,13 +33,19 @@ export const parseComposeRoot: (file: SourceFile) => YamlMapping | undefined = m
 export function loadComposeFile(
   { byPath, cache }: ComposeWorkspaceFiles,
   path: string,
-  { folder, environment }: Pick<ComposeFile, 'folder' | 'environment'>,
+  { folder, workingFolder, environment }: ComposeFileContext,
 ): ComposeFile | undefined {
   const file = byPath.get(path)
   const root = file && parseComposeRoot(file)
   if (!file || !root) return undefined
   const tree = cache.getOrCompute(`tree of ${path}`, [file], () => buildStableComposeTree(file, root, cache))
-  return { ...tree, file, folder, environment }
+  return { ...tree, file, folder, workingFolder, environment }
+}
+
+/** Resolves an interpolated path to a path in the workspace. */
+export function resolveComposePath({ folder, workingFolder }: ComposeFileContext, path: string): string {
+  const prefix = '${PWD}'
+  return path.startsWith(prefix) ? joinPath(workingFolder, `.${path.slice(prefix.length)}`) : joinPath(folder, path)
 }
 
 export function findChildMapping(mapping: YamlMapping | undefined, key: string): YamlMapping | undefined {

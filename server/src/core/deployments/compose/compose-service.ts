@@ -3,15 +3,19 @@
  * layer keeps its file, so that values keep their spans, interpolation variables and base folder.
  */
 
+import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
 import type { MappedText } from '../../source/mapped-text.ts'
-import { dirName, joinPath } from '../../source/source-file.ts'
+import { dirName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type ComposeFile, findChildMapping, loadComposeFile } from './compose-files.ts'
+import type { SkippedInput } from '../skipped-input.ts'
+import { type ComposeFile, findChildMapping, loadComposeFile, resolveComposePath } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ComposeServiceLayer {
+  /** The name that the mapping is declared under. */
+  readonly name: string
   readonly mapping: YamlMapping
   readonly composeFile: ComposeFile
 }
@@ -22,6 +26,8 @@ export interface ComposeService {
   readonly span: Span
   /** From lowest to highest precedence. */
   readonly layers: readonly ComposeServiceLayer[]
+  /** Set if the chain of `extends` ends at a service that was not found. */
+  readonly missingBase?: SkippedInput | undefined
 }
 
 export interface ComposeLayerValue {
@@ -34,42 +40,63 @@ export function collectComposeServices(
   sources: ComposeWorkspaceFiles,
   files: readonly ComposeFile[],
 ): readonly ComposeService[] {
-  const services = new Map<string, { name: string; span: Span; layers: ComposeServiceLayer[] }>()
+  const services = new Map<string, ComposeService>()
   for (const file of files)
-    for (const { key } of findChildMapping(file.root, 'services')?.entries ?? []) {
-      const service = services.get(key.text) ?? { name: key.text, span: key.span, layers: [] }
-      service.layers.push(...resolveLayers(sources, file, key.text, new Set()))
-      services.set(key.text, service)
+    for (const { key, value } of findChildMapping(file.root, 'services')?.entries ?? []) {
+      const earlier = value?.tag === '!override' ? undefined : services.get(key.text)
+      const { layers, missingBase } = resolveLayers(sources, file, key.text)
+      if (value?.tag === '!reset') services.delete(key.text)
+      else
+        services.set(key.text, {
+          name: key.text,
+          span: earlier?.span ?? key.span,
+          layers: [...(earlier?.layers ?? []), ...layers],
+          missingBase: earlier?.missingBase ?? missingBase,
+        })
     }
   return [...services.values()]
 }
 
-/** No real `extends` chain is longer. */
-const maxLayers = 50
-
+/** Follows the chain of `extends` from a service. */
 function resolveLayers(
   sources: ComposeWorkspaceFiles,
   file: ComposeFile,
   name: string,
-  seen: Set<YamlMapping>,
-): readonly ComposeServiceLayer[] {
-  const mapping = findChildMapping(findChildMapping(file.root, 'services'), name)
-  if (!mapping || seen.has(mapping) || seen.size > maxLayers) return []
-  seen.add(mapping)
-  const layer = { mapping, composeFile: file }
-  const base = findYamlEntry(mapping, 'extends')?.value
-  if (!base) return [layer]
-  const readText = (node: YamlNode | undefined) => readComposeScalar(node, file.environment)?.text
-  const path = base.kind === 'mapping' ? readText(findYamlEntry(base, 'file')?.value) : undefined
-  const service = base.kind === 'mapping' ? readText(findYamlEntry(base, 'service')?.value) : readText(base)
-  const baseFile = path === undefined ? file : loadExtendedFile(sources, file, path)
-  return baseFile && service !== undefined ? [...resolveLayers(sources, baseFile, service, seen), layer] : [layer]
+): Pick<ComposeService, 'layers' | 'missingBase'> {
+  const chain: ComposeServiceLayer[] = []
+  const seen = new Set<YamlMapping>()
+  for (let layer = findLayer(file, name); layer; ) {
+    chain.push(layer)
+    seen.add(layer.mapping)
+    const base = findYamlEntry(layer.mapping, 'extends')?.value
+    if (!base) break
+    throwIfOverLimit(inputLimits.composeExtendsDepth, chain.length, base.span)
+    layer = findBaseLayer(sources, layer.composeFile, base)
+    if (layer && !seen.has(layer.mapping)) continue
+    const problem = layer ? 'The services extend each other in a cycle' : 'The extended service was not found'
+    const reason = `${problem}, so everything that this service inherits is unknown.`
+    return { layers: chain.reverse(), missingBase: { span: base.span, reason, hidesNodes: true } }
+  }
+  return { layers: chain.reverse() }
 }
 
-/** Loads an extended file. Its paths are relative to its own folder, but its variables are the project's. */
-function loadExtendedFile(sources: ComposeWorkspaceFiles, { folder, environment }: ComposeFile, path: string) {
-  const resolvedPath = joinPath(folder, path)
-  return loadComposeFile(sources, resolvedPath, { folder: dirName(resolvedPath), environment })
+function findLayer(composeFile: ComposeFile | undefined, name: string): ComposeServiceLayer | undefined {
+  const mapping = findChildMapping(findChildMapping(composeFile?.root, 'services'), name)
+  return composeFile && mapping && { name, mapping, composeFile }
+}
+
+/** The paths of an extended file are relative to its own folder, but its variables are the project's. */
+function findBaseLayer(
+  sources: ComposeWorkspaceFiles,
+  file: ComposeFile,
+  base: YamlNode,
+): ComposeServiceLayer | undefined {
+  const readText = (node: YamlNode | undefined) => readComposeScalar(node, file.environment)?.text
+  const path = base.kind === 'mapping' ? readText(findYamlEntry(base, 'file')?.value) : undefined
+  const name = readText(base.kind === 'mapping' ? findYamlEntry(base, 'service')?.value : base) ?? ''
+  if (path === undefined) return findLayer(file, name)
+  const resolvedPath = resolveComposePath(file, path)
+  return findLayer(loadComposeFile(sources, resolvedPath, { ...file, folder: dirName(resolvedPath) }), name)
 }
 
 /**
@@ -82,10 +109,13 @@ export function getComposeLayerValues(
 ): readonly ComposeLayerValue[] {
   let values: ComposeLayerValue[] = []
   for (const { mapping, composeFile } of layers) {
-    const node = keys.slice(0, -1).reduce<YamlMapping | undefined>(findChildMapping, mapping)
-    const value = findYamlEntry(node, keys.at(-1)!)?.value
-    if (value?.tag === '!reset' || value?.tag === '!override') values = []
-    if (value && value.tag !== '!reset') values.push({ node: value, composeFile })
+    let node: YamlNode | undefined = mapping
+    for (const key of keys) {
+      node = node?.kind === 'mapping' ? findYamlEntry(node, key)?.value : undefined
+      if (node?.tag === '!reset' || node?.tag === '!override') values = []
+      if (node?.tag === '!reset') node = undefined
+    }
+    if (node) values.push({ node, composeFile })
   }
   return values
 }

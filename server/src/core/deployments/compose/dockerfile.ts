@@ -1,33 +1,46 @@
 /** Parser for Dockerfile instructions and for their arguments in exec form and shell form. Spans are preserved. */
+import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
 import { concatMappedText, type MappedText, mapWholeFile, sliceMappedText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import { joinShellWordSegments, scanShellWord } from '../../syntax/shell/shell-words.ts'
 
 export interface DockerInstruction {
   /** The keyword in upper case, such as `FROM`. */
   readonly name: string
-  /** The text after the keyword, with continuation lines joined. */
+  readonly span: Span
+  /** The text after the keyword, with continuation lines joined, followed by the lines of its here-document. */
   readonly args: MappedText
 }
 
-/** Dockerfiles are small. Only this many characters of a larger file are read. */
-const maxDockerfileLength = 100_000
-
 export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] {
-  const text = sliceMappedText(mapWholeFile(file), 0, maxDockerfileLength)
+  const text = mapWholeFile(file)
   const instructions: DockerInstruction[] = []
   let parts: MappedText[] = []
+  let start = 0
+  let heredocEnd: string | undefined
   const flush = () => {
     const instruction = concatMappedText(parts)
     parts = []
-    const name = /^\s*([A-Za-z]+)\s+/.exec(instruction.text)
-    if (name) instructions.push({ name: name[1]!.toUpperCase(), args: sliceMappedText(instruction, name[0].length) })
+    const keyword = /^\s*([A-Za-z]+)\s+(?=\S)/.exec(instruction.text)
+    if (!keyword) return
+    const span = createSpan(file, start, start + keyword[0].trimEnd().length)
+    instructions.push({ name: keyword[1]!.toUpperCase(), span, args: sliceMappedText(instruction, keyword[0].length) })
+    throwIfOverLimit(inputLimits.dockerfileInstructions, instructions.length, span)
   }
   for (const { 0: line, index } of text.text.matchAll(/[^\n]+/g)) {
+    if (heredocEnd !== undefined) {
+      parts.push(sliceMappedText(text, index - 1, index + line.trimEnd().length))
+      if (line.trim() === heredocEnd) heredocEnd = undefined
+      if (heredocEnd === undefined) flush()
+      continue
+    }
     if (/^\s*(?:#|$)/.test(line)) continue
+    if (parts.length === 0) start = index
     const continuation = /\\[ \t\r]*$/.exec(line)
     parts.push(sliceMappedText(text, index, index + (continuation?.index ?? line.trimEnd().length)))
-    if (!continuation) flush()
+    heredocEnd = continuation ? undefined : /(?<!<)<<-?["']?([A-Za-z_]\w{0,50})/.exec(line)?.[1]
+    if (!continuation && heredocEnd === undefined) flush()
   }
   flush()
   return instructions

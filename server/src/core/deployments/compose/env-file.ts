@@ -2,6 +2,7 @@
  * Parser for `.env` and `env_file` files as Compose reads them: one variable per line, with quotes, comments and
  * interpolation of earlier variables.
  */
+import { getFileEncoding } from '../../source/file-encoding.ts'
 import {
   concatMappedText,
   createComputedMappedText,
@@ -20,10 +21,24 @@ export interface EnvFileEntry {
 }
 
 const entryPattern =
-  /(?:^|(?<=\n))[ \t]*(?:export[ \t]+)?(?<name>[A-Za-z_][\w.-]*)[ \t]*(?:(?<sign>[=:])[ \t]*|(?=\r?\n|$))/g
+  /(?:^\ufeff?|(?<=\n))[ \t]*(?:export[ \t]+)?(?<name>[A-Za-z_][\w.-]*)[ \t]*(?:(?<sign>[=:])[ \t]*|(?=\r?\n|$))/g
 
-/** Returns the variables in file order. The last definition of a name wins. */
-export function parseEnvFile(file: SourceFile, outer: ComposeInterpolationVariables): readonly EnvFileEntry[] {
+/** Returns why a file's variables are unknown, worded to follow its name, or undefined if Compose can read the file. */
+export function explainUnreadEnvFile(file: SourceFile | undefined): string | undefined {
+  if (!file) return 'was not found in the workspace'
+  if (file.readError !== undefined) return 'could not be read'
+  return getFileEncoding(file)?.startsWith('utf-16') ? 'is saved as UTF-16, which Compose rejects' : undefined
+}
+
+/**
+ * Returns the variables in file order. The last definition of a name wins. With `isRaw`, each value is the rest of its
+ * line.
+ */
+export function parseEnvFile(
+  file: SourceFile,
+  outer: ComposeInterpolationVariables,
+  isRaw = false,
+): readonly EnvFileEntry[] {
   const text = mapWholeFile(file)
   const variables: EnvFileEntry[] = []
   const scope = new Map(outer)
@@ -34,7 +49,7 @@ export function parseEnvFile(file: SourceFile, outer: ComposeInterpolationVariab
     const { name = '', sign: separator } = match.groups!
     const start = match.index + match[0].length
     const nameStart = match.index + match[0].lastIndexOf(name)
-    const parsed = separator === undefined ? undefined : parseValue(text, start)
+    const parsed = separator === undefined ? undefined : (isRaw ? parseRawValue : parseValue)(text, start)
     const value = parsed?.isLiteral ? parsed.value : parsed && interpolateCompose(parsed.value, scope)
     variables.push({ name: sliceMappedText(text, nameStart, nameStart + name.length), value })
     if (value && !outer.has(name)) scope.set(name, value)
@@ -47,6 +62,12 @@ interface ParsedValue {
   readonly value: MappedText
   readonly end: number
   readonly isLiteral: boolean
+}
+
+function parseRawValue(text: MappedText, start: number): ParsedValue {
+  const lineEnd = text.text.indexOf('\n', start)
+  const end = lineEnd < 0 ? text.text.length : lineEnd
+  return { value: sliceMappedText(text, start, text.text[end - 1] === '\r' ? end - 1 : end), end, isLiteral: true }
 }
 
 function parseValue(text: MappedText, start: number): ParsedValue {

@@ -2,11 +2,14 @@
 
 import { createComputedMappedText, findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
-import type { Located, Span } from '../../source/span.ts'
-import { findSettingsWrittenByScript } from '../../syntax/image-script.ts'
+import type { Located } from '../../source/span.ts'
 import type { Container, ContainerMount, ContainerVariable } from '../image/container.ts'
 import { identifyCassandraImage } from '../image/image-name.ts'
+import { toShellCode } from '../image/script-effects.ts'
+import { isInertKey, type SkippedInput } from '../skipped-input.ts'
+import { dockerfileInstructions } from './compose-keys.ts'
 import { type DockerInstruction, parseDockerfile, parseExecForm, splitShellForm } from './dockerfile.ts'
+import { hasUnknownConfigTarget, resolveImageCopy } from './image-copy.ts'
 import { interpolateCompose } from './interpolation.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
@@ -20,7 +23,7 @@ export interface ImageBuildOptions {
 
 export type BuiltImage = Pick<
   Container,
-  'image' | 'variables' | 'entryPoint' | 'command' | 'mounts' | 'rewrittenSettings'
+  'image' | 'variables' | 'entryPoint' | 'command' | 'mounts' | 'buildScripts' | 'skipped' | 'hasUnknownFiles'
 >
 
 /** The mutable state of a build stage. */
@@ -28,11 +31,15 @@ interface Stage {
   readonly image: Located<string>
   readonly variables: Map<string, ContainerVariable>
   readonly mounts: ContainerMount[]
-  readonly rewrittenSettings: Map<string, Span>
+  readonly buildScripts: { readonly text: MappedText; readonly layerCount: number }[]
+  readonly skipped: SkippedInput[]
   workdir: string
   entryPoint?: readonly MappedText[]
   command?: readonly MappedText[]
 }
+
+/** The variables of the official image that Dockerfiles use in paths. */
+const officialImagePaths = { CASSANDRA_CONF: '/etc/cassandra', CASSANDRA_HOME: '/opt/cassandra' }
 
 export function simulateImageBuild(sources: ComposeWorkspaceFiles, options: ImageBuildOptions): BuiltImage | undefined {
   const stages = new Map<string, Stage>()
@@ -50,9 +57,18 @@ export function simulateImageBuild(sources: ComposeWorkspaceFiles, options: Imag
     )
     if (!words[0]) return undefined
     stage = startStage(words[0], stages)
+    inheritImagePaths(stage.image, scope)
     if (words[1]?.text.toLowerCase() === 'as' && words[2]) stages.set(words[2].text.toLowerCase(), stage)
   }
-  return stage && { ...stage, image: resolveImageName(stage, options.dockerfile) }
+  return (
+    stage && { ...stage, image: resolveImageName(stage, options.dockerfile), hasUnknownFiles: stage.skipped.length > 0 }
+  )
+}
+
+function inheritImagePaths(image: Located<string>, scope: Map<string, MappedText>): void {
+  if (identifyCassandraImage(image)?.entryPoint !== 'official') return
+  for (const [name, path] of Object.entries(officialImagePaths))
+    scope.set(name, createComputedMappedText(path, image.span))
 }
 
 function startStage(image: MappedText, stages: ReadonlyMap<string, Stage>): Stage {
@@ -62,10 +78,11 @@ function startStage(image: MappedText, stages: ReadonlyMap<string, Stage>): Stag
       ...base,
       variables: new Map(base.variables),
       mounts: [...base.mounts],
-      rewrittenSettings: new Map(base.rewrittenSettings),
+      buildScripts: [...base.buildScripts],
+      skipped: [...base.skipped],
     }
   const located = { value: image.text, span: findMappedSpan(image)! }
-  return { image: located, variables: new Map(), mounts: [], rewrittenSettings: new Map(), workdir: '/' }
+  return { image: located, variables: new Map(), mounts: [], buildScripts: [], skipped: [], workdir: '/' }
 }
 
 /**
@@ -96,7 +113,7 @@ function applyInstruction(
   sources: ComposeWorkspaceFiles,
   options: ImageBuildOptions,
   { stage, scope }: BuildState,
-  { name, args }: DockerInstruction,
+  { name, args, span }: DockerInstruction,
 ): void {
   switch (name) {
     case 'ENV':
@@ -110,19 +127,33 @@ function applyInstruction(
       stage.workdir = joinPath(stage.workdir, interpolateCompose(args, scope).text.trim())
       break
     case 'COPY':
-    case 'ADD':
-      stage.mounts.push(...resolveCopy(sources, options, stage.workdir, interpolateCompose(args, scope)))
+    case 'ADD': {
+      const layers = resolveImageCopy(sources, { ...options, workdir: stage.workdir }, interpolateCompose(args, scope))
+      stage.mounts.push(...layers)
+      const reason = 'Configuration files are copied to a path that depends on a variable, so their effect is unknown.'
+      if (layers.some(hasUnknownConfigTarget)) stage.skipped.push({ span, reason })
       break
-    case 'RUN':
-      for (const setting of findSettingsWrittenByScript(args.text))
-        stage.rewrittenSettings.set(setting, findMappedSpan(args)!)
+    }
+    case 'RUN': {
+      const argv = parseExecForm(args)
+      // `RUN <<EOF` runs the lines of its here-document.
+      const code = args.text.startsWith('<<') ? sliceMappedText(args, args.text.indexOf('\n') + 1) : args
+      stage.buildScripts.push({ text: argv ? toShellCode(argv) : code, layerCount: stage.mounts.length })
       break
+    }
     case 'ENTRYPOINT':
       stage.entryPoint = parseCommand(args)
       delete stage.command
       break
     case 'CMD':
       stage.command = parseCommand(args)
+      break
+    default:
+      if (!isInertKey(dockerfileInstructions, name))
+        stage.skipped.push({
+          span,
+          reason: 'Foretell does not know this instruction, so the files in the image are unknown.',
+        })
   }
 }
 
@@ -140,42 +171,4 @@ function parseEnvArgs(args: MappedText): readonly { readonly name: MappedText; r
 function parseCommand(args: MappedText): readonly MappedText[] {
   const span = findMappedSpan(args)!
   return parseExecForm(args) ?? [createComputedMappedText('/bin/sh', span), createComputedMappedText('-c', span), args]
-}
-
-function resolveCopy(
-  { byPath, listPaths }: ComposeWorkspaceFiles,
-  { context }: ImageBuildOptions,
-  workdir: string,
-  args: MappedText,
-): readonly ContainerMount[] {
-  const words = parseExecForm(args) ?? splitShellForm(args)
-  const paths = words.filter(({ text }) => !text.startsWith('--'))
-  const last = paths.at(-1)
-  if (!last || paths.length < 2) return []
-  const target = joinPath(workdir, last.text)
-  const isFromStage = words.some(({ text }) => text.startsWith('--from='))
-  const createMount = (
-    destination: string,
-    content: ContainerMount['content'],
-    origin: MappedText,
-  ): ContainerMount => ({
-    target: destination,
-    content,
-    isLayer: true,
-    isReadOnly: false,
-    span: findMappedSpan(origin)!,
-  })
-  return paths.slice(0, -1).map(source => {
-    if (isFromStage || source.text.includes('*')) return createMount(target, 'unknown', source)
-    const path = joinPath(context, source.text.replace(/^\/+/, ''))
-    const file = byPath.get(path)
-    const isFolderTarget = paths.length > 2 || /(?:\/|^\.)$/.test(last.text)
-    if (file) return createMount(isFolderTarget ? joinPath(target, baseName(path)) : target, file, source)
-    const start = path === '' ? 0 : path.length + 1
-    return createMount(
-      target,
-      new Map(listPaths(path).map(filePath => [filePath.slice(start), byPath.get(filePath)!])),
-      source,
-    )
-  })
 }

@@ -2,9 +2,13 @@
  * Finds Dockerfiles that have Cassandra configuration next to them. Nothing declares how many nodes run such an image,
  * or what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
  */
+
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
+import { identifyOtherDatabase } from '../image/image-name.ts'
+import { analyzeScriptEffects } from '../image/script-effects.ts'
 import { analyzeStartCommand } from '../image/start-command.ts'
+import { createSkippedDeployments, listNotAnalyzed, skipOtherDatabase } from '../skipped-input.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
 import { type ComposeWorkspaceFiles, cacheWithFileReads } from './tracked-sources.ts'
 
@@ -14,25 +18,38 @@ const isDockerfile = (path: string): boolean =>
 const configFilePattern =
   /(?:^|\/)(?:cassandra[\w.-]*\.ya?ml|cassandra-(?:rackdc|topology)\.properties|cassandra-env\.sh|jvm[\w-]*\.options)$/
 
-export function readDockerfileDeployments(sources: DeploymentSources): readonly Deployment[] {
-  return [...sources.byPath.values()].flatMap(file => {
-    if (!isDockerfile(file.path) || !/cassandra/i.test(file.text)) return []
-    return cacheWithFileReads(sources, { key: `image ${file.path}` }, files => readImage(files, file.path)) ?? []
+/** `builtPaths` has the Dockerfiles that Compose projects build. Those projects list what is unknown about them. */
+export function readDockerfileDeployments(
+  sources: DeploymentSources,
+  builtPaths: ReadonlySet<string>,
+): readonly Deployment[] {
+  return [...sources.byPath.values()].flatMap(({ path, text }) => {
+    if (!isDockerfile(path) || !/cassandra|scylla|datastax/i.test(text)) return []
+    const isBuilt = builtPaths.has(path)
+    const cacheKey = { key: `image ${path}`, inputs: [isBuilt] }
+    return cacheWithFileReads(sources, cacheKey, files => readImage(files, path, isBuilt)) ?? []
   })
 }
 
-function readImage(sources: ComposeWorkspaceFiles, path: string): Deployment | undefined {
+function readImage(sources: ComposeWorkspaceFiles, path: string, isBuilt: boolean): Deployment | undefined {
   const dockerfile = sources.byPath.get(path)!
   const built = simulateImageBuild(sources, { dockerfile, context: dirName(path), buildArgs: new Map() })
-  if (!built || startsUnmodified(built, path)) return undefined
+  if (!built) return undefined
+  const { value, span } = built.image
+  const product = isBuilt ? undefined : identifyOtherDatabase(value)
+  if (product) return createSkippedDeployments('image', [skipOtherDatabase(span, product)])[0]
+  if (startsUnmodified(built, path)) return undefined
   const files = built.mounts.flatMap(({ content }) => {
     if (typeof content === 'string') return []
     return content instanceof Map ? [...content.values()] : [content as SourceFile]
   })
   const usedPaths = new Set(files.map(file => file.path).filter(filePath => configFilePattern.test(filePath)))
+  const reason =
+    'The image contains Cassandra configuration, but no Compose file builds it. The nodes that run it were not checked.'
+  const notAnalyzed = listNotAnalyzed(isBuilt ? [] : [{ span, reason }])
   return usedPaths.size === 0
     ? undefined
-    : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths }
+    : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths, notAnalyzed }
 }
 
 /**
@@ -43,5 +60,6 @@ function startsUnmodified(built: BuiltImage, path: string): boolean {
   const { span: declaration } = built.image
   const container = { ...built, path, declaration, uniqueName: '', mayHaveMoreVariables: false }
   const command = analyzeStartCommand(container, undefined, /^docker-entrypoint(?:\.sh)?$/)
-  return command.kind === 'bypassed' && command.scripts.length === 0 && !built.rewrittenSettings?.size
+  const { edits } = analyzeScriptEffects([...(built.buildScripts ?? []).map(({ text }) => text), ...command.shellCode])
+  return command.kind === 'bypassed' && command.scripts.length === 0 && !edits.some(({ expressions }) => expressions)
 }

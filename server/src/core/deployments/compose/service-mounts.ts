@@ -2,21 +2,21 @@
 
 import { findMappedSpan, toRenderedFile } from '../../source/mapped-text.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
-import { joinPath } from '../../source/source-file.ts'
 import { trimEndChars } from '../../strings/trim.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerMount } from '../image/container.ts'
-import { type ComposeFile, findChildMapping, getYamlSequenceItems } from './compose-files.ts'
+import { type ComposeFile, findChildMapping, getYamlSequenceItems, resolveComposePath } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
-import { type ComposeService, getComposeLayerValues } from './compose-service.ts'
-import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
+import { getComposeLayerValues } from './compose-service.ts'
+import type { ServiceInProject } from './service-in-project.ts'
+import { type ComposeWorkspaceFiles, readFolderFiles } from './tracked-sources.ts'
 
 export function readServiceMounts(
   sources: ComposeWorkspaceFiles,
-  service: ComposeService,
-  files: readonly ComposeFile[],
+  { service, files, volumeSources = [] }: ServiceInProject,
 ): readonly ContainerMount[] {
-  const volumes = getComposeLayerValues(service, 'volumes').flatMap(({ node, composeFile }) =>
+  const volumeLists = [...volumeSources, service].flatMap(owner => getComposeLayerValues(owner, 'volumes'))
+  const volumes = volumeLists.flatMap(({ node, composeFile }) =>
     getYamlSequenceItems(node).flatMap(item => readVolume(sources, composeFile, item) ?? []),
   )
   const configsAndSecrets = (['configs', 'secrets'] as const).flatMap(kind =>
@@ -56,11 +56,12 @@ function readLongVolume(
   const readField = (key: string) => readComposeScalar(findYamlEntry(item, key)?.value, composeFile.environment)?.text
   const [type = 'volume', source = '', target] = [readField('type'), readField('source'), readField('target')]
   if (target === undefined) return undefined
-  const content =
-    type === 'bind' ? resolveSource(sources, composeFile, source.replace(/^(?![./~])/, './')) : getVolumeContent(type)
+  const content = type === 'bind' ? resolveSource(sources, composeFile, toRelativePath(source)) : getVolumeContent(type)
   const span = findYamlEntry(item, 'target')!.value!.span
   return { target: stripTrailingSlash(target), content, isReadOnly: readField('read_only') === 'true', span }
 }
+
+const toRelativePath = (path: string): string => path.replace(/^(?![./~$])/, './')
 
 const getVolumeContent = (type: string): 'as-image' | 'unknown' => (type === 'volume' ? 'as-image' : 'unknown')
 
@@ -69,19 +70,17 @@ const getVolumeContent = (type: string): 'as-image' | 'unknown' => (type === 'vo
  * image's content at the target.
  */
 function resolveSource(
-  { byPath, listPaths }: ComposeWorkspaceFiles,
-  { folder }: ComposeFile,
+  sources: ComposeWorkspaceFiles,
+  composeFile: ComposeFile,
   source: string,
 ): ContainerMount['content'] {
-  if (!/^[./~]/.test(source)) return source.includes('$') || /^[A-Za-z]:/.test(source) ? 'unknown' : 'as-image'
-  if (!/^\.{1,2}(?:\/|$)/.test(source)) return 'unknown'
-  const path = joinPath(folder, source)
-  const file = byPath.get(path)
+  if (!/^(?:\.{1,2}|\$\{PWD\})(?:\/|$)/.test(source))
+    return /^[./~]|\$|^[A-Za-z]:/.test(source) ? 'unknown' : 'as-image'
+  const path = resolveComposePath(composeFile, source)
+  const file = sources.byPath.get(path)
   if (file) return file
-  const paths = listPaths(path)
-  if (paths.length === 0) return 'unknown'
-  const start = path === '' ? 0 : path.length + 1
-  return new Map(paths.map(filePath => [filePath.slice(start), byPath.get(filePath)!]))
+  const files = readFolderFiles(sources, path)
+  return files.size === 0 ? 'unknown' : files
 }
 
 interface ConfigContext {
@@ -117,7 +116,7 @@ function readConfigOrSecret(
 
 function readContent(sources: ComposeWorkspaceFiles, file: ComposeFile, block: YamlMapping): ContainerMount['content'] {
   const path = readComposeScalar(findYamlEntry(block, 'file')?.value, file.environment)?.text
-  if (path !== undefined) return resolveSource(sources, file, path.replace(/^(?![./~])/, './'))
+  if (path !== undefined) return resolveSource(sources, file, toRelativePath(path))
   const content = findYamlEntry(block, 'content')?.value
   const text = readComposeScalar(content, file.environment)
   if (!content || !text) return 'unknown'

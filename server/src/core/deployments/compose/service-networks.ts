@@ -2,11 +2,10 @@
 
 import type { MappedText } from '../../source/mapped-text.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
-import { findYamlEntry, type YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import { getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
-import type { ServiceInProject } from './service-in-project.ts'
+import { readServiceList, type ServiceInProject } from './service-in-project.ts'
 
 export interface ServiceNetworks {
   /** Host names in lower case. */
@@ -16,47 +15,40 @@ export interface ServiceNetworks {
   readonly address?: MappedText
 }
 
+interface NetworkAttachment {
+  readonly aliases: readonly string[]
+  readonly addresses: readonly MappedText[]
+}
+
+/** Merges the layers by network name. */
+function readAttachments(service: ComposeService): readonly NetworkAttachment[] {
+  const names = getComposeLayerValues(service, 'networks').flatMap(({ node, composeFile }) => {
+    const listed = getYamlSequenceItems(node).map(item => readComposeScalar(item, composeFile.environment)?.text ?? '')
+    return node.kind === 'mapping'
+      ? node.entries.filter(({ value }) => value?.tag !== '!reset').map(({ key }) => key.text)
+      : listed
+  })
+  return [...new Set(names)].map(name => ({
+    aliases: readServiceList(service, 'networks', name, 'aliases'),
+    addresses: ['ipv4_address', 'ipv6_address'].flatMap(
+      field => getServiceScalar(service, 'networks', name, field) ?? [],
+    ),
+  }))
+}
+
 export function readServiceNetworks({ service, linkAliases }: ServiceInProject): ServiceNetworks {
-  const networks = new Set<string>()
-  const aliases: string[] = []
-  const addresses: MappedText[] = []
-  for (const { node, composeFile } of getComposeLayerValues(service, 'networks')) {
-    for (const item of getYamlSequenceItems(node))
-      networks.add(readComposeScalar(item, composeFile.environment)?.text ?? '')
-    for (const { key, value } of node.kind === 'mapping' ? node.entries : []) {
-      networks.add(key.text)
-      const settings: YamlMapping | undefined = value?.kind === 'mapping' ? value : undefined
-      const readField = (name: string) =>
-        readComposeScalar(settings && findYamlEntry(settings, name)?.value, composeFile.environment)
-      addresses.push(...[readField('ipv4_address'), readField('ipv6_address')].flatMap(address => address ?? []))
-      aliases.push(
-        ...getYamlSequenceItems(findYamlEntry(settings, 'aliases')?.value).flatMap(
-          alias => readComposeScalar(alias, composeFile.environment)?.text ?? [],
-        ),
-      )
-    }
-  }
+  const networks = readAttachments(service)
+  const aliases = networks.flatMap(network => network.aliases)
+  const addresses = networks.flatMap(network => network.addresses)
   const staticAddresses = addresses.filter(({ text }) => !containsPlaceholder(text))
-  const containerNames = [
-    getServiceScalar(service, 'container_name')?.text,
-    getServiceScalar(service, 'hostname')?.text,
-  ]
+  const [containerName, hostname, domain] = ['container_name', 'hostname', 'domainname'].map(
+    key => getServiceScalar(service, key)?.text,
+  )
+  const containerNames = [containerName, hostname, hostname && domain && `${hostname}.${domain}`]
   // Docker Swarm resolves `tasks.NAME` to the addresses of all replicas.
   const names = [service.name, `tasks.${service.name}`, ...containerNames, ...aliases, ...linkAliases].flatMap(
     name => name?.toLowerCase() ?? [],
   )
-  const primary = networks.size === 1 && staticAddresses.length > 0 ? { address: staticAddresses[0]! } : {}
+  const primary = networks.length === 1 && staticAddresses.length > 0 ? { address: staticAddresses[0]! } : {}
   return { names: [...new Set(names)], addresses: staticAddresses.map(({ text }) => text), ...primary }
-}
-
-/** Reads `links: [db:cassandra]` as the linked service and its alias. */
-export function readServiceLinks(
-  service: ComposeService,
-): readonly { readonly service: string; readonly alias: string }[] {
-  return getComposeLayerValues(service, 'links').flatMap(({ node, composeFile }) =>
-    getYamlSequenceItems(node).flatMap(item => {
-      const [name, alias] = readComposeScalar(item, composeFile.environment)?.text.split(':') ?? []
-      return name !== undefined && alias !== undefined ? [{ service: name, alias }] : []
-    }),
-  )
 }

@@ -1,72 +1,106 @@
 /** Builds one node for each replica of a Compose service, or gives the reason why the service is not a node. */
 
-import { emptyMappedText, findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
-import { joinPath } from '../../source/source-file.ts'
+import { lazy } from '../../cache/memoize.ts'
+import { emptyMappedText, type MappedText } from '../../source/mapped-text.ts'
+import type { Located } from '../../source/span.ts'
 import { joinShellWordSegments, scanShellWord } from '../../syntax/shell/shell-words.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, NonCassandraService } from '../deployment.ts'
 import { findCqlInArgv } from '../embedded-cql/cql-in-shell.ts'
-import type { Container } from '../image/container.ts'
+import type { CassandraContainer, Container } from '../image/container.ts'
 import { createContainerFacts } from '../image/container-facts.ts'
+import { toShellCode } from '../image/script-effects.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
+import { hasHiddenNodes, type SkippedInput, skipNodes } from '../skipped-input.ts'
 import { getYamlSequenceItems } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
-import { type BuiltImage, simulateImageBuild } from './image-build.ts'
 import { getComposeServiceExposure, listContainerPorts } from './service-exposure.ts'
+import { resolveServiceImage, type ServiceImage } from './service-image.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 import { readServiceMounts } from './service-mounts.ts'
 import { readServiceNetworks } from './service-networks.ts'
 import { readServiceVolumes } from './service-storage.ts'
-import { parseComposeVariableEntries, readServiceVariables } from './service-variables.ts'
+import { readServiceVariables } from './service-variables.ts'
+import { listHostAliases, listOpaqueServiceInput, listUnknownNetworkMode } from './skipped-service-input.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ComposeServiceNodes {
-  readonly nodes: readonly DeployedNode[]
+  readonly name: string
+  /** The service runs Cassandra, or may do so in an unknown image. */
+  readonly isNode: boolean
+  readonly count: Located<number>
+  /** Builds the nodes. It is called only after the counts of all services have been checked. */
+  readonly getNodes: () => readonly DeployedNode[]
   readonly nonNode?: NonCassandraService
   /** The CQL that the service's commands run. */
   readonly cql: readonly MappedText[]
   readonly usedPaths: readonly string[]
+  readonly dockerfilePath: string | undefined
+  readonly skipped: readonly SkippedInput[]
 }
 
-/** More replicas than any real Compose file declares. */
-const maxReplicas = 200
-
-export function buildComposeServiceNodes(
+export function readComposeServiceNodes(
   sources: ComposeWorkspaceFiles,
   projectService: ServiceInProject,
 ): ComposeServiceNodes {
-  const { service } = projectService
-  const base = createContainer(sources, projectService)
-  if (!base) return { nodes: [], cql: [], usedPaths: [] }
-  const cql = [...findCqlInArgv([...(base.entryPoint ?? []), ...(base.command ?? [])]), ...getStartupCql(base)]
-  const replicas = getReplicaCount(service)
-  const { names, addresses } = readServiceNetworks(projectService)
-  const nodes: DeployedNode[] = []
-  const usedPaths: string[] = []
-  for (let index = 1; index <= replicas; index++) {
-    const name = replicas === 1 ? service.name : `${service.name}-${index}`
-    const uniqueName = name.toLowerCase()
-    const started = simulateContainerStart({ ...base, path: `${service.span.file.path}/${name}`, uniqueName })
-    if (!started) break
-    if (started.kind === 'no-node')
-      return { nodes: [], nonNode: { name: service.name, span: service.span, reason: started.reason }, cql, usedPaths }
-    const { kind: _, usedPaths: used, faults, ...files } = started
-    usedPaths.push(...used)
-    const hostNames = [...new Set([...names, uniqueName])]
-    const faultFields = index === 1 ? { faults } : {}
-    nodes.push({
-      name,
-      span: service.span,
-      ...files,
-      addresses,
-      hostNames,
-      container: createContainerFacts(base.image, readServiceVolumes(projectService)),
-      ...getComposeServiceExposure(projectService),
-      ...faultFields,
-    })
+  const { name, span } = projectService.service
+  const image = resolveServiceImage(sources, projectService)
+  const container = createContainer(sources, projectService, image)
+  const replicas = readReplicaCount(projectService.service)
+  const count = 'value' in replicas ? replicas : { value: 1, span }
+  const start = (index: number) => {
+    const nodeName = count.value === 1 ? name : `${name}-${index}`
+    return { ...container, path: `${span.file.path}/${nodeName}`, uniqueName: nodeName.toLowerCase(), nodeName, index }
   }
-  return { nodes, cql, usedPaths }
+  const first = count.value === 0 ? undefined : simulateContainerStart(start(1))
+  const cql = [
+    ...findCqlInArgv([...(container.entryPoint ?? []), ...(container.command ?? [])]),
+    ...getStartupCql(container),
+  ]
+  const skipped = first?.skipped ?? []
+  const result = { name, count, cql, skipped, dockerfilePath: image.dockerfilePath, usedPaths: [], getNodes: () => [] }
+  if (first?.kind !== 'node')
+    return {
+      ...result,
+      isNode: hasHiddenNodes(skipped),
+      ...(first && { nonNode: { name, span, reason: first.reason } }),
+    }
+  const buildNodes = () =>
+    Array.from({ length: count.value }, (_, i) => {
+      const replica = start(i + 1)
+      return createNode(
+        projectService,
+        replica,
+        i === 0 ? first : (simulateContainerStart(replica) as CassandraContainer),
+      )
+    })
+  return {
+    ...result,
+    isNode: true,
+    getNodes: lazy(buildNodes),
+    usedPaths: first.usedPaths,
+    skipped: 'value' in replicas ? skipped : [...skipped, replicas],
+  }
+}
+
+function createNode(
+  projectService: ServiceInProject,
+  { nodeName, index, uniqueName, image }: Container & { readonly nodeName: string; readonly index: number },
+  { kind: _kind, usedPaths: _usedPaths, skipped: _skipped, faults, ...files }: CassandraContainer,
+): DeployedNode {
+  const { names, addresses } = readServiceNetworks(projectService)
+  const containerNames = (projectService.replicaSeeds ?? []).filter(seed => seed.split(/[-_]/).at(-1) === `${index}`)
+  return {
+    name: nodeName,
+    span: projectService.service.span,
+    ...files,
+    addresses,
+    hostNames: [...new Set([...names, uniqueName, ...containerNames.map(name => name.toLowerCase())])],
+    container: createContainerFacts(image, readServiceVolumes(projectService)),
+    ...getComposeServiceExposure(projectService),
+    ...(index === 1 ? { faults } : {}),
+  }
 }
 
 /** Returns the CQL that the Bitnami image runs once on the first node. */
@@ -75,41 +109,62 @@ function getStartupCql({ variables }: Container): readonly MappedText[] {
   return value.text === '' ? [] : [value]
 }
 
-function getReplicaCount(service: ComposeService): number {
-  const text = (getServiceScalar(service, 'deploy', 'replicas') ?? getServiceScalar(service, 'scale'))?.text
-  return text !== undefined && /^\d{1,6}$/.test(text) ? Math.min(Number(text), maxReplicas) : 1
+function readReplicaCount(service: ComposeService): Located<number> | SkippedInput {
+  const findLast = (...keys: readonly string[]) => getComposeLayerValues(service, ...keys).at(-1)
+  const subject = `The number of replicas of service \`${service.name}\``
+  if (getServiceScalar(service, 'deploy', 'mode')?.text === 'global')
+    return skipNodes(findLast('deploy', 'mode')!.node.span, `${subject} is the number of machines in the swarm`)
+  const declared = findLast('deploy', 'replicas') ?? findLast('scale')
+  const text = declared && readComposeScalar(declared.node, declared.composeFile.environment)?.text
+  if (!declared || (text === undefined && declared.node.kind === 'scalar')) return { value: 1, span: service.span }
+  const { span } = declared.node
+  return /^\d+$/.test(text ?? '') ? { value: Number(text), span } : skipNodes(span, `${subject} is not in the files`)
 }
 
 function createContainer(
   sources: ComposeWorkspaceFiles,
-  { service, files, isSeed = false }: ServiceInProject,
-): Container | undefined {
-  const built = buildServiceImage(sources, service)
-  const imageName = getServiceScalar(service, 'image')
-  const image =
-    built?.image ?? (imageName && { value: imageName.text, span: findMappedSpan(imageName) ?? service.span })
-  if (!image) return undefined
-  const { variables, hasMissingEnvFile } = readServiceVariables(sources, service, built?.variables ?? new Map())
-  const [entryPoint, command] = [
-    readComposeServiceCommand(service, 'entrypoint'),
-    readComposeServiceCommand(service, 'command'),
-  ]
-  const { address } = readServiceNetworks({ service, files, linkAliases: [] })
+  projectService: ServiceInProject,
+  built: ServiceImage,
+): Container {
+  const { service, isSeed = false } = projectService
+  const { variables, unreadFiles } = readServiceVariables(sources, service, built.variables)
+  const entryPoint = readComposeServiceCommand(service, 'entrypoint')
+  const command = readComposeServiceCommand(service, 'command')
+  const opaqueInput = listOpaqueServiceInput(projectService)
+  const networkMode = listUnknownNetworkMode(service)
+  const hasUnknownFiles = opaqueInput.length > 0 || built.hasUnknownFiles === true
   return {
     path: '',
     uniqueName: '',
     declaration: service.span,
-    image,
+    image: built.image,
     variables,
-    mayHaveMoreVariables: hasMissingEnvFile,
+    mayHaveMoreVariables: unreadFiles.length > 0 || hasUnknownFiles,
+    hasUnknownFiles,
     ports: listContainerPorts(service),
     isSeed,
-    ...omitUndefined({ entryPoint: entryPoint ?? built?.entryPoint }),
-    // Overriding the entrypoint also clears the image's command.
-    ...omitUndefined({ command: command ?? (entryPoint ? undefined : built?.command), address }),
-    ...omitUndefined({ rewrittenSettings: built?.rewrittenSettings }),
-    mounts: [...(built?.mounts ?? []), ...readServiceMounts(sources, service, files)],
+    ...omitUndefined({
+      entryPoint: entryPoint ?? built.entryPoint,
+      // Overriding the entrypoint also clears the image's command.
+      command: command ?? (entryPoint ? undefined : built.command),
+      address: networkMode.length > 0 ? undefined : readServiceNetworks(projectService).address,
+      buildScripts: built.buildScripts,
+    }),
+    mounts: [...built.mounts, ...readServiceMounts(sources, projectService)],
+    hooks: listStartHooks(service),
+    hostAliases: listHostAliases(service),
+    skipped: [...(built.skipped ?? []), ...unreadFiles, ...opaqueInput, ...networkMode],
   }
+}
+
+function listStartHooks(service: ComposeService): readonly MappedText[] {
+  return getComposeLayerValues(service, 'post_start').flatMap(({ node, composeFile }) =>
+    getYamlSequenceItems(node).map(hook => {
+      const command = hook.kind === 'mapping' ? findYamlEntry(hook, 'command')?.value : undefined
+      const items = command?.kind === 'sequence' ? getYamlSequenceItems(command) : [command]
+      return toShellCode(items.flatMap(item => readComposeScalar(item, composeFile.environment) ?? []))
+    }),
+  )
 }
 
 function omitUndefined<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
@@ -146,31 +201,4 @@ export function splitComposeCommand(text: MappedText): readonly MappedText[] {
     offset = word.end
   }
   return words
-}
-
-function buildServiceImage(sources: ComposeWorkspaceFiles, service: ComposeService): BuiltImage | undefined {
-  const value = getComposeLayerValues(service, 'build').at(-1)
-  if (!value) return undefined
-  const { node, composeFile } = value
-  const longSyntax = node.kind === 'mapping' ? node : undefined
-  const readField = (key: string) =>
-    readComposeScalar(longSyntax && findYamlEntry(longSyntax, key)?.value, composeFile.environment)?.text
-  const context = joinPath(
-    composeFile.folder,
-    (longSyntax ? readField('context') : readComposeScalar(node, composeFile.environment)?.text) ?? '.',
-  )
-  const inline = longSyntax && findYamlEntry(longSyntax, 'dockerfile_inline')?.value
-  const path = joinPath(context, readField('dockerfile') ?? 'Dockerfile')
-  const dockerfile = inline ? undefined : sources.byPath.get(path)
-  if (!dockerfile) return undefined
-  const argsNode = longSyntax && findYamlEntry(longSyntax, 'args')?.value
-  const args = argsNode ? parseComposeVariableEntries(argsNode, composeFile.environment) : []
-  const buildArgs = args.flatMap(({ name, value: argument }) => (argument ? [[name.text, argument] as const] : []))
-  const target = readField('target')?.toLowerCase()
-  return simulateImageBuild(sources, {
-    dockerfile,
-    context,
-    buildArgs: new Map(buildArgs),
-    ...(target ? { target } : {}),
-  })
 }

@@ -4,21 +4,21 @@
  */
 
 import { createComputedMappedText, findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
-import { joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
-import { getYamlSequenceItems } from './compose-files.ts'
+import type { SkippedInput } from '../skipped-input.ts'
+import { getYamlSequenceItems, resolveComposePath } from './compose-files.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeLayerValue, type ComposeService, getComposeLayerValues } from './compose-service.ts'
-import { parseEnvFile } from './env-file.ts'
+import { explainUnreadEnvFile, parseEnvFile } from './env-file.ts'
 import type { ComposeInterpolationVariables } from './interpolation.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ServiceVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>
-  /** An `env_file` is missing from the workspace, so more variables may be set. */
-  readonly hasMissingEnvFile: boolean
+  /** The items of `env_file` that were not read. They may set any variable. */
+  readonly unreadFiles: readonly SkippedInput[]
 }
 
 export function readServiceVariables(
@@ -28,22 +28,34 @@ export function readServiceVariables(
 ): ServiceVariables {
   const inline = new Map<string, ContainerVariable>()
   for (const { node, composeFile } of getComposeLayerValues(service, 'environment'))
-    for (const { name, value } of parseComposeVariableEntries(node, composeFile.environment))
-      inline.set(name.text, createVariable(name, value, composeFile.environment))
+    for (const { name, value, isReset } of parseComposeVariableEntries(node, composeFile.environment))
+      if (isReset) inline.delete(name.text)
+      else inline.set(name.text, createVariable(name, value, composeFile.environment))
   const resolved = [...inline].flatMap(([name, { value }]) =>
     value.text === `\${${name}}` ? [] : [[name, value] as const],
   )
   const variables = new Map(imageVariables)
-  let hasMissingEnvFile = false
-  for (const { path, environment } of getComposeLayerValues(service, 'env_file').flatMap(listEnvFiles)) {
+  const unreadFiles: SkippedInput[] = []
+  for (const envFile of getComposeLayerValues(service, 'env_file').flatMap(listEnvFiles)) {
+    const { path, environment, span, isOptional, isRaw } = envFile
     const file = byPath.get(path)
-    hasMissingEnvFile ||= file === undefined
+    if (!file && isOptional) continue
+    const problem = explainUnreadEnvFile(file)
+    if (problem) {
+      unreadFiles.push({
+        span,
+        reason: `The \`env_file\` ${path} ${problem}, so the variables that it sets are unknown.`,
+      })
+      // The file may override any earlier variable.
+      variables.clear()
+      continue
+    }
     // Values in an env file may refer to the service's variables, but the project's variables take precedence.
     const scope = new Map([...resolved, ...environment])
-    for (const { name, value } of file ? parseEnvFile(file, scope) : [])
+    for (const { name, value } of parseEnvFile(file!, scope, isRaw))
       variables.set(name.text, createVariable(name, value, environment))
   }
-  return { variables: new Map([...variables, ...inline]), hasMissingEnvFile }
+  return { variables: new Map([...variables, ...inline]), unreadFiles }
 }
 
 /** Creates a container variable. A name without a value takes its value from the caller's environment. */
@@ -62,19 +74,32 @@ function createVariable(
 function listEnvFiles({ node, composeFile }: ComposeLayerValue) {
   const items = node.kind === 'sequence' ? getYamlSequenceItems(node) : [node]
   return items.flatMap(item => {
-    const path = readComposeScalar(
-      item.kind === 'mapping' ? findYamlEntry(item, 'path')?.value : item,
-      composeFile.environment,
-    )
-    return path ? [{ path: joinPath(composeFile.folder, path.text), environment: composeFile.environment }] : []
+    const { environment } = composeFile
+    const readField = (key: string) =>
+      readComposeScalar(item.kind === 'mapping' ? findYamlEntry(item, key)?.value : undefined, environment)?.text
+    const path = readField('path') ?? readComposeScalar(item, environment)?.text
+    if (path === undefined) return []
+    const [isOptional, isRaw] = [readField('required') === 'false', readField('format') === 'raw']
+    return [{ path: resolveComposePath(composeFile, path), environment, span: item.span, isOptional, isRaw }]
   })
 }
 
+interface VariableEntry {
+  readonly name: MappedText
+  readonly value: MappedText | undefined
+  /** The entry has the tag `!reset`, which removes the variable. */
+  readonly isReset?: boolean
+}
+
 /** Parses both `NAME: value` and `- NAME=value`. */
-export function parseComposeVariableEntries(node: YamlNode, environment: ComposeInterpolationVariables) {
+export function parseComposeVariableEntries(
+  node: YamlNode,
+  environment: ComposeInterpolationVariables,
+): readonly VariableEntry[] {
   if (node.kind === 'mapping')
-    return node.entries.flatMap(({ key, value }) => {
+    return node.entries.flatMap(({ key, value }): VariableEntry[] => {
       const name = readComposeScalar(key, new Map())
+      if (name && value?.tag === '!reset') return [{ name, value: undefined, isReset: true }]
       const isEmpty = value?.kind === 'scalar' && value.text === '' && value.style !== 'plain'
       return name
         ? [{ name, value: isEmpty ? createComputedMappedText('', key.span) : readComposeScalar(value, environment) }]

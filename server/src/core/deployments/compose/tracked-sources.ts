@@ -59,3 +59,12 @@ function trackReads(
     },
   }
 }
+
+/** Returns the files below a folder by their relative paths. */
+export function readFolderFiles(
+  { byPath, listPaths }: ComposeWorkspaceFiles,
+  folder: string,
+): ReadonlyMap<string, SourceFile> {
+  const start = folder === '' ? 0 : folder.length + 1
+  return new Map(listPaths(folder).map(path => [path.slice(start), byPath.get(path)!]))
+}

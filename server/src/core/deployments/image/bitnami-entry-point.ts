@@ -2,19 +2,73 @@
  * Simulates the entrypoint of the Bitnami image. It has its own variables and defaults, quotes the values that it
  * writes, and does not modify a cassandra.yaml that is mounted in its configuration folder.
  */
-import { concatMappedText, createBuiltInDefaultText, type MappedText } from '../../source/mapped-text.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
+import { acceptsSetting, listSeriesWithSetting } from '../../catalog/settings-catalog.ts'
+import {
+  concatMappedText,
+  createBuiltInDefaultText,
+  type MappedText,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
 import type { Container } from './container.ts'
 import { findNonEmptyVariable, getContainerAddress, getSelfSeed } from './container-variables.ts'
+import { identifyCassandraImage } from './image-name.ts'
 import { type EntrypointEditedFile, type LineSubstitution, substituteLines } from './line-substitution.ts'
 
 /** Settings that are commented out in the image's cassandra.yaml and that the entrypoint writes. */
-const commentedSettings = ['data_file_directories', 'commitlog_directory', 'hints_directory', 'cdc_raw_directory']
+const commentedSettings = [
+  'data_file_directories',
+  'commitlog_directory',
+  'hints_directory',
+  'cdc_raw_directory',
+  'saved_caches_directory',
+]
 const dataFolder = '/bitnami/cassandra/data'
+const customSettingPattern = /^CASSANDRA_CFG_YAML_(\w+)$/
 
-/** Builds the Bitnami image's cassandra.yaml, of which only the uncommented settings are known. */
-export function buildBitnamiYaml(defaultYaml: MappedText, { image }: Container): MappedText {
-  const lines = [...commentedSettings, 'saved_caches_directory'].map(name => `# ${name}:\n`)
-  return concatMappedText([defaultYaml, createBuiltInDefaultText(lines.join(''), image.span)])
+/**
+ * Builds the Bitnami image's cassandra.yaml. The catalog has the default file without its comments, but the entrypoint
+ * also writes over settings that are commented out, so those lines are added for the settings that it will write.
+ */
+export function buildBitnamiYaml(defaultYaml: MappedText, container: Container): MappedText {
+  const version = identifyCassandraImage(container.image)?.version
+  const series = version && parseCassandraVersion(version.value)?.series
+  const presentKeys = new Set([...defaultYaml.text.matchAll(settingLinePattern)].map(({ groups }) => groups?.key))
+  const isCustomized = ({ name, variable }: Setting) =>
+    variable !== undefined &&
+    container.variables.has(variable) &&
+    !presentKeys.has(name) &&
+    (series ? acceptsSetting(series, name) : listSeriesWithSetting(name).length > 0)
+  const customized = [...listSettings(container), ...listCustomSettings(container)].filter(isCustomized)
+  const names = new Set([...commentedSettings, ...customized.map(({ name }) => name)])
+  const lines = [...names].map(name => `# ${name}:\n`)
+  return concatMappedText([
+    addStoreLines(defaultYaml, container),
+    createBuiltInDefaultText(lines.join(''), container.image.span),
+  ])
+}
+
+const storeDefaults = {
+  keystore_password: 'cassandra',
+  truststore: 'conf/.truststore',
+  truststore_password: 'cassandra',
+}
+
+/** Restores the keys that the default file has as comments in its encryption options. */
+function addStoreLines(yaml: MappedText, { image }: Container): MappedText {
+  const parts: MappedText[] = []
+  let offset = 0
+  for (const { 0: block, index } of yaml.text.matchAll(
+    /(?<![^\n])(?:server|client)_encryption_options:\n(?: [^\n]*\n)*/g,
+  )) {
+    const lines = Object.entries(storeDefaults).map(([key, value]) =>
+      block.includes(` ${key}:`) ? '' : `  ${key}: ${value}\n`,
+    )
+    const end = index + block.length
+    parts.push(sliceMappedText(yaml, offset, end), createBuiltInDefaultText(lines.join(''), image.span))
+    offset = end
+  }
+  return concatMappedText([...parts, sliceMappedText(yaml, offset)])
 }
 
 interface Setting {
@@ -26,11 +80,33 @@ interface Setting {
 
 export function writeBitnamiYaml(container: Container, yaml: EntrypointEditedFile): void {
   for (const setting of listSettings(container)) writeSetting(yaml, setting)
+  const clientEncryption = findNonEmptyVariable(container, 'CASSANDRA_CLIENT_ENCRYPTION')
+  if (clientEncryption)
+    substituteLines(yaml, {
+      variable: 'CASSANDRA_CLIENT_ENCRYPTION',
+      value: clientEncryption,
+      pattern: /(?<![^\n])(?<kept>client_encryption_options:\n +enabled:)[^\n]*/g,
+      groupCount: 2,
+      quote: '',
+      format: 'yaml',
+      script,
+    })
   // User-defined settings are written last.
-  for (const [variable, { value }] of container.variables) {
-    const name = /^CASSANDRA_CFG_YAML_(\w+)$/.exec(variable)?.[1]
-    if (name && value.text !== '') writeSetting(yaml, { name: name.toLowerCase(), value, variable })
-  }
+  for (const setting of listCustomSettings(container)) writeSetting(yaml, setting)
+}
+
+function listCustomSettings({ variables }: Container): readonly Setting[] {
+  return [...variables].flatMap(([variable, { value }]) => {
+    const name = customSettingPattern.exec(variable)?.[1]
+    return name && value.text !== '' ? [{ name: name.toLowerCase(), value, variable }] : []
+  })
+}
+
+/** Settings that are written only if their variable is set, because the defaults differ between builds of the image. */
+const optionalSettings = {
+  automatic_sstable_upgrade: 'CASSANDRA_AUTOMATIC_SSTABLE_UPGRADE',
+  auto_snapshot_ttl: 'CASSANDRA_AUTO_SNAPSHOT_TTL',
+  broadcast_address: 'CASSANDRA_BROADCAST_ADDRESS',
 }
 
 function listSettings(container: Container): readonly Setting[] {
@@ -48,6 +124,11 @@ function listSettings(container: Container): readonly Setting[] {
     ...setting(name, variable, defaultValue),
     isUnquoted: true,
   })
+  // A password never enters the rendered file, so that no finding can quote it.
+  const passwordSetting = (name: string, variable: string): Setting => {
+    const isDefault = setting(name, variable, 'cassandra').value.text === 'cassandra'
+    return { name, value: imageDefault(isDefault ? 'cassandra' : `\${${variable}}`) }
+  }
   const allowsRemote = findNonEmptyVariable(container, 'CASSANDRA_ENABLE_REMOTE_CONNECTIONS')?.text !== 'false'
   const host = allowsRemote
     ? (findNonEmptyVariable(container, 'CASSANDRA_HOST') ?? getContainerAddress(container))
@@ -56,7 +137,6 @@ function listSettings(container: Container): readonly Setting[] {
   const isAuthDisabled =
     container.variables.get('ALLOW_EMPTY_PASSWORD')?.value.text === 'yes' &&
     findNonEmptyVariable(container, 'CASSANDRA_PASSWORD') === undefined
-  const broadcast = findNonEmptyVariable(container, 'CASSANDRA_BROADCAST_ADDRESS')
   return [
     isAuthDisabled
       ? { name: 'authenticator', value: imageDefault('AllowAllAuthenticator') }
@@ -80,7 +160,19 @@ function listSettings(container: Container): readonly Setting[] {
     { name: 'broadcast_rpc_address', value: host },
     setting('endpoint_snitch', 'CASSANDRA_ENDPOINT_SNITCH', 'SimpleSnitch'),
     setting('internode_encryption', 'CASSANDRA_INTERNODE_ENCRYPTION', 'none'),
-    ...(broadcast ? [{ name: 'broadcast_address', value: broadcast }] : []),
+    unquotedSetting('user_defined_functions_enabled', 'CASSANDRA_ENABLE_USER_DEFINED_FUNCTIONS', 'false'),
+    unquotedSetting(
+      'scripted_user_defined_functions_enabled',
+      'CASSANDRA_ENABLE_SCRIPTED_USER_DEFINED_FUNCTIONS',
+      'false',
+    ),
+    setting('keystore', 'CASSANDRA_KEYSTORE_LOCATION', '/bitnami/cassandra/secrets/keystore'),
+    setting('truststore', 'CASSANDRA_TRUSTSTORE_LOCATION', '/bitnami/cassandra/secrets/truststore'),
+    passwordSetting('keystore_password', 'CASSANDRA_KEYSTORE_PASSWORD'),
+    passwordSetting('truststore_password', 'CASSANDRA_TRUSTSTORE_PASSWORD'),
+    ...Object.entries(optionalSettings).flatMap(([name, variable]) =>
+      findNonEmptyVariable(container, variable) ? [setting(name, variable, '')] : [],
+    ),
   ]
 }
 

@@ -14,11 +14,11 @@ import {
   type MappedText,
   mapWholeFile,
 } from '../../source/mapped-text.ts'
-import { baseName, type SourceFile } from '../../source/source-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Container, ContainerMount } from './container.ts'
 
-export interface ContainerFile {
+interface ContainerFile {
   /** Undefined if the content only exists on the machine. */
   readonly file?: SourceFile
   /** The path in the container. */
@@ -26,18 +26,26 @@ export interface ContainerFile {
   readonly mount: ContainerMount
 }
 
-/**
- * Finds the mount that covers a file of the image. Returns `image` if none does, and undefined if a mounted folder
- * hides the file.
- */
-export function findContainerFile(
-  { mounts }: Container,
-  folders: readonly string[],
-  name: string,
-): ContainerFile | 'image' | undefined {
+/** `image` if no mount covers the file, and undefined if a mounted folder hides it. */
+export type FileLookup = ContainerFile | 'image' | undefined
+
+export const jvmOptionFileNames = [
+  'jvm.options',
+  'jvm-server.options',
+  'jvm8-server.options',
+  'jvm11-server.options',
+  'jvm17-server.options',
+]
+
+export function getMountedFile(lookup: FileLookup): SourceFile | undefined {
+  return typeof lookup === 'object' ? lookup.file : undefined
+}
+
+/** Finds the mount that covers a file of the image. */
+export function findContainerFile({ mounts }: Container, folders: readonly string[], name: string): FileLookup {
   const paths = folders.map(folder => `${folder}/${name}`)
   const findCoveredPath = ({ target }: ContainerMount) =>
-    paths.find(path => path === target || path.startsWith(`${target}/`))
+    paths.find(path => path === target || path.startsWith(target === '/' ? target : `${target}/`))
   const volumes = mounts.filter(mount => !mount.isLayer && findCoveredPath(mount))
   const innermost = volumes.reduce<ContainerMount | undefined>(
     (best, mount) => (best && best.target.length > mount.target.length ? best : mount),
@@ -54,21 +62,17 @@ export function findContainerFile(
 function findInMount(mount: ContainerMount, path: string): ContainerFile | undefined {
   const { content, target } = mount
   if (content === 'unknown' || content === 'as-image') return { path, mount }
-  if (!(content instanceof Map)) return path === target ? { file: content as SourceFile, path, mount } : undefined
-  const file = content.get(path.slice(target.length + 1))
-  return file && { file, path, mount }
+  const relativePath = path.slice(target === '/' ? 1 : target.length + 1)
+  if (!(content instanceof Map) && path !== target) return undefined
+  const file: SourceFile | undefined = content instanceof Map ? content.get(relativePath) : content
+  return file && (file.readError === undefined ? { file, path, mount } : { path, mount })
 }
 
 /** Returns the text of a configuration file before the entrypoint edits it. */
-export function getTextBeforeEntrypoint(
-  containerFile: ContainerFile | 'image' | undefined,
-  imageText: MappedText,
-): MappedText {
+export function getTextBeforeEntrypoint(containerFile: FileLookup, imageText: MappedText, name: string): MappedText {
   if (containerFile === 'image') return imageText
   if (!containerFile) return emptyMappedText
-  return containerFile.file
-    ? mapWholeFile(containerFile.file)
-    : createUnknownFileText(baseName(containerFile.path), containerFile.mount.span)
+  return containerFile.file ? mapWholeFile(containerFile.file) : createUnknownFileText(name, containerFile.mount.span)
 }
 
 /**

@@ -2,11 +2,16 @@
  * The specification of a container, independent of where it is declared. Compose files and Kubernetes manifests are
  * read into a `Container`, and the simulated entrypoint of its image produces the files that Cassandra starts with.
  */
+
 import type { MappedText } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { DeploymentFault, SettingInsertionTarget } from '../deployment.ts'
+import type { SkippedInput } from '../skipped-input.ts'
+
+/** The placeholder for a value that the platform supplies when the container starts, such as the pod's address. */
+export const runTimeValue = '${value of the machine}'
 
 export interface ContainerVariable {
   /** Unknown parts appear as placeholders: `${NAME}`. */
@@ -28,6 +33,8 @@ export interface ContainerMount {
   readonly isLayer?: boolean
   /** `always` means a ConfigMap or Compose config, which cannot be mounted as writable. */
   readonly isReadOnly: boolean | 'always'
+  /** An init container may write configuration files into the volume. */
+  readonly isWrittenByInit?: boolean
   readonly span: Span
 }
 
@@ -54,8 +61,16 @@ export interface Container {
   readonly ports?: readonly number[]
   /** Another container names this one as a seed. */
   readonly isSeed?: boolean
-  /** Settings that the image build modifies in ways that cannot be analyzed. */
-  readonly rewrittenSettings?: ReadonlyMap<string, Span>
+  /** The RUN instructions of the image build. The first `layerCount` mounts were copied before each. */
+  readonly buildScripts?: readonly { readonly text: MappedText; readonly layerCount: number }[]
+  /** Shell code that runs in the container while it starts. */
+  readonly hooks?: readonly MappedText[]
+  /** Host names that the declaration maps to addresses or to containers outside the project. */
+  readonly hostAliases?: readonly Located<string>[]
+  /** The parts of the declaration that were not interpreted. They are listed if the container may be a node. */
+  readonly skipped?: readonly SkippedInput[]
+  /** Something in `skipped` may replace any configuration file. */
+  readonly hasUnknownFiles?: boolean
   /** The container's first address, if it is known for certain. */
   readonly address?: MappedText
 }
@@ -75,12 +90,14 @@ export interface CassandraContainer {
   readonly faults: readonly DeploymentFault[]
   /** The paths of the workspace files that the node is built from. */
   readonly usedPaths: readonly string[]
+  readonly skipped: readonly SkippedInput[]
 }
 
 export interface NonNodeContainer {
   readonly kind: 'no-node'
   /** A short phrase, such as `runs only cqlsh`. */
   readonly reason: string
+  readonly skipped?: readonly SkippedInput[]
 }
 
 /** Undefined for a container that is unrelated to Cassandra. */

@@ -43,10 +43,11 @@ const alternativesByImage: { readonly [image in 'official' | 'bitnami']: Alterna
 export function findIgnoredImageVariables(
   container: Container,
   entryPoint: CassandraImage['entryPoint'],
+  shellCode: string,
 ): readonly DeploymentFault[] {
   if (entryPoint !== 'official' && entryPoint !== 'bitnami') return []
   const { variables, command = [], entryPoint: entryPointArgv = [] } = container
-  const commandLine = [...entryPointArgv, ...command].map(({ text }) => text).join(' ')
+  const commandLine = [...[...entryPointArgv, ...command].map(({ text }) => text), shellCode].join(' ')
   return Object.entries(alternativesByImage[entryPoint]).flatMap(([variable, alternative]) => {
     const definition = variables.get(variable)
     if (!definition || definition.value.text === '' || commandLine.includes(variable)) return []

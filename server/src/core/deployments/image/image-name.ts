@@ -1,5 +1,5 @@
 /** Identifies Cassandra images by name: which entrypoint an image has, and which version its tag implies. */
-import { isVersionSeries, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Located } from '../../source/span.ts'
 
@@ -8,6 +8,8 @@ export interface CassandraImage {
   readonly entryPoint: 'official' | 'bitnami' | 'google-samples' | 'other'
   /** The version, such as `4.1` or `4.1.8`. Undefined for a moving tag or a tag without a version. */
   readonly version?: Located<string>
+  /** The tag contains a variable, or names a version that Foretell has no catalog for. */
+  readonly tagProblem?: 'variable' | 'unsupported'
 }
 
 /** Identifies an image. Returns undefined for an image that does not run Cassandra. */
@@ -15,14 +17,35 @@ export function identifyCassandraImage(image: Located<string>): CassandraImage |
   const name = stripTag(image.value)
   const entryPoint = classifyEntryPoint(name)
   if (!entryPoint) return undefined
-  const version = entryPoint === 'google-samples' ? undefined : parseTagVersion(image.value.slice(name.length))
-  return version === undefined ? { entryPoint } : { entryPoint, version: { value: version, span: image.span } }
+  const tag = image.value.slice(name.length)
+  const version = entryPoint === 'google-samples' ? undefined : parseTagVersion(tag)
+  if (version === undefined) return containsPlaceholder(tag) ? { entryPoint, tagProblem: 'variable' } : { entryPoint }
+  const located = { value: version, span: image.span }
+  if (parseCassandraVersion(version)) return { entryPoint, version: located }
+  // The tag of a custom image may be its own version number.
+  return entryPoint === 'other' ? { entryPoint } : { entryPoint, version: located, tagProblem: 'unsupported' }
 }
 
-/** Matches `scylladb/scylla` and similar images, which form their own cluster and are not Cassandra nodes. */
-export function isScyllaImage(image: string): boolean {
-  return /(?:^|\/)scylla(?:db)?(?:[-\w]*)$/i.test(stripTag(image))
+const otherDatabases: readonly (readonly [product: string, pattern: RegExp])[] = [
+  ['ScyllaDB', /(?:^|\/)scylla(?:db)?(?:-enterprise)?(?:-nightly)?$/i],
+  ['DataStax Enterprise (DSE)', /(?:^|\/)(?:dse|dse-server|dse-mgmtapi[\w-]{0,20}|datastax-enterprise)$/i],
+  ['DataStax HCD', /(?:^|\/)hcd(?:-server)?$/i],
+  ['Elassandra', /(?:^|\/)elassandra$/i],
+]
+
+/** Returns the name of the product if an image runs a database that is derived from Cassandra or compatible with it. */
+export function identifyOtherDatabase(image: string): string | undefined {
+  const name = stripTag(image)
+  return otherDatabases.find(([, pattern]) => pattern.test(name))?.[0]
 }
+
+/** Checks whether an image's name, without its registry and tag, is missing or depends on a variable. */
+export function hasUnknownImageName(image: string): boolean {
+  const name = stripTag(image)
+  return name === '' || containsPlaceholder(name.slice(maskVariables(name).lastIndexOf('/') + 1))
+}
+
+export const isToolImage = (image: string): boolean => toolNamePattern.test(stripTag(image))
 
 /**
  * The words of an image's name other than `cassandra`, without registry and tag: `nginx` for `acme/nginx-cassandra:1`.
@@ -76,7 +99,7 @@ function isNamedAsServer(lastPart: string): boolean {
 }
 
 /** The version series for major-only tags, which the official image moves from one series to the next. */
-const seriesByMajor: { readonly [major: string]: string } = { 3: '3.11', 4: '4.1', 5: '5.0' }
+const seriesByMajor: { readonly [major: string]: string } = { 2: '2.2', 3: '3.11', 4: '4.1', 5: '5.0' }
 
 /**
  * Parses the version in a tag: `:4.1.8-jammy` → `4.1.8`, `:3` → `3.11`. Returns undefined for `latest`, a bare digest
@@ -89,6 +112,5 @@ function parseTagVersion(tag: string): string | undefined {
   if (!match) return undefined
   const [, major, minor, patch] = match
   const series = minor === undefined ? seriesByMajor[major!] : `${major}.${minor}`
-  if (series === undefined || !(isVersionSeries(series) || parseCassandraVersion(series))) return undefined
-  return patch === undefined ? series : `${series}.${patch}`
+  return patch === undefined || series === undefined ? series : `${series}.${patch}`
 }

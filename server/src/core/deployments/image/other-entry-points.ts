@@ -71,14 +71,19 @@ function setGossipingSnitch({ image }: Container, variables: Variables): void {
 }
 
 /**
- * Returns assignments for the variables that size the heap and add JVM flags. The start script sees them before any of
- * its own lines.
+ * Returns assignments for the variables that size the heap and add JVM flags, and for the system properties among the
+ * arguments of `cassandra`. The start script sees them before any of its own lines.
  */
-export function renderJvmEnvAssignments({ variables }: Container): readonly MappedText[] {
-  return ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE', 'JVM_OPTS', 'JVM_EXTRA_OPTS', 'LOCAL_JMX'].flatMap(name => {
-    const value = variables.get(name)?.value ?? emptyMappedText
+export function renderJvmEnvAssignments({ variables }: Container, args: readonly MappedText[]): readonly MappedText[] {
+  const renderAssignment = (prefix: string, value: MappedText) => {
     const span = findMappedSpan(value)
     if (!span || /["\\`\n]/.test(value.text)) return []
-    return [createBuiltInDefaultText(`${name}="`, span), value, createBuiltInDefaultText('"\n', span)]
-  })
+    return [createBuiltInDefaultText(prefix, span), value, createBuiltInDefaultText('"\n', span)]
+  }
+  return [
+    ...['MAX_HEAP_SIZE', 'HEAP_NEWSIZE', 'JVM_OPTS', 'JVM_EXTRA_OPTS', 'LOCAL_JMX'].flatMap(name =>
+      renderAssignment(`${name}="`, variables.get(name)?.value ?? emptyMappedText),
+    ),
+    ...args.filter(({ text }) => text.startsWith('-D')).flatMap(arg => renderAssignment('JVM_OPTS="$JVM_OPTS ', arg)),
+  ]
 }

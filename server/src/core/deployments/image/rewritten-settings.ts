@@ -1,5 +1,5 @@
 /** Marks cassandra.yaml settings as unknown when a script modifies them in a way that cannot be analyzed. */
-import { getLatestSettingName } from '../../catalog/settings-catalog.ts'
+import { getLatestSettingName, listSeriesWithSetting } from '../../catalog/settings-catalog.ts'
 import {
   concatMappedText,
   createBuiltInDefaultText,
@@ -7,6 +7,35 @@ import {
   sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
+import { findSettingsWrittenByScript } from '../../syntax/image-script.ts'
+import type { ConfigEdit } from './script-effects.ts'
+
+/** Matches a setting together with all lines indented below it. */
+const settingBlockPattern = /(?<![^\n])([\w-]+):[^\n]*\n?(?:(?:[ \t#-][^\n]*)?\n)*/g
+/** Matches the words that can identify a line, unlike `true` or `s`: nested keys, class names and the loopback name. */
+const distinctiveWordPattern = /_|[a-z][A-Z]|^(?:seeds|keystore|truststore|localhost)$/
+
+/** Returns the newest names of the settings that edits may change, or undefined if they may change any setting. */
+export function listEditedSettings(edits: readonly ConfigEdit[], yaml: string): ReadonlySet<string> | undefined {
+  const blocks = edits.length === 0 ? [] : [...yaml.matchAll(settingBlockPattern)]
+  const findSettings = (word: string): readonly string[] => {
+    if (listSeriesWithSetting(word).length > 0) return [word]
+    if (word === 'seeds') return ['seed_provider']
+    return distinctiveWordPattern.test(word)
+      ? blocks.filter(([text]) => text.includes(word)).map(match => match[1]!)
+      : []
+  }
+  const names = new Set<string>()
+  for (const { expressions = [''], script } of edits)
+    for (const expression of expressions) {
+      const named = (expression.match(/[A-Za-z]\w*/g) ?? []).flatMap(findSettings)
+      // A loop over setting names has them elsewhere in the script.
+      const settings = named.length === 0 && expression.includes('$') ? [...findSettingsWrittenByScript(script)] : named
+      if (settings.length === 0) return undefined
+      for (const name of settings) names.add(getLatestSettingName(name))
+    }
+  return names
+}
 
 /**
  * Gives each named setting an unknown value, adding the setting if the file lacks it. `names` holds the newest name of
@@ -19,10 +48,7 @@ export function markSettingsUnknown(yaml: MappedText, names: ReadonlySet<string>
   const parts: MappedText[] = []
   const missing = new Set(names)
   let offset = 0
-  // Match a setting together with all lines indented below it.
-  for (const { 0: match, 1: name, index } of yaml.text.matchAll(
-    /(?<![^\n])([\w-]+):[^\n]*\n?(?:(?:[ \t#-][^\n]*)?\n)*/g,
-  )) {
+  for (const { 0: match, 1: name, index } of yaml.text.matchAll(settingBlockPattern)) {
     if (!names.has(getLatestSettingName(name!))) continue
     parts.push(sliceMappedText(yaml, offset, index), createUnknownLine(name!))
     missing.delete(getLatestSettingName(name!))

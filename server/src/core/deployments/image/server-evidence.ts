@@ -4,7 +4,7 @@
  * decide.
  */
 import type { Container } from './container.ts'
-import { listExtraImageNameWords } from './image-name.ts'
+import { hasUnknownImageName, isToolImage, listExtraImageNameWords } from './image-name.ts'
 
 const toWordSet = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/))
 
@@ -46,4 +46,18 @@ export function runsNonCassandraApplication(container: Container): boolean {
   if (hasVariable(clientVariablePattern) || ports.some(port => port !== 22)) return true
   const hasNodeName = (uniqueName.match(/[a-z]+/g) ?? []).some(word => nodeWords.has(word))
   return !isNamedAsServer && !hasVariable(clusterVariablePattern) && !hasNodeName
+}
+
+/** Checks whether a container is set up like a Cassandra node, although the name of its image does not say so. */
+export function mayRunCassandraInUnknownImage(container: Container): boolean {
+  const { image, uniqueName, ports = [], mounts, isSeed = false } = container
+  const hasVariable = (pattern: RegExp) => [...container.variables.keys()].some(name => pattern.test(name))
+  const hasClusterVariable = hasVariable(/^CASSANDRA_(?:SEEDS|CLUSTER_NAME|DC|RACK)$/)
+  const hasServerFolder = mounts.some(({ target, isLayer }) => !isLayer && serverFolderPattern.test(target))
+  if (image.value.includes('cass-management-api')) return true
+  if (isToolImage(image.value)) return false
+  if (hasVariable(serverOnlyVariablePattern) || (hasClusterVariable && (hasServerFolder || isSeed))) return true
+  if (ports.includes(9042) && hasServerFolder) return true
+  const isNamedAsNode = /^cassandra[-_]?(?:seed|node|db)?(?![-_]?[a-z]{3})/.test(uniqueName)
+  return hasUnknownImageName(image.value) && (hasServerFolder || ports.includes(9042) || isNamedAsNode)
 }

@@ -4,26 +4,34 @@
  */
 import { isSince, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { findMappedSpan, type MappedText, mapWholeFile } from '../../source/mapped-text.ts'
-import { baseName, type SourceFile } from '../../source/source-file.ts'
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
 import { findContainerFile } from './configuration-files.ts'
 import type { Container } from './container.ts'
 
-export type ContainerStartCommand =
-  /**
-   * `missingScript` is set if the entrypoint is called by a path that does not exist. `scripts` run before the
-   * entrypoint.
-   */
+type StartedProgram =
+  /** `missingScript` is set if the entrypoint is called by a path that does not exist. */
   | {
       readonly kind: 'entry-point'
       readonly missingScript?: { readonly path: string; readonly span: Span }
-      readonly scripts: readonly SourceFile[]
+      readonly args: readonly MappedText[]
     }
-  | { readonly kind: 'bypassed'; readonly span: Span; readonly scripts: readonly SourceFile[] }
+  | { readonly kind: 'bypassed'; readonly span: Span; readonly args: readonly MappedText[] }
   | { readonly kind: 'helper'; readonly program: string }
-  /** A program that is not in the workspace. */
+  /** A program that is not in the workspace, or a replacement for the entrypoint. */
   | { readonly kind: 'unknown'; readonly span: Span }
+
+/** What runs before the program. */
+interface StartScripts {
+  readonly scripts: SourceFile[]
+  /** The shell code of the script files, of `sh -c` and of `env`. */
+  readonly shellCode: MappedText[]
+  /** The paths of the scripts that are not in the workspace. */
+  readonly unreadScripts: MappedText[]
+}
+
+export type ContainerStartCommand = StartedProgram & StartScripts
 
 /** Tools in the image, and commands that only wait or print. */
 const helperPattern =
@@ -31,14 +39,17 @@ const helperPattern =
 /** Programs that run their arguments as a command. Those in `wrapperWithOperandPattern` take a name first. */
 const wrapperPattern = /^(?:tini|dumb-init|catatonit|env|nohup|exec|sudo|numactl|time|nice|ionice)$/
 const wrapperWithOperandPattern = /^(?:gosu|su-exec|setpriv|chroot)$/
-const shellPattern = /^(?:ba|da|a|k|z)?sh$/
+const shellPattern = /^(?:(?:ba|da|a|k|z)?sh|source|\.)$/
+/** Programs whose arguments are names of files or users, such as `cassandra`, and never a command. */
+const fileToolPattern = /^(?:chown|chgrp|chmod|cp|mv|rm|ln|mkdir|sed|grep|id|test|\[\[?)$/
+/** Scripts that only wait for another service, and the libraries of the Bitnami image. */
+const harmlessScriptPattern = /wait[^/]{0,50}$|^\/opt\/bitnami\/scripts\//i
 
-interface CommandContext {
+interface CommandContext extends StartScripts {
   readonly container: Container
   /** Matches the file name of the entrypoint script. */
   readonly entryPointPattern: RegExp
   readonly version: string | undefined
-  readonly scripts: SourceFile[]
 }
 
 export function analyzeStartCommand(
@@ -46,13 +57,14 @@ export function analyzeStartCommand(
   version: string | undefined,
   entryPointPattern: RegExp,
 ): ContainerStartCommand {
-  const { entryPoint, command } = container
-  const context: CommandContext = { container, entryPointPattern, version, scripts: [] }
-  if (!entryPoint && !command) return { kind: 'entry-point', scripts: [] }
+  const { entryPoint, command = [] } = container
+  const scripts: StartScripts = { scripts: [], shellCode: [], unreadScripts: [] }
+  const context: CommandContext = { container, entryPointPattern, version, ...scripts }
+  const argv = [...(entryPoint ?? []), ...command]
   // Without an entrypoint override, the command is passed to the image's entrypoint.
-  if (!entryPoint) return analyzeEntryPointArgs(context, command!, {})
-  const argv = [...entryPoint, ...(command ?? [])]
-  return argv.length === 0 ? { kind: 'entry-point', scripts: [] } : analyzeArgv(context, argv, 0)
+  const program =
+    entryPoint && argv.length > 0 ? analyzeArgv(context, argv, 0) : analyzeEntryPointArgs(context, command, {}, 0)
+  return { ...program, ...scripts }
 }
 
 /**
@@ -61,32 +73,54 @@ export function analyzeStartCommand(
  */
 function analyzeEntryPointArgs(
   context: CommandContext,
-  argv: readonly MappedText[],
-  extra: Pick<Extract<ContainerStartCommand, { kind: 'entry-point' }>, 'missingScript'>,
-): ContainerStartCommand {
-  const first = argv[0]?.text
-  if (first === undefined || first === 'cassandra' || first.startsWith('-'))
-    return { kind: 'entry-point', ...extra, scripts: context.scripts }
-  return analyzeArgv(context, argv, 0)
+  args: readonly MappedText[],
+  extra: Pick<Extract<StartedProgram, { kind: 'entry-point' }>, 'missingScript'>,
+  depth: number,
+): StartedProgram {
+  const first = args[0]?.text
+  if (first !== undefined && first !== 'cassandra' && !first.startsWith('-')) return analyzeArgv(context, args, depth)
+  const replacement = context.container.mounts.find(({ target }) => target === '/usr/local/bin/docker-entrypoint.sh')
+  if (!replacement) return { kind: 'entry-point', ...extra, args }
+  const script = findScript(context.container, replacement.target)
+  if (script) recordScript(context, mapWholeFile(script), script)
+  return { kind: 'unknown', span: replacement.span }
 }
 
-const maxDepth = 5
+/** Beyond this depth of wrappers and scripts, the program is unknown. */
+const maxDepth = 10
 
-function analyzeArgv(context: CommandContext, argv: readonly MappedText[], depth: number): ContainerStartCommand {
-  const { container, entryPointPattern, scripts } = context
+function analyzeArgv(context: CommandContext, argv: readonly MappedText[], depth: number): StartedProgram {
+  const { container, entryPointPattern } = context
   const [first, ...args] = argv
   const span = (first && findMappedSpan(first)) ?? container.declaration
   if (!first || depth > maxDepth) return { kind: 'unknown', span }
   const program = baseName(first.text)
-  if (entryPointPattern.test(program))
-    return analyzeEntryPointArgs(context, args, detectMissingScript(context, first, span))
-  if (program === 'cassandra') return { kind: 'bypassed', span, scripts }
+  const script = findScript(container, first.text)
+  const isNewScript = script && !context.scripts.includes(script)
+  if (entryPointPattern.test(program) && !(isNewScript && first.text.includes('/')))
+    return analyzeEntryPointArgs(context, args, detectMissingScript(context, first, span), depth + 1)
+  if (program === 'cassandra') return { kind: 'bypassed', span, args }
   if (helperPattern.test(program)) return { kind: 'helper', program }
+  if (fileToolPattern.test(program)) return { kind: 'unknown', span }
+  if (program === 'env' && depth === 0) context.shellCode.push(...args.filter(({ text }) => /^\w+=/.test(text)))
   if (wrapperPattern.test(program) || wrapperWithOperandPattern.test(program))
     return analyzeArgv(context, unwrapCommand(program, args), depth + 1)
   if (shellPattern.test(program)) return analyzeShell(context, args, depth + 1)
-  const script = findScript(container, first.text)
-  if (script) return analyzeScript(context, mapWholeFile(script), script, depth + 1)
+  return analyzeOtherProgram(context, [first, ...args], script, depth)
+}
+
+function analyzeOtherProgram(
+  context: CommandContext,
+  [first, ...args]: readonly [MappedText, ...MappedText[]],
+  script: SourceFile | undefined,
+  depth: number,
+): StartedProgram {
+  const { container, entryPointPattern, scripts } = context
+  const span = findMappedSpan(first) ?? container.declaration
+  const result =
+    script && !scripts.includes(script) ? analyzeScript(context, mapWholeFile(script), script, depth + 1) : undefined
+  if (result && result.kind !== 'unknown') return result
+  if (!script && /\.(?:sh|bash|py)$/.test(first.text)) recordUnreadScript(context, first)
   // `wait-for-it.sh db:9042 -- docker-entrypoint.sh cassandra -f`
   const programIndex = args.findIndex(({ text }) => entryPointPattern.test(baseName(text)) || text === 'cassandra')
   return programIndex < 0 ? { kind: 'unknown', span } : analyzeArgv(context, args.slice(programIndex), depth + 1)
@@ -99,21 +133,37 @@ function unwrapCommand(program: string, argv: readonly MappedText[]): readonly M
 }
 
 /** Analyzes `bash -c TEXT` and `bash SCRIPT`. */
-function analyzeShell(context: CommandContext, argv: readonly MappedText[], depth: number): ContainerStartCommand {
-  const option = argv.findIndex(({ text }) => /^-\w*c$/.test(text))
-  const text = option < 0 ? undefined : argv[option + 1]
+function analyzeShell(context: CommandContext, argv: readonly MappedText[], depth: number): StartedProgram {
+  const option = argv.findIndex(({ text }) => /^-[a-z]{0,5}c[a-z]{0,5}$/.test(text))
+  const text = option < 0 ? undefined : argv.slice(option + 1).find(word => word.text !== '--')
   if (text) return analyzeScript(context, text, undefined, depth)
-  const path = argv.find(word => !/^[-+]/.test(word.text))
-  const script = path && findScript(context.container, path.text)
-  if (script) return analyzeScript(context, mapWholeFile(script), script, depth)
-  return { kind: 'unknown', span: (path && findMappedSpan(path)) ?? context.container.declaration }
+  const pathIndex = argv.findIndex(word => !/^[-+]/.test(word.text))
+  const path = argv[pathIndex]
+  if (!path) return { kind: 'unknown', span: context.container.declaration }
+  const script = findScript(context.container, path.text)
+  if (script && !context.scripts.includes(script)) return analyzeScript(context, mapWholeFile(script), script, depth)
+  if (context.entryPointPattern.test(baseName(path.text))) return analyzeArgv(context, argv.slice(pathIndex), depth)
+  if (!script) recordUnreadScript(context, path)
+  return { kind: 'unknown', span: findMappedSpan(path) ?? context.container.declaration }
 }
 
+/** Finds a script in the mounts. The working directory and PATH are not modeled, so a relative path matches by name. */
 function findScript(container: Container, path: string): SourceFile | undefined {
-  if (!path.includes('/')) return undefined
-  const slash = path.lastIndexOf('/')
-  const containerFile = findContainerFile(container, [path.slice(0, slash)], path.slice(slash + 1))
-  return typeof containerFile === 'object' ? containerFile.file : undefined
+  const name = baseName(path)
+  const folders = path.startsWith('/')
+    ? [dirName(path)]
+    : container.mounts.map(({ target }) => (baseName(target) === name ? dirName(target) : target))
+  const files = folders.map(folder => findContainerFile(container, [folder], name))
+  return files.flatMap(lookup => (typeof lookup === 'object' && lookup.file) || [])[0]
+}
+
+function recordScript(context: CommandContext, text: MappedText, file: SourceFile | undefined): void {
+  if (file) context.scripts.push(file)
+  context.shellCode.push(text)
+}
+
+function recordUnreadScript({ unreadScripts }: CommandContext, path: MappedText): void {
+  if (path.text !== '' && !harmlessScriptPattern.test(path.text)) unreadScripts.push(path)
 }
 
 /**
@@ -125,23 +175,23 @@ function analyzeScript(
   text: MappedText,
   file: SourceFile | undefined,
   depth: number,
-): ContainerStartCommand {
-  if (file) context.scripts.push(file)
-  const relevantPattern = /cassandra|cqlsh|nodetool|\.sh\b|"\$@"/i
+): StartedProgram {
+  recordScript(context, text, file)
+  const relevantPattern = /cassandra|cqlsh|nodetool|\.(?:sh|bash|py)\b|^(?:\$@|source|\.)$/i
   const relevant = parseShellCommands(text).filter(({ words }) => words.some(word => relevantPattern.test(word.text)))
-  const results = relevant.map(command => analyzeArgv(context, toArgv(context, command), depth))
-  const order: readonly ContainerStartCommand['kind'][] = ['entry-point', 'bypassed', 'helper']
+  const results = relevant.map(command => analyzeArgv(context, toArgv(context, command, file !== undefined), depth))
+  const order: readonly StartedProgram['kind'][] = ['entry-point', 'bypassed', 'helper']
   const best = order.flatMap(kind => results.find(result => result.kind === kind) ?? [])[0]
   return best ?? { kind: 'unknown', span: findMappedSpan(text) ?? context.container.declaration }
 }
 
 /**
- * Returns a command's argv without leading variable assignments, and with `"$@"` replaced by the container's command.
+ * Returns a command's argv without leading variable assignments. In a script file, `"$@"` is the container's command.
  */
-function toArgv({ container }: CommandContext, { words }: ShellCommand): readonly MappedText[] {
+function toArgv({ container }: CommandContext, { words }: ShellCommand, isFile: boolean): readonly MappedText[] {
   const first = words.findIndex(word => !/^\w+=/.test(word.text))
-  const command = container.command ?? []
-  return words.slice(Math.max(0, first)).flatMap(word => (word.text === '$@' ? command : [word]))
+  const command = isFile ? (container.command ?? []) : []
+  return first < 0 ? [] : words.slice(first).flatMap(word => (word.text === '$@' ? command : [word]))
 }
 
 /**

@@ -12,20 +12,18 @@ import {
 } from '../../source/mapped-text.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { trimEndChars } from '../../strings/trim.ts'
-import { findSettingsWrittenByScript } from '../../syntax/image-script.ts'
 import type { DeploymentFault, SettingInsertionTarget } from '../deployment.ts'
+import { skipNodes, skipOtherDatabase } from '../skipped-input.ts'
 import { buildBitnamiYaml, writeBitnamiRackdc, writeBitnamiYaml } from './bitnami-entry-point.ts'
 import {
-  type ContainerFile,
   createUnknownFileText,
-  findContainerFile,
   getImageCassandraYaml,
+  getMountedFile,
   getTextBeforeEntrypoint,
 } from './configuration-files.ts'
 import type { CassandraContainer, Container, ContainerStartResult } from './container.ts'
 import { findIgnoredImageVariables } from './ignored-variables.ts'
-import { type CassandraImage, identifyCassandraImage, isScyllaImage } from './image-name.ts'
+import { identifyCassandraImage, identifyOtherDatabase } from './image-name.ts'
 import { getSettingsWithImageVariables } from './image-variables.ts'
 import type { EntrypointEditedFile } from './line-substitution.ts'
 import { runOfficialEntryPoint, writeExplicitImageVariables } from './official-entry-point.ts'
@@ -35,94 +33,91 @@ import {
   translateGoogleSampleImage,
   translateUnknownImageVariables,
 } from './other-entry-points.ts'
-import { markSettingsUnknown } from './rewritten-settings.ts'
-import { runsNonCassandraApplication } from './server-evidence.ts'
+import { listEditedSettings, markSettingsUnknown } from './rewritten-settings.ts'
+import { mayRunCassandraInUnknownImage, runsNonCassandraApplication } from './server-evidence.ts'
+import { listSkippedStartupInput, listUnreadScripts } from './skipped-startup.ts'
 import { analyzeStartCommand, type ContainerStartCommand } from './start-command.ts'
+import { hasUnknownEntryPoint, resolveStartup, type Startup, type StartupFile } from './startup-inputs.ts'
 
-type FileLookup = ContainerFile | 'image' | undefined
-
-/** The inputs for rendering a container's configuration files. */
-interface Startup {
-  readonly container: Container
-  readonly image: CassandraImage
-  readonly command: Exclude<ContainerStartCommand, { kind: 'helper' }>
-  readonly yaml: FileLookup
-  readonly rackdc: FileLookup
-}
+const officialEntryPointPattern = /^docker-entrypoint(?:\.sh)?$/
 
 export function simulateContainerStart(container: Container): ContainerStartResult {
   const image = identifyCassandraImage(container.image)
-  if (!image) return isScyllaImage(container.image.value) ? { kind: 'no-node', reason: 'runs ScyllaDB' } : undefined
-  const isBitnami = image.entryPoint === 'bitnami'
-  const entryPointPattern = isBitnami ? /^(?:entrypoint|run|setup)\.sh$/ : /^docker-entrypoint(?:\.sh)?$/
+  if (!image) return classifyOtherImage(container)
+  const entryPointPattern =
+    image.entryPoint === 'bitnami' ? /^(?:entrypoint|run|setup)\.sh$/ : officialEntryPointPattern
   const command = analyzeStartCommand(container, image.version?.value, entryPointPattern)
-  if (command.kind === 'helper') return { kind: 'no-node', reason: `runs only ${command.program}` }
+  const skipped = listUnreadScripts(command)
+  if (command.kind === 'helper') return { kind: 'no-node', reason: `runs only ${command.program}`, skipped }
   if (image.entryPoint === 'other' && command.kind !== 'bypassed' && runsNonCassandraApplication(container))
     return { kind: 'no-node', reason: 'runs an application, although its image has "cassandra" in its name' }
   if (command.kind === 'unknown' && !looksLikeServer(container))
-    return { kind: 'no-node', reason: 'starts a program that is not in the workspace' }
-  const folders = listConfigFolders(container, isBitnami)
-  const findFile = (name: string) => findContainerFile(container, folders, name)
-  return renderNodeFiles(
-    { container, image, command, yaml: findFile('cassandra.yaml'), rackdc: findFile('cassandra-rackdc.properties') },
-    findFile,
-  )
+    return { kind: 'no-node', reason: 'starts a program that is not in the workspace', skipped }
+  return renderNodeFiles(resolveStartup(container, image, command))
 }
 
-/** Checks whether a container mounts a server's data or configuration, or sets cluster variables. */
-function looksLikeServer({ mounts, variables }: Container): boolean {
+function classifyOtherImage(container: Container): ContainerStartResult {
+  const { value, span } = container.image
+  const product = identifyOtherDatabase(value)
+  if (!product && !mayRunCassandraInUnknownImage(container)) return undefined
+  const command = analyzeStartCommand(container, undefined, officialEntryPointPattern)
+  const isServer = command.kind !== 'helper'
+  if (product)
+    return { kind: 'no-node', reason: `runs ${product}`, skipped: isServer ? [skipOtherDatabase(span, product)] : [] }
+  if (!isServer) return undefined
+  const problem = 'The container is set up like a Cassandra node, but Foretell cannot identify its image'
+  return {
+    kind: 'no-node',
+    reason: 'runs an unknown image',
+    skipped: [...(container.skipped ?? []), skipNodes(span, problem)],
+  }
+}
+
+/** Checks whether a container is a seed, mounts a server's data or configuration, or sets cluster variables. */
+function looksLikeServer({ mounts, variables, isSeed = false }: Container): boolean {
   const serverFolderPattern = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)/
   return (
+    isSeed ||
     mounts.some(({ target, isLayer }) => !isLayer && serverFolderPattern.test(target)) ||
     [...variables.keys()].some(name => officialVariablePattern.test(name))
   )
 }
 
-function listConfigFolders({ variables }: Container, isBitnami: boolean): readonly string[] {
-  const customFolder = variables.get('CASSANDRA_CONF')?.value.text
-  if (isBitnami) return ['/bitnami/cassandra/conf', '/opt/bitnami/cassandra/conf']
-  return customFolder ? [trimEndChars(customFolder, '/')] : ['/etc/cassandra', '/opt/cassandra/conf']
-}
-
-function renderNodeFiles(startup: Startup, findFile: (name: string) => FileLookup): CassandraContainer {
-  const { container, image, command } = startup
+function renderNodeFiles(startup: Startup): CassandraContainer {
+  const { container, image, command, environmentScript } = startup
   const { path, declaration } = container
   const faults: DeploymentFault[] = []
-  const yaml: EntrypointEditedFile = { text: getInitialYaml(startup), faults }
-  const rackdc: EntrypointEditedFile = { text: getInitialRackdc(startup), faults }
+  const initialYaml = getInitialYaml(startup)
+  const initialRackdc = getInitialRackdc(startup)
+  const yaml: EntrypointEditedFile = { text: initialYaml, faults: startup.yaml.isRedirected ? [] : faults }
+  const rackdc: EntrypointEditedFile = { text: initialRackdc, faults }
   if (command.kind !== 'bypassed') runEntryPoint(startup, yaml, rackdc)
   faults.push(...findStartupFaults(startup))
-  const scripts = command.kind === 'unknown' ? [] : command.scripts
-  const script = renderEnvironmentScript(container, findFile('cassandra-env.sh'))
-  const optionFileNames = [
-    'jvm.options',
-    'jvm-server.options',
-    'jvm8-server.options',
-    'jvm11-server.options',
-    'jvm17-server.options',
-  ]
-  const topology = getMountedFile(findFile('cassandra-topology.properties'))
-  const options = optionFileNames.flatMap(name => getMountedFile(findFile(name)) ?? [])
-  const mountedFiles = [startup.yaml, startup.rackdc, findFile('cassandra-env.sh')].flatMap(
-    lookup => getMountedFile(lookup) ?? [],
-  )
+  const yamlText = startup.yaml.isRedirected ? initialYaml : yaml.text
+  const rackdcText = startup.rackdc.isRedirected ? initialRackdc : rackdc.text
+  const script = renderEnvironmentScript(startup)
+  const topology = getUneditedFile(startup.topology)
+  const files = [startup.yaml, startup.rackdc, environmentScript, startup.topology, ...startup.jvmOptions]
   return {
     kind: 'node',
     ...(image.version ? { version: image.version } : {}),
     isAssumed: hasUnknownEntryPoint(startup),
     settingsLocation: getSettingsLocation(startup),
-    cassandraYaml: toRenderedFile(yaml.text, `${path}/cassandra.yaml`, declaration),
-    rackdc: toRenderedFile(rackdc.text, `${path}/cassandra-rackdc.properties`, declaration),
+    cassandraYaml: toRenderedFile(yamlText, `${path}/cassandra.yaml`, declaration),
+    rackdc: toRenderedFile(rackdcText, `${path}/cassandra-rackdc.properties`, declaration),
     ...(topology ? { topology } : {}),
     ...(script ? { environmentScript: toRenderedFile(script, `${path}/cassandra-env.sh`, declaration) } : {}),
-    jvmOptions: options,
+    jvmOptions: startup.jvmOptions.flatMap(file => getUneditedFile(file) ?? []),
     faults,
-    usedPaths: [...mountedFiles, ...scripts, ...options, ...(topology ? [topology] : [])].map(file => file.path),
+    usedPaths: [...files.flatMap(({ lookup }) => getMountedFile(lookup) ?? []), ...command.scripts].map(
+      file => file.path,
+    ),
+    skipped: listSkippedStartupInput(startup, yamlText.text),
   }
 }
 
 function getSettingsLocation({ image, yaml }: Startup): SettingInsertionTarget {
-  const file = getMountedFile(yaml)
+  const file = getMountedFile(yaml.lookup)
   if (file) return { kind: 'file', path: listOriginFiles(file)[0]!.path }
   const variables = getSettingsWithImageVariables(image.entryPoint)
   return image.entryPoint === 'bitnami'
@@ -130,45 +125,47 @@ function getSettingsLocation({ image, yaml }: Startup): SettingInsertionTarget {
     : { kind: 'mount', variables }
 }
 
-function getMountedFile(lookup: FileLookup): SourceFile | undefined {
-  return typeof lookup === 'object' ? lookup.file : undefined
+function getUneditedFile({ lookup, edits }: StartupFile): SourceFile | undefined {
+  return edits.length === 0 ? getMountedFile(lookup) : undefined
 }
+
+/** Checks whether something that was not read may replace any file. */
+const hasUnknownFiles = ({ container, command }: Startup): boolean =>
+  container.hasUnknownFiles === true || (command.kind !== 'unknown' && command.unreadScripts.length > 0)
 
 /** Returns cassandra.yaml as the entrypoint finds it. Settings written by scripts that run earlier are unknown. */
 function getInitialYaml(startup: Startup): MappedText {
-  const { container, image, command, yaml } = startup
-  const imageYaml = hasUnknownEntryPoint(startup)
-    ? createUnknownFileText('cassandra.yaml', container.image.span)
-    : getImageCassandraYaml(container, image.version?.value)
-  const initial = getTextBeforeEntrypoint(
-    yaml,
-    image.entryPoint === 'bitnami' ? buildBitnamiYaml(imageYaml, container) : imageYaml,
-  )
-  const scripts = command.kind === 'unknown' ? [] : command.scripts
-  const scriptSettings = scripts.flatMap(script => [...findSettingsWrittenByScript(script.text)])
-  const names = new Set([...scriptSettings, ...(container.rewrittenSettings?.keys() ?? [])])
-  const marked = markSettingsUnknown(initial, names, container.declaration)
+  const { container, image, yaml } = startup
+  const isBitnami = image.entryPoint === 'bitnami'
+  const complete = (text: MappedText) => (isBitnami ? buildBitnamiYaml(text, container) : text)
+  const createUnknown = () => complete(createUnknownFileText(yaml.name, container.image.span))
+  // The Bitnami image has a variable for every setting.
+  const hasUnknownDefaults = hasUnknownEntryPoint(startup) || (isBitnami && container.mayHaveMoreVariables)
+  const version = image.tagProblem ? undefined : image.version?.value
+  const imageYaml = hasUnknownDefaults ? createUnknown() : complete(getImageCassandraYaml(container, version))
+  const initial = getTextBeforeEntrypoint(yaml.lookup, imageYaml, yaml.name)
+  const names = hasUnknownFiles(startup) ? undefined : listEditedSettings(yaml.edits, initial.text)
+  const marked = names ? markSettingsUnknown(initial, names, container.declaration) : createUnknown()
   return hasUnknownEntryPoint(startup) ? maskLoopbackAddresses(marked, container) : marked
 }
 
 function getInitialRackdc(startup: Startup): MappedText {
   const { span } = startup.container.image
-  const name = 'cassandra-rackdc.properties'
-  return getTextBeforeEntrypoint(
-    startup.rackdc,
-    hasUnknownEntryPoint(startup)
-      ? createUnknownFileText(name, span)
-      : createBuiltInDefaultText(defaultRackdcText, span),
+  const { name, lookup, edits } = startup.rackdc
+  const unknown = createUnknownFileText(name, span)
+  const onlySetsPreferLocal = edits.every(({ expressions }) =>
+    expressions?.every(text => text.includes('prefer_local') && !/dc|rack/.test(text)),
   )
+  if (hasUnknownFiles(startup) || !onlySetsPreferLocal) return unknown
+  const imageText = hasUnknownEntryPoint(startup) ? unknown : createBuiltInDefaultText(defaultRackdcText, span)
+  const initial = getTextBeforeEntrypoint(lookup, imageText, name)
+  if (edits.length === 0) return initial
+  return concatMappedText([initial, createBuiltInDefaultText('\nprefer_local=${as a script writes it}\n', span)])
 }
-
-/** Checks whether only the image's name is known, or the container starts a program that is not in the workspace. */
-const hasUnknownEntryPoint = ({ image, command }: Startup): boolean =>
-  image.entryPoint === 'other' || command.kind === 'unknown'
 
 function runEntryPoint(startup: Startup, yaml: EntrypointEditedFile, rackdc: EntrypointEditedFile): void {
   const { container, image } = startup
-  const isMounted = (lookup: FileLookup) => typeof lookup === 'object' && lookup.mount.target.startsWith('/bitnami/')
+  const isMounted = ({ lookup }: StartupFile) => typeof lookup === 'object' && !lookup.path.startsWith('/opt/bitnami/')
   if (hasUnknownEntryPoint(startup))
     writeExplicitImageVariables(translateUnknownImageVariables(container), yaml, rackdc)
   else if (image.entryPoint === 'google-samples')
@@ -180,24 +177,28 @@ function runEntryPoint(startup: Startup, yaml: EntrypointEditedFile, rackdc: Ent
   }
 }
 
-function renderEnvironmentScript(container: Container, lookup: FileLookup): MappedText | undefined {
-  const variables = renderJvmEnvAssignments(container)
-  const mounted = getMountedFile(lookup)
+function renderEnvironmentScript({ container, command, environmentScript }: Startup): MappedText | undefined {
+  const variables = renderJvmEnvAssignments(container, command.kind === 'unknown' ? [] : command.args)
+  const mounted = getUneditedFile(environmentScript)
   if (variables.length === 0 && !mounted) return undefined
   return concatMappedText([...variables, ...(mounted ? [mapWholeFile(mounted)] : [])])
 }
 
 const officialVariablePattern = /^CASSANDRA_(?:CLUSTER_NAME|ENDPOINT_SNITCH|NUM_TOKENS|SEEDS|DC|RACK|\w+_ADDRESS)$/
 
+const joinShellCode = ({ shellCode }: ContainerStartCommand): string => shellCode.map(({ text }) => text).join('\n')
+
 function findStartupFaults({ container, image, command, yaml, rackdc }: Startup): readonly DeploymentFault[] {
-  const faults = [...findIgnoredImageVariables(container, image.entryPoint)]
+  const faults = [...findIgnoredImageVariables(container, image.entryPoint, joinShellCode(command))]
   if (image.entryPoint !== 'official' || command.kind === 'unknown') return faults
   const setVariables = [...container.variables.keys()].filter(name => officialVariablePattern.test(name))
   if (command.kind === 'bypassed') {
     const { span } = command
-    return setVariables.length === 0
-      ? []
-      : [{ kind: 'entry-point-bypassed', span, missingPath: undefined, variables: setVariables }]
+    // A script that writes the files itself may apply the variables.
+    const mayApplyVariables = yaml.edits.length + rackdc.edits.length + command.unreadScripts.length > 0
+    const isApplied = (name: string) => command.unreadScripts.length > 0 || joinShellCode(command).includes(name)
+    const variables = mayApplyVariables ? setVariables.filter(name => !isApplied(name)) : setVariables
+    return variables.length === 0 ? [] : [{ kind: 'entry-point-bypassed', span, missingPath: undefined, variables }]
   }
   const { missingScript } = command
   if (missingScript)
@@ -208,11 +209,11 @@ function findStartupFaults({ container, image, command, yaml, rackdc }: Startup)
       variables: setVariables,
     })
   const setsLocation = ['CASSANDRA_DC', 'CASSANDRA_RACK'].some(name => container.variables.get(name)?.value.text)
-  for (const [lookup, isWritten] of [
+  for (const [{ lookup, isRedirected }, isWritten] of [
     [yaml, true],
     [rackdc, setsLocation],
   ] as const)
-    if (isWritten && typeof lookup === 'object' && lookup.mount.isReadOnly) {
+    if (isWritten && !isRedirected && typeof lookup === 'object' && lookup.mount.isReadOnly) {
       const { span, target, isReadOnly } = lookup.mount
       faults.push({ kind: 'read-only-mount', span, target, isAlwaysReadOnly: isReadOnly === 'always' })
     }

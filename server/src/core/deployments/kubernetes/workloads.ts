@@ -99,7 +99,7 @@ function startPods(
       const reason = started.kind === 'no-node' ? started.reason : 'is a job, not a long-running node'
       return { ...empty, nonNodes: [{ name: object.name.value, span: object.name.span, reason }] }
     }
-    const { kind: _, usedPaths: files, ...rest } = started
+    const { kind: _, usedPaths: files, skipped: _skipped, ...rest } = started
     const facts = readPodContainerFacts(pod, container, image)
     nodes.push({ node: { name, span: object.name.span, ...rest, container: facts }, object, service, template })
     usedPaths.push(...files, ...listMountedPaths(rest))

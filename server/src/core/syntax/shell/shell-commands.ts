@@ -11,6 +11,9 @@ export interface ShellCommand {
   readonly input?: MappedText
   /** The file after `<`. */
   readonly inputFile?: MappedText
+  /** The file after the first `>` or `>>`. */
+  readonly outputFile?: MappedText
+  readonly appendsOutput?: boolean
 }
 
 type CommandBuilder = { -readonly [K in keyof ShellCommand]: ShellCommand[K] } & { words: MappedText[] }
@@ -25,7 +28,7 @@ export function parseShellCommands(script: MappedText): readonly ShellCommand[] 
   for (const token of [...tokenizeShell(script.text, 'shell')]) {
     const isEmpty = command.words.length === 0
     if (token.kind === 'redirection') {
-      redirectInput(command, token, script)
+      redirect(command, token, script)
     } else if (token.kind === 'word') {
       const isKeyword = isEmpty && !token.startsWithQuote && keywords.has(token.text)
       if (!isKeyword) command.words.push(joinShellWordSegments(script, token.segments))
@@ -40,9 +43,13 @@ export function parseShellCommands(script: MappedText): readonly ShellCommand[] 
   return command.words.length > 0 ? [...commands, command] : commands
 }
 
-function redirectInput(command: CommandBuilder, { text, target, body }: ShellRedirection, script: MappedText): void {
+function redirect(command: CommandBuilder, { text, target, body }: ShellRedirection, script: MappedText): void {
   if (!target) return
   if (text === '<') command.inputFile = joinShellWordSegments(script, target.segments)
+  if ((text === '>' || text === '>>') && !command.outputFile) {
+    command.outputFile = joinShellWordSegments(script, target.segments)
+    command.appendsOutput = text === '>>'
+  }
   if (text === '<<<') command.input = joinShellWordSegments(script, target.segments)
   if (body) {
     const document = joinShellWordSegments(script, body)

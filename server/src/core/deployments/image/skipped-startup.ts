@@ -1,0 +1,83 @@
+/** Lists what is unknown about the start of a container, other than values that only exist at run time. */
+import { findMappedSpan } from '../../source/mapped-text.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { SkippedInput } from '../skipped-input.ts'
+import { type Container, runTimeValue } from './container.ts'
+import { listImageVariables } from './image-variables.ts'
+import type { ContainerStartCommand } from './start-command.ts'
+import type { Startup, StartupFile } from './startup-inputs.ts'
+
+/** `cassandraYaml` is the text that the node starts with. */
+export function listSkippedStartupInput(startup: Startup, cassandraYaml: string): readonly SkippedInput[] {
+  const { container, command, yaml, rackdc, topology, environmentScript, jvmOptions } = startup
+  const files = [yaml, rackdc, topology, environmentScript, ...jvmOptions]
+  return [
+    ...(container.skipped ?? []),
+    ...listUnknownPrograms(startup),
+    ...listUnreadScripts(command),
+    ...listUnreadMounts(files),
+    ...listEdits(files),
+    ...listUnknownVariables(startup),
+    ...listSeedAliases(container, cassandraYaml),
+  ]
+}
+
+function listUnknownPrograms({ container, image, command }: Startup): readonly SkippedInput[] {
+  const assumption = 'It assumes that each variable does what its name suggests, and all other settings are unknown.'
+  const { span } = container.image
+  const reasons = [
+    image.entryPoint === 'other' && `Foretell does not know how this image configures Cassandra. ${assumption}`,
+    image.tagProblem === 'variable' && 'The image tag depends on a variable, so the Cassandra version is unknown.',
+    image.tagProblem === 'unsupported' &&
+      'Foretell does not support the Cassandra version of this image, so its default settings are unknown.',
+  ]
+  const skipped = reasons.flatMap(reason => (reason ? [{ span, reason }] : []))
+  if (command.kind !== 'unknown' || image.entryPoint === 'other' || command.unreadScripts.length > 0) return skipped
+  return [...skipped, { span: command.span, reason: `Foretell cannot follow this start command. ${assumption}` }]
+}
+
+export function listUnreadScripts({ unreadScripts }: ContainerStartCommand): readonly SkippedInput[] {
+  return unreadScripts.map(path => ({
+    span: findMappedSpan(path)!,
+    reason: `The container runs \`${path.text}\`, which was not found in the workspace. It may configure or start Cassandra.`,
+  }))
+}
+
+function listUnreadMounts(files: readonly StartupFile[]): readonly SkippedInput[] {
+  return files.flatMap(({ lookup, name }) => {
+    if (typeof lookup !== 'object' || lookup.file) return []
+    const { mount, path } = lookup
+    const cause = mount.isWrittenByInit ? 'is written by an init container' : 'was not found in the workspace'
+    const effect = path === mount.target ? `the settings in ${name}` : 'the configuration files in it'
+    return [{ span: mount.span, reason: `The content of \`${mount.target}\` ${cause}, so ${effect} are unknown.` }]
+  })
+}
+
+function listEdits(files: readonly StartupFile[]): readonly SkippedInput[] {
+  const edits = new Map(files.flatMap(({ name, edits }) => edits.map(edit => [edit, name] as const)))
+  return [...edits].map(([{ span, files: kinds }, name]) => {
+    const file = kinds[0] === 'jvm' ? 'the JVM options' : name
+    const subject = kinds.length > 1 ? 'configuration files' : file
+    return { span, reason: `A command changes ${subject}, so the settings that it may change are unknown.` }
+  })
+}
+
+function listUnknownVariables({ container, image }: Startup): readonly SkippedInput[] {
+  const known = new Set(listImageVariables(image.entryPoint).map(({ name }) => name))
+  const isSetting = (name: string) => known.has(name) || /^(?:CASSANDRA_CFG_|JVM_OPTS$|CASSANDRA_CONF$)/.test(name)
+  // An address differs from machine to machine, and passwords are never checked.
+  const isExempt = (name: string) => /(?:_ADDRESS|_HOST|_PASSWORD)$/.test(name)
+  return [...container.variables].flatMap(([variable, { value, name: span }]) => {
+    const name = image.entryPoint === 'bitnami' ? variable.replace(/_FILE$/, '') : variable
+    const isUnknown = name !== variable || containsPlaceholder(value.text.replaceAll(runTimeValue, ''))
+    if (!isUnknown || !isSetting(name) || isExempt(name)) return []
+    return [{ span, reason: `The files do not determine the value of ${name}, so its setting is unknown.` }]
+  })
+}
+
+function listSeedAliases({ hostAliases = [] }: Container, cassandraYaml: string): readonly SkippedInput[] {
+  if (hostAliases.length === 0) return []
+  const seeds = /- seeds:([^\n]*)/.exec(cassandraYaml)?.[1]?.split(/[\s"',:]/) ?? []
+  const reason = 'A seed name is mapped to another host here. Foretell does not follow that mapping.'
+  return hostAliases.filter(({ value }) => seeds.includes(value)).map(({ span }) => ({ span, reason }))
+}
