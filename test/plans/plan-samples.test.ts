@@ -35,7 +35,7 @@ const samples: readonly PlanSample[] = [
     initialFolder: '1-before',
     name: 'upgrade',
     request: { to: '5.0' },
-    stepByFolder: { '2-one-upgraded': 2, '3-all-upgraded': 5, '4-upgrading': 6, '5-finished': 7 },
+    stepByFolder: { '2-one-upgraded': 2, '3-all-upgraded': 4, '4-upgrading': 5, '5-finished': 6 },
   },
 ]
 

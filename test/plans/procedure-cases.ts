@@ -75,6 +75,8 @@ export const procedureCases: readonly ProcedureCase[] = [
   { name: 'internode-encryption', request: { to: 'all' } },
   { name: 'internode-encryption', request: { to: 'dc' } },
   { name: 'internode-encryption', request: { to: 'all' }, version: '4.0' },
+  { name: 'rolling-restart', request: {}, isRoundTrip: true },
+  { name: 'upgrade', request: { to: '4.1.10' }, version: '4.1' },
   { name: 'upgrade', request: { to: '6.0' } },
   { name: 'upgrade', request: { to: '5.0' }, version: '4.1' },
   { name: 'switch-clients', request: { datacenter: 'amsterdam', to: 'frankfurt' }, isRoundTrip: true },

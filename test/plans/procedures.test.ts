@@ -5,6 +5,7 @@
  * halfway through continues from that point.
  */
 import { describe, expect, test } from 'vitest'
+import { parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
 import { nodetoolCommands } from '../../server/src/core/plans/operator-commands.ts'
@@ -60,10 +61,11 @@ describe.each(procedureCases)(
 
     test('uses only commands and options that nodetool has in this version', () => {
       const series = start.cluster.version.series
-      const targetSeries = name === 'upgrade' ? (request.to as VersionSeries) : series
+      const targetSeries = name === 'upgrade' ? parseCassandraVersion(request.to!)!.series : series
       const commands = plan.steps.flatMap(({ actions, preconditions }) => [
         ...actions.flatMap(action => (action.kind === 'run' ? [action.command] : [])),
         ...preconditions.flatMap(({ verifyWith }) => verifyWith ?? []),
+        ...actions.flatMap(({ verify, undo }) => `${verify} ${undo}`.split('`').filter((_, index) => index % 2 === 1)),
       ])
       for (const command of commands.filter(text => text.startsWith('nodetool ')))
         expect(

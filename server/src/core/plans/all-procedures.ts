@@ -15,6 +15,7 @@ import { internodeEncryptionProcedure } from './procedures/internode-encryption.
 import { enableAuthProcedure } from './procedures/login.ts'
 import { removeDatacenterProcedure } from './procedures/remove-datacenter.ts'
 import { replaceNodeProcedure } from './procedures/replace-node.ts'
+import { rollingRestartProcedure } from './procedures/restart-nodes.ts'
 import { rollingUpgradeProcedure } from './procedures/rolling-upgrade.ts'
 import { rotateKeyProcedure } from './procedures/rotate-key.ts'
 import { switchClientsProcedure } from './procedures/switch-clients.ts'
@@ -27,6 +28,7 @@ export const allProcedures: readonly Procedure[] = [
   replaceNodeProcedure,
   decommissionProcedure,
   changeRfProcedure,
+  rollingRestartProcedure,
   rollingUpgradeProcedure,
   internodeEncryptionProcedure,
   clientEncryptionProcedure,

@@ -2,6 +2,7 @@
 
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRestartPlan } from '../reports/restart-plan.ts'
 import { createPlanFileDrafts, type PlanFileDrafts } from './file-drafts.ts'
@@ -19,20 +20,82 @@ export function listRestartBatches(
     .filter(batch => batch.length > 0)
 }
 
+/**
+ * Groups nodes by datacenter, in the order in which to change them. Datacenters without declared clients come first,
+ * because a problem there does the least harm.
+ */
+export function groupNodesByDatacenter(
+  { datacenters, nodesWithoutDatacenter, config }: Cluster,
+  nodes: readonly Node[],
+): readonly { readonly label: string; readonly nodes: readonly Node[] }[] {
+  const selected = new Set(nodes)
+  const hasClients = (name: string) => Number(config.workloads.some(({ clients }) => clients.includes(name)))
+  return [
+    ...datacenters
+      .toSorted((a, b) => hasClients(a.name) - hasClients(b.name))
+      .map(datacenter => ({ label: `datacenter ${datacenter.name}`, nodes: datacenter.nodes })),
+    { label: datacenters.length > 0 ? 'unknown datacenters' : 'the cluster', nodes: nodesWithoutDatacenter },
+  ]
+    .map(group => ({ ...group, nodes: group.nodes.filter(node => selected.has(node)) }))
+    .filter(group => group.nodes.length > 0)
+}
+
+/** A node's own `nodetool status` shows it as UN even while it is drained or the other nodes cannot reach it. */
+export function describeRestartCheck(batches: readonly (readonly string[])[]): string {
+  return joinSentences(
+    batches.length > 1 && 'After each batch,',
+    '`nodetool status` on a node that was not just restarted must show every node as UN,',
+    'and `nodetool statusbinary` on each restarted node must print "running".',
+  )
+}
+
 export function buildRestartActions(
   state: PlanClusterState,
   nodes: readonly Node[],
   instruction?: string,
 ): readonly PlanStepAction[] {
-  const batches = listRestartBatches(state, nodes)
-  return batches.length === 0
-    ? []
-    : [{ kind: 'restart', batches, ...(instruction === undefined ? {} : { instruction }) }]
+  return buildConfigRestartActions(state, nodes, instruction === undefined ? {} : { instruction })
 }
 
-/** Lists the preconditions of a rolling restart. */
-export function listRestartPreconditions({ cluster }: PlanClusterState): readonly PlanPrecondition[] {
-  const { interruptedWorkloads } = getRestartPlan(cluster)
+export interface RestartDetails {
+  readonly instruction?: string
+  /** How to tell that the change took effect. The check that the nodes are back is added to it. */
+  readonly verify?: string
+  /** The default is to restore the files and restart. */
+  readonly undo?: string
+}
+
+/** Builds the restart that applies edited files. */
+export function buildConfigRestartActions(
+  state: PlanClusterState,
+  nodes: readonly Node[],
+  { instruction, verify, undo }: RestartDetails,
+): readonly PlanStepAction[] {
+  const batches = listRestartBatches(state, nodes)
+  if (batches.length === 0) return []
+  return [
+    {
+      kind: 'restart',
+      batches,
+      ...(instruction === undefined ? {} : { instruction }),
+      verify: joinSentences(describeRestartCheck(batches), verify),
+      undo: undo ?? 'Undo any later steps first. Then restore the previous files, and restart in the same way.',
+    },
+  ]
+}
+
+/**
+ * Lists the preconditions of a rolling restart. If only one datacenter restarts, local requests of the other
+ * datacenters are not affected.
+ */
+export function listRestartPreconditions(
+  { cluster }: PlanClusterState,
+  datacenter?: string,
+): readonly PlanPrecondition[] {
+  const interruptedWorkloads = getRestartPlan(cluster).interruptedWorkloads.filter(
+    ({ level, clientDatacenter }) =>
+      datacenter === undefined || clientDatacenter === datacenter || !level.startsWith('LOCAL_'),
+  )
   const stated = interruptedWorkloads.filter(({ login }) => login !== 'assumed')
   const affected = [
     ...new Set(
@@ -65,27 +128,33 @@ export function listRestartPreconditions({ cluster }: PlanClusterState): readonl
 }
 
 /** The parts that vary between steps that write node settings and then restart the nodes in batches. */
-export interface RollingChange extends Pick<PlanStep, 'title' | 'outOfOrder' | 'isCombinable'> {
+export interface RollingChange extends Pick<PlanStep, 'title' | 'outOfOrder' | 'isCombinable'>, RestartDetails {
   readonly preconditions?: readonly PlanPrecondition[]
   readonly write: (drafts: PlanFileDrafts, state: PlanClusterState) => void
+  /** Actions to take before the restarts. */
+  readonly initialActions?: readonly PlanStepAction[]
   /** Actions to take after the restarts. */
   readonly finalActions?: readonly PlanStepAction[]
 }
 
-export const createRollingStep = ({
-  preconditions = [],
-  write,
-  finalActions = [],
-  ...step
-}: RollingChange): PlanStep => ({
-  ...step,
-  guarantee: 'as before',
-  restartsNodes: true,
-  preconditions: () => preconditions,
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    write(drafts, state)
-    return drafts.contents
-  },
-  actions: state => [...buildRestartActions(state, state.cluster.nodes), ...finalActions],
-})
+export function createRollingStep(change: RollingChange): PlanStep {
+  const { title, outOfOrder, isCombinable = false, preconditions = [], initialActions = [], finalActions = [] } = change
+  return {
+    title,
+    outOfOrder,
+    isCombinable,
+    guarantee: 'as before',
+    restartsNodes: true,
+    preconditions: () => preconditions,
+    edit(state) {
+      const drafts = createPlanFileDrafts(state)
+      change.write(drafts, state)
+      return drafts.contents
+    },
+    actions: state => [
+      ...initialActions,
+      ...buildConfigRestartActions(state, state.cluster.nodes, change),
+      ...finalActions,
+    ],
+  }
+}

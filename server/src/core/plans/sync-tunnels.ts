@@ -17,23 +17,28 @@ import type { PlanStepAction } from './procedure.ts'
  * of hosts is named instead.
  */
 export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on: string): readonly PlanStepAction[] {
-  const groups = new Map<string | undefined, string[]>()
-  for (const iface of interfaces) {
-    const command = buildSyncCommand(iface)
-    addToGroup(groups, command, iface.host.name)
-  }
-  return [...groups].map(([command, hosts]): PlanStepAction => {
-    const target = groups.size === 1 ? on : formatList(hosts, 8)
-    return command === undefined
-      ? {
-          kind: 'do',
-          instruction: joinSentences(
-            `Restart the interface with ${code('wg-quick')} on ${target}.`,
-            'It cannot be reloaded, because the files do not say where its private key is.',
-          ),
-        }
-      : { kind: 'run', on: target, command }
+  const groups = new Map<string | undefined, MeshInterface[]>()
+  for (const iface of interfaces) addToGroup(groups, buildSyncCommand(iface), iface)
+  return [...groups].map(([command, group]): PlanStepAction => {
+    const target = groups.size === 1 ? on : formatHosts(group)
+    const show = code(`wg show ${quoteShellWord(group[0]!.interfaceName)} allowed-ips`)
+    const checks = {
+      verify: `${show} must list the same public keys and addresses as the file.`,
+      undo: 'Restore the previous file, and reload it in the same way.',
+    }
+    if (command !== undefined) return { kind: 'run', on: target, command, ...checks }
+    const instruction = joinSentences(
+      `Restart the interface with ${code('wg-quick down')} and ${code('wg-quick up')} on ${target}, one at a time.`,
+      'It cannot be reloaded, because the files do not say where its private key is.',
+    )
+    return { kind: 'do', instruction, ...checks }
   })
+}
+
+/** Formats the hosts of some interfaces, such as `hosts db1 and db2`. */
+export function formatHosts(interfaces: readonly MeshInterface[]): string {
+  const names = [...new Set(interfaces.map(({ host }) => host.name))]
+  return `${names.length === 1 ? 'host' : 'hosts'} ${formatList(names, 8)}`
 }
 
 function buildSyncCommand(iface: MeshInterface): string | undefined {
@@ -51,5 +56,10 @@ function buildSyncCommand(iface: MeshInterface): string | undefined {
  */
 export function findPrivateKeyFile({ file, interfaceName }: MeshInterface): string | undefined {
   const paths = file.interface.hooks.map(({ command }) => /\bprivate-key\s+([^\s;&|<>]+)/.exec(command)?.[1])
-  return paths.find(Boolean)?.replaceAll('%i', interfaceName)
+  const path = paths
+    .find(Boolean)
+    ?.replaceAll('%i', interfaceName)
+    .replace(/^["']|["']$/g, '')
+  // A hook may also pipe the key in, or compute the path.
+  return path === undefined || path.startsWith('/dev/') || /[$`"']/.test(path) ? undefined : path
 }

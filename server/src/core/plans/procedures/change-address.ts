@@ -3,88 +3,234 @@
  * same node.
  */
 
+import { groupBy } from '../../collections/group-by.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { prepareAddressRename } from '../../editor/rename/address.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { findAddressLiterals } from '../../editor/rename/address-literals.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
+import { formatIpAddress, normalizeIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { getNodeInterfaces } from '../../model/mesh/mesh-queries.ts'
+import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
+import { isRendered } from '../../source/rendered-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
-import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { getReloadSeedsCommand, nodetoolCommands } from '../operator-commands.ts'
-import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
-import { buildRestartActions } from '../rolling-restart.ts'
+import { stableRingPrecondition } from '../cluster-checks.ts'
+import { validateNodesEditable } from '../file-drafts.ts'
+import { getReloadSeedsCommand, nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
+import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { buildConfigRestartActions } from '../rolling-restart.ts'
 import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
-import { buildTunnelSyncActions } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, formatHosts } from '../sync-tunnels.ts'
+
+interface AddressChange {
+  readonly node: Node
+  readonly from: string
+  readonly to: string
+  /** The WireGuard interface that has the address, if there is one. */
+  readonly tunnel: MeshInterface | undefined
+  /** The other interfaces whose files name the address. */
+  readonly peers: readonly MeshInterface[]
+}
 
 export const changeAddressProcedure: Procedure = {
   name: 'change-address',
   summary: 'Change the IP address of a node',
   usage: '--node db3 --to 10.20.1.33',
   plan({ node: name, to }, state) {
-    const { nodes } = state.cluster
+    const { nodes, mesh } = state.cluster
     if (name === undefined || to === undefined) return err('change-address needs --node NAME and --to ADDRESS.')
     const node = nodes.find(candidate => candidate.name === name)
     if (!node) return createUnknownNameError('node', name, nodes)
     const problem = validateNodesEditable(state, [node])
     if (problem !== undefined) return err(problem)
-    if (knownValue(node.addresses.effectiveBroadcast) === to) return err(`Node ${name} already has the address ${to}.`)
-    const edits = computeAddressEdits(state, name, to)
+    const [from, address] = [knownValue(node.addresses.effectiveBroadcast), normalizeIpAddress(to)]
+    if (address === undefined) return err(`${to} is not an IP address.`)
+    if (from === undefined)
+      return err(`The files do not state the address of node ${name}, so there is no address to change.`)
+    if (from === address) return err(`Node ${name} already has the address ${to}.`)
+    const edits = computeAddressEdits(state, node, address)
     if (!edits.ok) return edits
+    const editedPaths = new Set(edits.value.map(({ span }) => span.file.path))
+    const tunnel = getNodeInterfaces(mesh, node).find(({ addresses }) =>
+      addresses.some(entry => formatIpAddress(entry.address) === from),
+    )
+    const peers = (mesh?.interfaces ?? []).filter(iface => iface !== tunnel && editedPaths.has(iface.file.file.path))
+    const change = { node, from, to: address, tunnel, peers }
     return ok({
       title: `Change the address of node ${name} to ${to}`,
       rationale: joinSentences(
         'The other nodes identify a node by its host ID, and learn its new address when it starts.',
-        'A node that starts during the change relies on its seeds to find the cluster.',
+        'The node keeps its data, so do not use replace_address.',
       ),
-      steps: [createMoveStep(name, to)],
+      steps: tunnel ? [createStopStep(change, tunnel), createStartStep(change, tunnel)] : [createRestartStep(change)],
     })
   },
 }
 
-/** Edits that replace the node's current address everywhere. */
-function computeAddressEdits(state: PlanClusterState, name: string, to: string): Result<readonly TextEdit[]> {
-  const node = state.cluster.nodes.find(candidate => candidate.name === name)
-  const span = node?.addresses.effectiveBroadcast.kind === 'known' ? node.addresses.effectiveBroadcast.span : undefined
+/** Computes the edits that replace the node's current address everywhere. */
+function computeAddressEdits(state: PlanClusterState, node: Node, to: string): Result<readonly TextEdit[]> {
+  const fact = node.addresses.effectiveBroadcast
+  const span = fact.kind === 'known' ? fact.span : undefined
+  if (fact.kind === 'known' && span && isRendered(span.file)) return computeRenderedEdits(state, fact.value, to)
   const renameTarget = span && prepareAddressRename(state.snapshot, span.file.path, span.start)
-  if (!renameTarget) return err(`The files do not state the address of node ${name}.`)
+  if (!renameTarget) return err(`The files do not state the address of node ${node.name}.`)
   return renameTarget.ok ? renameTarget.value.rename(to) : renameTarget
 }
 
-const createMoveStep = (name: string, to: string): PlanStep => ({
-  title: `Restart node ${name} with address ${to}`,
+/** The editor's rename sees only workspace files. For a deployment, the address is replaced in what it renders. */
+function computeRenderedEdits(
+  { snapshot, cluster }: PlanClusterState,
+  from: string,
+  to: string,
+): Result<readonly TextEdit[]> {
+  const { family } = parseIpAddress(from)!
+  if (parseIpAddress(to)!.family !== family) return err(`The new address must also be an IPv${family} address.`)
+  const owner = cluster.nodes.find(({ knownAddresses }) => knownAddresses.includes(to))
+  if (owner) return err(`Node ${owner.name} already has the address ${to}.`)
+  const paths = new Set([
+    ...cluster.nodes.flatMap(node => [...getNodeFilePaths(node)]),
+    ...(cluster.mesh?.interfaces ?? []).map(({ file }) => file.file.path),
+  ])
+  const literals = snapshot.renderedFiles.flatMap(parsed =>
+    paths.has(parsed.file.path) ? findAddressLiterals(parsed, family) : [],
+  )
+  return ok(literals.filter(({ address }) => address === from).map(({ span }) => ({ span, newText: to })))
+}
+
+function draftAddress(state: PlanClusterState, { node: { name }, to }: AddressChange): FileTextByPath {
+  const node = state.cluster.nodes.find(candidate => candidate.name === name)
+  const edits = node && computeAddressEdits(state, node, to)
+  if (!edits?.ok) return new Map()
+  const editsByFile = groupBy(edits.value, ({ span }) => span.file)
+  return new Map([...editsByFile].map(([file, fileEdits]) => [file.path, applyEdits(file, fileEdits)]))
+}
+
+const listPreconditions = (state: PlanClusterState, { node, to }: AddressChange) => [
+  stableRingPrecondition,
+  buildOutagePrecondition(state, `node ${node.name}`, [`node:${node.name}`]),
+  { description: `Firewalls, certificates and client contact points that name the old address also cover ${to}.` },
+]
+
+const describeRingCheck = ({ from, to }: AddressChange) =>
+  `On another node, ${code(nodetoolCommands.status)} must show ${to} as UN with the same host ID, and no longer list ${from}.`
+
+const seedRisk = joinSentences(
+  'A node may fail to start if its only seed is the old address.',
+  'It then logs "Unable to gossip with any peers".',
+)
+
+const createRestartStep = (change: AddressChange): PlanStep => ({
+  title: `Restart node ${change.node.name} with address ${change.to}`,
   guarantee: 'as before',
-  preconditions: state => [
-    { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
-    buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
-  ],
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    const edits = computeAddressEdits(state, name, to)
-    if (edits.ok)
-      for (const file of new Set(edits.value.map(({ span }) => span.file)))
-        drafts.write(file.path, applyEdits(file, edits.value))
-    return drafts.contents
-  },
+  preconditions: state => listPreconditions(state, change),
+  edit: state => draftAddress(state, change),
   actions: state => [
-    ...buildTunnelSyncActions(state.cluster.mesh?.interfaces ?? [], 'each host, while the node is stopped'),
-    ...buildRestartActions(
-      state,
-      state.cluster.nodes.filter(node => node.name === name),
-    ),
-    ...listSeedReloadActions(state),
-    ...listRecoveryActions(state, [`node:${name}`]),
+    ...buildConfigRestartActions(state, [change.node], {
+      instruction: `While the node is stopped, give its host the address ${change.to}.`,
+      verify: describeRingCheck(change),
+      undo: `Restore the previous files, and restart the node in the same way with address ${change.from}.`,
+    }),
+    ...buildTunnelSyncActions(change.peers, formatHosts(change.peers)),
+    ...listFinalActions(state, change),
   ],
-  outOfOrder: joinSentences(
-    'A node may fail to start if its only seed is the old address.',
-    'It then logs "Unable to gossip with any peers".',
-  ),
+  outOfOrder: seedRisk,
 })
 
-/**
- * Lists the actions that reload the seed list. Other nodes use the old list until they reload it, or before 4.0 until
- * they restart.
- */
-function listSeedReloadActions({ cluster: { nodes, name } }: PlanClusterState): readonly PlanStepAction[] {
-  const command = getReloadSeedsCommand(nodes[0]!.version.series)
-  return command === undefined ? [] : [{ kind: 'run', on: `each node of cluster ${name}`, command }]
+/** The interface goes down before its file changes, so that its hooks remove what they added for the old address. */
+function createStopStep(change: AddressChange, tunnel: MeshInterface): PlanStep {
+  const { name } = change.node
+  const device = quoteShellWord(tunnel.interfaceName)
+  return {
+    title: `Stop node ${name} and its WireGuard interface`,
+    guarantee: 'as before',
+    preconditions: state => [
+      ...listPreconditions(state, change),
+      { description: `You can reach host ${name} without using its tunnels.` },
+    ],
+    actions: () => [
+      {
+        kind: 'run',
+        on: `node ${name}`,
+        command: nodetoolCommands.drain,
+        verify: '`nodetool netstats` must show "Mode: DRAINED".',
+        undo: 'Restart Cassandra.',
+      },
+      { kind: 'do', instruction: `Stop Cassandra on node ${name}.`, undo: 'Start Cassandra.' },
+      {
+        kind: 'run',
+        on: `host ${name}`,
+        command: `wg-quick down ${device}`,
+        verify: `${code('wg show interfaces')} must no longer list ${device}.`,
+        undo: `Run ${code(`wg-quick up ${device}`)}.`,
+      },
+    ],
+    outOfOrder: joinSentences(
+      'Reloading with `wg syncconf` does not change the address of an interface.',
+      `The interface would keep ${change.from}, and Cassandra could not listen on ${change.to}.`,
+    ),
+  }
+}
+
+function createStartStep(change: AddressChange, tunnel: MeshInterface): PlanStep {
+  const { node, from, to, peers } = change
+  const device = quoteShellWord(tunnel.interfaceName)
+  return {
+    title: `Start node ${node.name} with address ${to}`,
+    guarantee: 'as before',
+    edit: state => draftAddress(state, change),
+    actions: state => [
+      ...buildTunnelSyncActions(peers, formatHosts(peers)),
+      ...listRouteActions(change),
+      {
+        kind: 'run',
+        on: `host ${node.name}`,
+        command: `wg-quick up ${device}`,
+        verify: `${code(`ping -c 3 ${to}`)} must get replies on every other node.`,
+        undo: `Run ${code(`wg-quick down ${device}`)}, restore the previous file, and bring the interface up again.`,
+      },
+      {
+        kind: 'do',
+        instruction: `Start Cassandra on node ${node.name}.`,
+        verify: describeRingCheck(change),
+        undo: `Follow this plan again with ${code(`--to ${from}`)}.`,
+      },
+      ...listFinalActions(state, change),
+    ],
+    outOfOrder: `A peer that has not reloaded its file drops the packets from ${to}. ${seedRisk}`,
+  }
+}
+
+/** `wg syncconf` adds no routes. A peer needs one unless the network of its own address contains the new address. */
+function listRouteActions({ peers, to }: AddressChange): readonly PlanStepAction[] {
+  const address = parseIpAddress(to)!
+  const unrouted = peers.filter(({ addresses }) => !addresses.some(({ network }) => prefixContains(network, address)))
+  const getTable = ({ file }: MeshInterface) => knownValue(file.interface.table) ?? 'auto'
+  const groups = groupBy(unrouted, iface => `${getTable(iface)} ${iface.interfaceName}`)
+  return [...groups.values()].map((group): PlanStepAction => {
+    const [table, device] = [getTable(group[0]!), quoteShellWord(group[0]!.interfaceName)]
+    const verify = `${code(`ip route get ${to}`)} must show ${code(`dev ${device}`)}.`
+    if (table === 'off') return { kind: 'do', instruction: `Add a route to ${to} on ${formatHosts(group)}.`, verify }
+    const route = `${to} dev ${device}${table === 'auto' ? '' : ` table ${quoteShellWord(table)}`}`
+    const undo = `Run ${code(`ip route del ${route}`)}.`
+    return { kind: 'run', on: formatHosts(group), command: `ip route replace ${route}`, verify, undo }
+  })
+}
+
+/** Running nodes keep the old seed list until they reload it, or before 4.0 until their next start. */
+function listFinalActions(state: PlanClusterState, { node, to }: AddressChange): readonly PlanStepAction[] {
+  const { nodes, name } = state.cluster
+  const isSeed = nodes.some(({ seeds }) => knownValue(seeds)?.some(({ value }) => value.address === to))
+  const command = isSeed ? getReloadSeedsCommand(node.version.series) : undefined
+  const checks = {
+    verify: `On the other nodes, ${code('nodetool getseeds')} must list ${to}.`,
+    undo: 'Restore the previous seed list, and run the command again.',
+  }
+  return [
+    ...(command === undefined
+      ? []
+      : [{ kind: 'run' as const, on: `each node of cluster ${name}`, command, ...checks }]),
+    ...listRecoveryActions(state, [`node:${node.name}`]),
+  ]
 }

@@ -5,13 +5,14 @@
 
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createPlanFileDrafts, draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
+import { quoteShellWord } from '../operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
-import { buildRestartActions } from '../rolling-restart.ts'
+import { buildConfigRestartActions } from '../rolling-restart.ts'
 
 const getClientPort = (node: Node) => knownValue(getNumberSetting(node, 'native_transport_port'))
 
@@ -27,11 +28,13 @@ export const changeClientPortProcedure: Procedure = {
     const problem = validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
     if (nodes.every(node => getClientPort(node) === port)) return err(`Every node already uses port ${to}.`)
+    if (datacenters.length === 0) return err('The files do not say which datacenter the nodes are in.')
     return ok({
       title: `Change the client port to ${to}`,
       rationale: joinSentences(
         'A node has only one client port. After the change, drivers that use the old port cannot reach the node.',
-        'So this plan changes one datacenter at a time, while its clients use another datacenter.',
+        datacenters.length > 1 &&
+          'So this plan changes one datacenter at a time, while its clients use another datacenter.',
       ),
       steps: datacenters.map(({ name }) => createPortStep(name, port)),
     })
@@ -41,15 +44,27 @@ export const changeClientPortProcedure: Procedure = {
 const getDatacenterNodes = ({ cluster }: PlanClusterState, datacenter: string) =>
   cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
 
+function getClientAddress(node: Node | undefined): string {
+  const { broadcastRpc, rpc } = node?.addresses ?? {}
+  const addresses = [broadcastRpc, rpc].map(fact => fact && knownValue(fact))
+  return quoteShellWord(addresses.find(text => text && text !== '0.0.0.0' && text !== '::') ?? node?.name ?? 'HOST')
+}
+
 /**
  * Builds the precondition that the datacenter has no clients. It is not met if foretell.yaml declares clients there.
  */
 function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition {
   const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
-  const description = joinSentences(
-    `The clients of datacenter ${datacenter} must be using another datacenter.`,
-    'See `foretell plan switch-clients`.',
-  )
+  const description =
+    cluster.datacenters.length === 1
+      ? joinSentences(
+          `The clients of datacenter ${datacenter} must be stopped.`,
+          'The cluster has no other datacenter that they could use, so this change needs downtime.',
+        )
+      : joinSentences(
+          `The clients of datacenter ${datacenter} must be using another datacenter.`,
+          'See `foretell plan switch-clients`.',
+        )
   return hasClients ? { description, isMet: false } : { description }
 }
 
@@ -75,8 +90,14 @@ const createPortStep = (datacenter: string, port: number): PlanStep => ({
     return drafts.contents
   },
   actions: state => [
-    ...buildRestartActions(state, getDatacenterNodes(state, datacenter)),
-    { kind: 'do', instruction: `Move the clients back to datacenter ${datacenter}, using port ${port}.` },
+    ...buildConfigRestartActions(state, getDatacenterNodes(state, datacenter), {
+      verify: `The line "Starting listening for CQL clients" in system.log must show port ${port}.`,
+    }),
+    {
+      kind: 'do',
+      instruction: `Connect the clients to datacenter ${datacenter} again, using port ${port}.`,
+      verify: `${code(`cqlsh ${getClientAddress(getDatacenterNodes(state, datacenter)[0])} ${port}`)} must connect from a client host.`,
+    },
   ],
   outOfOrder: joinSentences(
     'If clients stay in this datacenter, they lose their connection to each node when it restarts.',

@@ -3,14 +3,17 @@
  * carries the larger packets.
  */
 
+import { groupBy } from '../../collections/group-by.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { getTunnelOuterIpVersion } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { quoteShellWord } from '../operator-commands.ts'
-import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { formatHosts } from '../sync-tunnels.ts'
 
 export const changeMtuProcedure: Procedure = {
   name: 'change-mtu',
@@ -29,7 +32,7 @@ export const changeMtuProcedure: Procedure = {
         'Packets that are too large for the network path are silently dropped.',
         'Small requests then succeed while streaming hangs.',
       ),
-      steps: [createMtuStep(newMtu)],
+      steps: [createMtuStep(interfaces, newMtu)],
     })
   },
 }
@@ -39,7 +42,7 @@ const getMtu = ({ file }: MeshInterface) => knownValue(file.interface.mtu)
 /** The bytes that WireGuard adds to each packet, by IP version of the underlay. */
 const overheadByFamily = { 4: 60, 6: 80 } as const
 
-const createMtuStep = (newMtu: number): PlanStep => ({
+const createMtuStep = (interfaces: readonly MeshInterface[], newMtu: number): PlanStep => ({
   title: `Set the MTU to ${newMtu} on every host`,
   guarantee: 'as before',
   preconditions: state => [checkUnderlayMtu(state, newMtu)],
@@ -56,17 +59,44 @@ const createMtuStep = (newMtu: number): PlanStep => ({
     }
     return drafts.contents
   },
-  actions: ({ cluster }) =>
-    [...new Set(cluster.mesh?.interfaces.map(iface => iface.interfaceName))].map(name => ({
-      kind: 'run',
-      on: 'each host, one at a time',
-      command: `ip link set dev ${quoteShellWord(name)} mtu ${newMtu}`,
-    })),
+  actions: () => listMtuActions(interfaces, newMtu),
   outOfOrder: joinSentences(
     'Until both ends of a tunnel have the new MTU, `foretell check` reports the difference.',
     'No packets are lost as long as the larger MTU fits the network path.',
   ),
 })
+
+/** `interfaces` are those before the edit. `wg syncconf` does not apply the MTU, because only wg-quick reads it. */
+function listMtuActions(interfaces: readonly MeshInterface[], newMtu: number): readonly PlanStepAction[] {
+  const affected = interfaces.filter(iface => getMtu(iface) !== newMtu)
+  return [...groupBy(affected, iface => `${getMtu(iface)} ${iface.interfaceName}`).values()].map(group => {
+    const device = `dev ${quoteShellWord(group[0]!.interfaceName)}`
+    const oldMtu = getMtu(group[0]!)
+    return {
+      kind: 'run',
+      on: `${group.length === interfaces.length ? 'each host' : formatHosts(group)}, one at a time`,
+      command: `ip link set ${device} mtu ${newMtu}`,
+      verify: joinSentences(
+        `${code(`ip link show ${device}`)} must show ${code(`mtu ${newMtu}`)}.`,
+        describeTunnelPing(group[0]!, newMtu),
+      ),
+      undo:
+        oldMtu === undefined
+          ? `Run the command with the MTU that ${code(`ip link show ${device}`)} showed before, and restore the files.`
+          : `Run ${code(`ip link set ${device} mtu ${oldMtu}`)}, and restore the files.`,
+    }
+  })
+}
+
+/** The bytes of the IP and ICMP headers, which `ping -s` does not count. */
+const pingHeaderBytes = { 4: 28, 6: 48 } as const
+
+function describeTunnelPing({ host, peers }: MeshInterface, mtu: number): string | undefined {
+  const address = peers.flatMap(({ remote }) => remote?.addresses[0] ?? []).at(-1)?.address
+  if (!address) return undefined
+  const ping = `ping -c 3 -M do -s ${mtu - pingHeaderBytes[address.family]} ${formatIpAddress(address)}`
+  return `Afterward, full-size packets must pass through the tunnels, such as ${code(ping)} on host ${host.name}.`
+}
 
 /** Checks the MTU against the smallest underlay MTU in foretell.yaml, minus WireGuard's overhead. */
 function checkUnderlayMtu({ cluster: { config, mesh } }: PlanClusterState, newMtu: number): PlanPrecondition {
@@ -75,8 +105,9 @@ function checkUnderlayMtu({ cluster: { config, mesh } }: PlanClusterState, newMt
   )
   const isIpv6 = mesh?.interfaces.some(({ peers }) => peers.some(peer => getTunnelOuterIpVersion(peer) === 6))
   const overhead = overheadByFamily[isIpv6 ? 6 : 4]
-  const pingSize = newMtu + overhead - (isIpv6 ? 48 : 28)
-  const verifyWith = `ping -M do -s ${pingSize} HOST`
+  const pingSize = newMtu + overhead - pingHeaderBytes[isIpv6 ? 6 : 4]
+  const endpoint = mesh?.interfaces[0]?.peers.findLast(peer => peer.endpoint)?.endpoint?.host
+  const verifyWith = `ping -c 3 -M do -s ${pingSize} ${endpoint === undefined ? 'HOST' : quoteShellWord(endpoint)}`
   const requirement = `Outside the tunnels, every path between hosts must carry packets of ${newMtu + overhead} bytes.`
   if (underlayMtus.length === 0) return { description: requirement, verifyWith }
   const minMtu = Math.min(...underlayMtus)

@@ -7,6 +7,7 @@ import { err, ok } from '../../control-flow/result.ts'
 import { formatList } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanStep, Procedure } from '../procedure.ts'
 import { buildSeedReloadActions, writeSeeds } from '../seed-lists.ts'
 
@@ -59,6 +60,21 @@ const createSeedStep = (
     writeSeeds(drafts, state, update)
     return drafts.contents
   },
-  actions: buildSeedReloadActions,
+  preconditions: () => [
+    {
+      description: 'The new seeds have finished joining and are up (UN). A new node that is a seed joins without data.',
+      verifyWith: nodetoolCommands.status,
+    },
+  ],
+  actions: state =>
+    buildSeedReloadActions(state).map(action =>
+      action.kind === 'run'
+        ? {
+            ...action,
+            verify: '`nodetool getseeds` must list the seeds in the file, except for the node itself.',
+            undo: 'Restore the previous seed list, and run the command again.',
+          }
+        : action,
+    ),
   outOfOrder,
 })

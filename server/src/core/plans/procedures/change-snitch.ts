@@ -46,7 +46,7 @@ function validateNodes(nodes: readonly Node[]): string | undefined {
   )
   if (withoutLocation)
     return `The datacenter or rack of node ${withoutLocation.name} is unknown. ${code('nodetool status')} shows both.`
-  const shared = nodes.find(({ yamlIsShared }) => yamlIsShared)
+  const shared = nodes.find(({ yamlIsShared, deployed }) => yamlIsShared && !deployed)
   return (
     shared &&
     joinSentences(
@@ -73,6 +73,14 @@ const writeRackdcStep: PlanStep = {
     }
     return drafts.contents
   },
+  actions: () => [
+    {
+      kind: 'do',
+      instruction: "Put cassandra-rackdc.properties into each node's configuration folder. This needs no restart.",
+      verify:
+        "The names in each file must match the Data Center and Rack of that node's `nodetool info`, including case.",
+    },
+  ],
   outOfOrder: 'Without these files, the new snitch uses different names, and the nodes will not start.',
 }
 
@@ -82,6 +90,17 @@ const switchSnitchStep = createRollingStep({
     {
       description: 'The running cluster has the same datacenter and rack names as the files.',
       verifyWith: 'nodetool status',
+    },
+  ],
+  verify: `\`nodetool describecluster\` on each restarted node must show ${targetSnitch}, and \`nodetool status\` the same datacenters and racks as before.`,
+  finalActions: [
+    {
+      kind: 'do',
+      instruction: joinSentences(
+        'Once every node has the new snitch, move cassandra-topology.properties out of the configuration folders, if it exists.',
+        'The new snitch falls back on that file, so an outdated copy can put a node in the wrong datacenter.',
+      ),
+      undo: 'Put the file back before you return to the old snitch.',
     },
   ],
   outOfOrder: joinSentences(

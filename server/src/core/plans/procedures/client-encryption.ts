@@ -2,6 +2,8 @@
  * Procedure: enables or disables client-to-node TLS. Nodes accept both encrypted and unencrypted connections until
  * every client has switched.
  */
+
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
@@ -33,7 +35,11 @@ export const clientEncryptionProcedure: Procedure = {
         'The setting takes effect when the node restarts.',
         'So in this plan, the nodes accept both kinds of connection until every client has switched.',
       ),
-      steps: [createAcceptBothStep(to === 'on' ? 'off' : 'on'), createSwitchClientsStep(to), createEnforceStep(to)],
+      steps: [
+        createAcceptBothStep(to === 'on' ? 'off' : 'on'),
+        createSwitchClientsStep(to, state.cluster.nodes),
+        createEnforceStep(to),
+      ],
     })
   },
 }
@@ -46,6 +52,7 @@ const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
   createRollingStep({
     title: 'Accept clients with and without TLS',
     preconditions: [{ description: 'Each node has a keystore with its own certificate.' }],
+    verify: 'Both `cqlsh` and `cqlsh --ssl` must connect to a restarted node.',
     outOfOrder: 'Without this step, each restarted node rejects the clients that have not switched yet.',
     write(drafts, { cluster }) {
       for (const node of cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
@@ -59,13 +66,17 @@ const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
     },
   })
 
-const createSwitchClientsStep = (to: 'on' | 'off'): PlanStep => ({
+const createSwitchClientsStep = (to: 'on' | 'off', nodes: readonly Node[]): PlanStep => ({
   title: to === 'on' ? 'Enable TLS in every client' : 'Disable TLS in every client',
   guarantee: 'as before',
   actions: () => [
     {
       kind: 'do',
       instruction: 'Roll out the new driver setting. Include tools such as cqlsh, backups and monitoring.',
+      verify: nodes.every(({ version }) => isVersionCertainlySince(version, '4.0'))
+        ? `On every node, \`nodetool clientstats --all\` must show ${to === 'on'} in the SSL column for every connection.`
+        : 'Check the configuration of each client. Before 4.0, nodetool cannot list the client connections.',
+      undo: 'Restore the previous driver setting. The nodes accept both kinds of connection until the next step.',
     },
   ],
   outOfOrder: 'A client that has not switched will be disconnected in the next step.',
@@ -74,7 +85,11 @@ const createSwitchClientsStep = (to: 'on' | 'off'): PlanStep => ({
 const createEnforceStep = (to: 'on' | 'off'): PlanStep =>
   createRollingStep({
     title: to === 'on' ? 'Require TLS' : 'Stop accepting TLS',
-    preconditions: [{ description: 'Every client has switched. Check the node logs and your own list of clients.' }],
+    preconditions: [{ description: 'Every client has switched, including jobs that connect only occasionally.' }],
+    verify:
+      to === 'on'
+        ? '`cqlsh --ssl` must connect to a restarted node, and `cqlsh` must fail.'
+        : '`cqlsh` must connect to a restarted node, and `cqlsh --ssl` must fail.',
     outOfOrder: 'Any client that has not switched will be rejected.',
     write(drafts, { cluster }) {
       const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)

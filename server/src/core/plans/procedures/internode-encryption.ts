@@ -13,7 +13,7 @@ import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts
 import { knownValue } from '../../source/fact.ts'
 import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
 import { defaultKeystorePath, listMissingTlsStoreSettings } from '../keystore-settings.ts'
-import type { PlanStep, Procedure } from '../procedure.ts'
+import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
 
 const encryptionModes: readonly InternodeEncryption[] = ['none', 'dc', 'rack', 'all']
@@ -59,7 +59,7 @@ export const internodeEncryptionProcedure: Procedure = {
         'Restarted nodes must stay connected to the nodes that have not restarted yet.',
         'So at each step, a restarted node connects only in a way that the other nodes already accept.',
       ),
-      steps: mode === 'none' ? disableSteps : createEnableSteps(mode, nodes.every(supportsTlsFallback)),
+      steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, nodes),
     })
   },
 }
@@ -78,8 +78,47 @@ const createOptionsStep = (
     },
   })
 
-/** Creates the steps that enable TLS. If `fallsBack` is set, the first two steps may be combined in one edit. */
-const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): readonly PlanStep[] => [
+/** Cassandra logs its inbound policy at startup (InboundConnectionInitiator.bind). */
+const describeListenerCheck = (policy: 'unencrypted' | 'optionally encrypted' | 'encrypted') =>
+  `The line "Listening on address" in system.log must show "encryption: ${policy}".`
+
+/** Cassandra opens the keystore whenever `optional` is true, even if internode_encryption is none. */
+const listOperatorPreconditions = (nodes: readonly Node[]): readonly PlanPrecondition[] =>
+  nodes.some(({ deployment }) => deployment?.kind === 'k8ssandra')
+    ? [
+        {
+          description: joinSentences(
+            'You mount the keystore and truststore yourself, with `extraVolumes`, and set their paths and passwords.',
+            'The K8ssandra operator does so only while internode_encryption is not `none`.',
+            'Without the stores, the first node that restarts in this step will not start.',
+          ),
+        },
+      ]
+    : []
+
+const acceptUnencryptedStep = createOptionsStep(
+  {
+    title: 'Also accept unencrypted connections',
+    verify: describeListenerCheck('optionally encrypted'),
+    outOfOrder: 'Without this step, the first node to connect without TLS will be rejected by all other nodes.',
+  },
+  node => connectsWithTls(node) && isOptional(node) !== true,
+  () => [['optional', 'true']],
+)
+
+/** Creates the steps that enable TLS, or that change which connections use it. */
+function createEnableSteps(mode: InternodeEncryption, nodes: readonly Node[]): readonly PlanStep[] {
+  const isNarrowing = mode !== 'all' && nodes.some(node => knownValue(getInternodeEncryption(node)) === 'all')
+  // If nodes fall back to unencrypted connections, the first two steps may be combined in one edit.
+  const fallsBack = nodes.every(supportsTlsFallback) && !isNarrowing
+  return [
+    isNarrowing ? acceptUnencryptedStep : createKeystoreStep(nodes, fallsBack),
+    createConnectStep(mode, fallsBack),
+    ...(mode === 'all' ? [requireTlsStep] : []),
+  ]
+}
+
+const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanStep =>
   createOptionsStep(
     {
       title: 'Add a keystore and truststore to every node, and keep connecting without TLS',
@@ -91,7 +130,9 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
             'and a truststore with the certificate authority of all nodes.',
           ),
         },
+        ...listOperatorPreconditions(nodes),
       ],
+      verify: describeListenerCheck('optionally encrypted'),
       outOfOrder: joinSentences(
         'Without this step, the first node that connects with TLS reaches no peer.',
         'Before 5.0, that node will not start, even with `optional: true`, and logs "Unable to gossip with any peers".',
@@ -104,10 +145,16 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
       ...listMissingTlsStoreSettings(node, section, ['keystore', 'truststore']),
       ['optional', 'true'],
     ],
-  ),
+  )
+
+const createConnectStep = (mode: InternodeEncryption, fallsBack: boolean): PlanStep =>
   createOptionsStep(
     {
       title: 'Connect with TLS, and still accept unencrypted connections',
+      verify: joinSentences(
+        'The new "successfully connected" lines in system.log must show "encryption = encrypted"',
+        mode === 'all' ? 'for every node.' : `for nodes in other ${mode === 'dc' ? 'datacenters' : 'racks'}.`,
+      ),
       isCombinable: fallsBack,
       outOfOrder: 'Without `optional: true`, a restarted node rejects the nodes that have not restarted yet.',
     },
@@ -116,33 +163,25 @@ const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): reado
       ['internode_encryption', mode],
       ['optional', 'true'],
     ],
-  ),
-  ...(mode === 'all'
-    ? [
-        createOptionsStep(
-          {
-            title: 'Require TLS',
-            outOfOrder: 'Any node that still connects without TLS will be cut off.',
-          },
-          node => isOptional(node) !== false,
-          () => [['optional', 'false']],
-        ),
-      ]
-    : []),
-]
+  )
 
-const disableSteps: readonly PlanStep[] = [
-  createOptionsStep(
-    {
-      title: 'Also accept unencrypted connections',
-      outOfOrder: 'Without this step, the first node to connect without TLS will be rejected by all other nodes.',
-    },
-    node => connectsWithTls(node) && isOptional(node) !== true,
-    () => [['optional', 'true']],
-  ),
+const requireTlsStep = createOptionsStep(
+  {
+    title: 'Require TLS',
+    verify: describeListenerCheck('encrypted'),
+    outOfOrder: 'Any node that still connects without TLS will be cut off.',
+  },
+  node => isOptional(node) !== false,
+  () => [['optional', 'false']],
+)
+
+const createDisableSteps = (nodes: readonly Node[]): readonly PlanStep[] => [
+  acceptUnencryptedStep,
   createOptionsStep(
     {
       title: 'Connect without TLS, and still accept TLS',
+      preconditions: listOperatorPreconditions(nodes),
+      verify: 'The new "successfully connected" lines in system.log must show "encryption = unencrypted".',
       outOfOrder: 'If a node stops accepting TLS in this step, it will reject the nodes that have not restarted yet.',
     },
     connectsWithTls,
@@ -154,6 +193,7 @@ const disableSteps: readonly PlanStep[] = [
   createOptionsStep(
     {
       title: 'Stop accepting TLS',
+      verify: describeListenerCheck('unencrypted'),
       outOfOrder: 'Any node that still connects with TLS will be cut off.',
     },
     node => isOptional(node) !== false,

@@ -5,15 +5,25 @@
 
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
+import { formatNetworkTopologyMap } from '../../rules/replication/replication-messages.ts'
 import { knownValue } from '../../source/fact.ts'
+import { stableRingPrecondition } from '../cluster-checks.ts'
 import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
-import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
-import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
-import { buildRestartActions, createRollingStep } from '../rolling-restart.ts'
+import { nodetoolCommands, quoteCqlName } from '../operator-commands.ts'
+import type {
+  FileTextByPath,
+  PlanClusterState,
+  PlanPrecondition,
+  PlanStep,
+  PlanStepAction,
+  Procedure,
+} from '../procedure.ts'
+import { findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 
 const hasAuthenticator = (node: Node) => knownValue(getClassSetting(node, 'authenticator')) !== 'AllowAllAuthenticator'
@@ -35,10 +45,10 @@ export const enableAuthProcedure: Procedure = {
         'Until then it ignores credentials, so clients can start sending them early.',
       ),
       steps: [
-        replicateAuthStep,
-        createRolesStep,
-        configureClientsStep,
-        enableAuthenticationStep,
+        createReplicationStep(state),
+        ...(state.cluster.nodes.every(hasAuthenticator)
+          ? []
+          : [createRolesStep, configureClientsStep, enableAuthenticationStep]),
         grantPermissionsStep,
         enableAuthorizationStep,
       ],
@@ -48,47 +58,85 @@ export const enableAuthProcedure: Procedure = {
 
 const recommendedAuthRf = 3
 
-/**
- * Computes a replication for system_auth with three replicas in each datacenter, or one per node if there are fewer
- * nodes. The result is empty if no change is needed or the current replication is unknown.
- */
-function computeAuthReplication({ cluster }: PlanClusterState): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
-  const systemAuth = cluster.keyspaces.find(({ name }) => name === 'system_auth')
-  const factors = systemAuth && findRfByDatacenter(systemAuth)
-  if (!systemAuth || !factors) return new Map()
-  const newFactors = new Map(
-    cluster.datacenters.map(({ name, nodes }) => [
-      name as string,
-      Math.max(factors.get(name) ?? 0, Math.min(recommendedAuthRf, nodes.length)),
-    ]),
-  )
-  return [...newFactors].every(([name, rf]) => factors.get(name) === rf)
-    ? new Map()
-    : new Map([[systemAuth, newFactors]])
+const findAuthKeyspace = ({ keyspaces }: Cluster) => keyspaces.find(({ name }) => name === authKeyspaceName)
+
+/** Computes three replicas for each datacenter, or one per node if there are fewer nodes. It never lowers a factor. */
+function computeAuthFactors(cluster: Cluster): ReadonlyMap<string, number> {
+  const keyspace = findAuthKeyspace(cluster)
+  const current = keyspace && findRfByDatacenter(keyspace)
+  const factors = new Map(current)
+  for (const { name, nodes } of cluster.datacenters)
+    factors.set(name, Math.max(factors.get(name) ?? 0, Math.min(recommendedAuthRf, nodes.length)))
+  return factors
 }
 
-const replicateAuthStep: PlanStep = {
-  title: 'Replicate system_auth to every datacenter',
-  guarantee: 'as before',
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    writeReplicationFactors(drafts, state, computeAuthReplication(state))
-    return drafts.contents
-  },
-  actions({ cluster }) {
-    const systemAuth = cluster.keyspaces.find(({ name }) => name === 'system_auth')
-    return [
-      (systemAuth && buildAlterKeyspaceAction(systemAuth)) ?? {
-        kind: 'do',
-        instruction: joinSentences(
-          `Use ${code('ALTER KEYSPACE')} to give keyspace ${code('system_auth')}`,
-          `a replication factor of ${recommendedAuthRf} in each datacenter.`,
+function draftAuthReplication(state: PlanClusterState): FileTextByPath {
+  const drafts = createPlanFileDrafts(state)
+  const keyspace = findAuthKeyspace(state.cluster)
+  const [current, factors] = [keyspace && findRfByDatacenter(keyspace), computeAuthFactors(state.cluster)]
+  if (keyspace && [...factors].some(([name, rf]) => current?.get(name) !== rf))
+    writeReplicationFactors(drafts, state, new Map([[keyspace, factors]]))
+  return drafts.contents
+}
+
+/** The files do not show whether the statement and the repair have run, so the step always has both. */
+function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
+  const describeKeyspace = 'DESCRIBE KEYSPACE system_auth'
+  return {
+    title: 'Replicate system_auth to every datacenter',
+    guarantee: 'as before',
+    preconditions: () => [
+      stableRingPrecondition,
+      {
+        description: joinSentences(
+          'The statement below lowers no replication factor of the running cluster, and omits no datacenter.',
+          'Note the current replication.',
         ),
+        verifyWith: describeKeyspace,
       },
-      { kind: 'run', on: 'each node, one at a time', command: nodetoolCommands.repair('system_auth') },
-    ]
-  },
-  outOfOrder: 'If keyspace `system_auth` has RF 1, a user cannot log in while the node that stores the role is down.',
+      ...(cluster.nodes.some(hasAuthenticator) ? [emptyReplicasWarning] : []),
+    ],
+    ...(findAuthKeyspace(cluster) ? { edit: draftAuthReplication } : {}),
+    actions: () => [
+      {
+        ...buildAlterAuthAction(cluster),
+        verify: '`nodetool describecluster` must show one schema version.',
+        undo: 'Before authentication is enabled, you can alter the keyspace back to the replication that you noted.',
+      },
+      {
+        kind: 'run',
+        on: 'each node, one at a time',
+        command: nodetoolCommands.repair(authKeyspaceName),
+        data: { kind: 'repair', keyspaces: [authKeyspaceName], nodes: cluster.nodes.map(({ name }) => name) },
+        verify: 'The command must exit with status 0 on every node.',
+        undo: 'A repair needs no undo.',
+      },
+    ],
+    outOfOrder: joinSentences(
+      'By default, keyspace `system_auth` has RF 1, so a user cannot log in while the node that stores the role is down.',
+      'Without the repair, the new replicas lack the role `cassandra`, and logins can fail.',
+    ),
+  }
+}
+
+const emptyReplicasWarning: PlanPrecondition = {
+  description: joinSentences(
+    'You can start the repair right after the statement.',
+    'Authentication is already enabled, so if the statement adds replicas, some logins will fail until the repair ends.',
+  ),
+}
+
+function buildAlterAuthAction(cluster: Cluster): PlanStepAction {
+  if (cluster.datacenters.length === 0 || cluster.nodesWithoutDatacenter.length > 0)
+    return {
+      kind: 'do',
+      instruction: joinSentences(
+        'Use `ALTER KEYSPACE` to give keyspace `system_auth` NetworkTopologyStrategy,',
+        `with RF ${recommendedAuthRf} in each datacenter that \`nodetool status\` shows.`,
+      ),
+    }
+  const replication = formatNetworkTopologyMap(computeAuthFactors(cluster))
+  return { kind: 'cql', statement: `ALTER KEYSPACE ${authKeyspaceName} WITH replication = ${replication};` }
 }
 
 /**
@@ -99,10 +147,10 @@ interface FirstNodeChange extends Pick<PlanStep, 'title' | 'outOfOrder'> {
   readonly isEnabled: (node: Node) => boolean
   readonly key: string
   readonly value: string
-  readonly describeSetup: (node: string) => string
+  readonly buildSetupAction: (node: string, cluster: Cluster) => PlanStepAction
 }
 
-function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: FirstNodeChange): PlanStep {
+function createFirstNodeStep({ isEnabled, key, value, buildSetupAction, ...step }: FirstNodeChange): PlanStep {
   const getFirstNode = ({ cluster: { nodes } }: PlanClusterState) => nodes.find(isEnabled) ?? nodes[0]!
   return {
     ...step,
@@ -122,8 +170,8 @@ function createFirstNodeStep({ isEnabled, key, value, describeSetup, ...step }: 
       return drafts.contents
     },
     actions: state => [
-      ...buildRestartActions(state, [getFirstNode(state)]),
-      { kind: 'do', instruction: describeSetup(getFirstNode(state).name) },
+      ...buildConfigRestartActions(state, [getFirstNode(state)], {}),
+      buildSetupAction(getFirstNode(state).name, state.cluster),
     ],
   }
 }
@@ -133,12 +181,17 @@ const createRolesStep = createFirstNodeStep({
   isEnabled: hasAuthenticator,
   key: 'authenticator',
   value: 'PasswordAuthenticator',
-  describeSetup: node =>
-    joinSentences(
-      `Connect to node ${node} with cqlsh as the role ${code('cassandra')}.`,
-      'Create your own superuser, and a role for each client.',
-      'Then log in as your superuser, and set `LOGIN = false` and `SUPERUSER = false` for the role `cassandra`.',
+  buildSetupAction: node => ({
+    kind: 'do',
+    instruction: joinSentences(
+      `On node ${node}, log in with ${code('cqlsh -u cassandra')}. Its default password is the same as its name.`,
+      "Create your own superuser with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`,",
+      "and a role for each client with `CREATE ROLE app WITH LOGIN = true AND PASSWORD = '…'`.",
+      'Then log in as `admin`, and run `ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false`.',
     ),
+    verify: `${code('LIST ROLES')} must show the new roles, and each of them must be able to log in on node ${node}.`,
+    undo: 'As `admin`, run `ALTER ROLE cassandra WITH LOGIN = true AND SUPERUSER = true`, and `DROP ROLE` for the client roles.',
+  }),
   outOfOrder: joinSentences(
     'You can create roles only on a node with authentication enabled.',
     'On the other nodes, all users are anonymous.',
@@ -151,11 +204,20 @@ const grantPermissionsStep = createFirstNodeStep({
   isEnabled: hasAuthorizer,
   key: 'authorizer',
   value: 'CassandraAuthorizer',
-  describeSetup: node =>
-    joinSentences(
-      `Connect to node ${node} with cqlsh as your superuser.`,
-      'Grant each role the permissions that it needs, with `GRANT … ON KEYSPACE … TO …`.',
-    ),
+  buildSetupAction(node, { keyspaces }) {
+    const keyspace = quoteCqlName(keyspaces.find(({ isSystem }) => !isSystem)?.name ?? 'my_keyspace')
+    const [read, write] = ['SELECT', 'MODIFY'].map(right => code(`GRANT ${right} ON KEYSPACE ${keyspace} TO app`))
+    return {
+      kind: 'do',
+      instruction: joinSentences(
+        `Connect to node ${node} with cqlsh as your superuser.`,
+        `Grant each role the permissions that it needs on each keyspace, such as ${read} and ${write}.`,
+        'Include the roles of Reaper, backups and schema migrations.',
+      ),
+      verify: `On node ${node}, each client's queries must succeed with its own role.`,
+      undo: 'Remove a permission with `REVOKE`.',
+    }
+  },
   outOfOrder: joinSentences(
     '`GRANT` works only on a node with authorization enabled.',
     'Until the permissions are granted, each restarted node rejects client requests.',
@@ -169,6 +231,8 @@ const configureClientsStep: PlanStep = {
     {
       kind: 'do',
       instruction: 'Roll out the user name and password to the drivers. Nodes without authentication ignore them.',
+      verify:
+        'Check the configuration of each client. A node without authentication cannot show which clients have credentials.',
     },
   ],
   outOfOrder: 'Each node will reject clients without credentials once it restarts with authentication enabled.',
@@ -176,6 +240,8 @@ const configureClientsStep: PlanStep = {
 
 const enableAuthenticationStep = createRollingStep({
   title: 'Enable authentication on every node',
+  verify:
+    '`cqlsh` without credentials must fail on a restarted node, and the clients must log no authentication errors.',
   outOfOrder: 'While only some nodes require authentication, whether a client can connect depends on the node.',
   write: (drafts, { cluster }) =>
     draftSettingEdit(
@@ -188,6 +254,7 @@ const enableAuthenticationStep = createRollingStep({
 
 const enableAuthorizationStep = createRollingStep({
   title: 'Enable authorization on every node',
+  verify: 'The clients must log no "Unauthorized" errors.',
   preconditions: [{ description: 'Every role has the permissions that it needs.', verifyWith: 'LIST ALL PERMISSIONS' }],
   outOfOrder: 'All requests of a role without permissions will be rejected.',
   write: (drafts, { cluster }) =>

@@ -4,23 +4,24 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
-import { formatIpAddress } from '../../ip/ip-network.ts'
-import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { createPlanFileDrafts } from '../file-drafts.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { formatHostPlaceholder } from '../new-tunnels.ts'
 import { quoteShellWord } from '../operator-commands.ts'
-import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
-import { buildTunnelSyncActions, findPrivateKeyFile } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, findPrivateKeyFile, formatHosts } from '../sync-tunnels.ts'
 
 export const rotateKeyProcedure: Procedure = {
   name: 'rotate-key',
   summary: 'Rotate the WireGuard key of a host',
   usage: '--node db3',
   plan({ node: name }, state) {
-    const hosts = state.cluster.mesh?.hosts ?? []
+    const { mesh } = state.cluster
+    if (!mesh) return err('No WireGuard configuration was found for this cluster.')
+    const { hosts } = mesh
     if (name === undefined) return err('rotate-key needs --node NAME.')
     const host = hosts.find(candidate => candidate.name === name)
     if (!host) return createUnknownNameError('host', name, hosts)
@@ -31,76 +32,144 @@ export const rotateKeyProcedure: Procedure = {
       rationale: joinSentences(
         'An interface has only one private key.',
         'After the key changes, each tunnel is down until its peer has the new public key.',
+        'So this plan puts the files in place first, and then switches all hosts within a short time.',
       ),
-      steps: [createRotationStep(name, host.interfaces[0]!)],
+      steps: [createKeyStep, createRolloutStep, createSwitchStep].map(create => create(host.interfaces[0]!, mesh)),
     })
   },
 }
 
-const createRotationStep = (name: string, iface: MeshInterface): PlanStep => ({
-  title: `Replace the key of host ${name} and update every peer`,
-  guarantee: 'as before',
-  preconditions: state => [
-    ...(iface.node ? [buildOutagePrecondition(state, `node ${name}`, [`node:${name}`])] : []),
-    { description: 'You can reach every host without using its tunnels.' },
-  ],
-  edit: state => writeKeyPlaceholders(state, name),
-  actions: state => [
-    {
-      kind: 'run',
-      on: `host ${name}`,
-      command: `umask 077; wg genkey > ${getKeyPath(iface)}.new; wg pubkey < ${getKeyPath(iface)}.new`,
-    },
-    {
-      kind: 'run',
-      on: `host ${name}`,
-      command: `wg set ${quoteShellWord(iface.interfaceName)} private-key ${getKeyPath(iface)}.new`,
-    },
-    ...buildTunnelSyncActions(
-      (state.cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== name),
-      'all other hosts, immediately',
-    ),
-    findPrivateKeyFile(iface) === undefined
-      ? { kind: 'do', instruction: `Write the new private key to ${iface.file.file.path} on host ${name}.` }
-      : { kind: 'run', on: `host ${name}`, command: `mv ${getKeyPath(iface)}.new ${getKeyPath(iface)}` },
-    ...(iface.node ? listRecoveryActions(state, [`node:${name}`]) : []),
-  ],
-  outOfOrder: joinSentences(
-    `If a peer still has the old public key of host ${name}, their handshakes will fail.`,
-    'The tunnel between them will go down within 3 minutes.',
-  ),
-})
+/** Returns the shell words for the interface, the key file, and the files for the new and the previous key. */
+function getShellWords(iface: MeshInterface) {
+  const path = findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`
+  return {
+    device: quoteShellWord(iface.interfaceName),
+    key: quoteShellWord(path),
+    newKey: quoteShellWord(`${path}.new`),
+    oldKey: quoteShellWord(`${path}.old`),
+  }
+}
 
-const getKeyPath = (iface: MeshInterface) =>
-  quoteShellWord(findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`)
+/**
+ * Lists the [Peer] sections that hold the interface's public key. Its address in AllowedIPs does not identify them,
+ * because the section of a gateway lists the addresses behind that gateway.
+ */
+const listSectionsWithKey = (iface: MeshInterface, { interfaces }: Mesh): readonly MeshPeer[] =>
+  interfaces.flatMap(({ peers }) => peers.filter(({ remote }) => remote === iface))
+
+const hasInlineKey = ({ file }: MeshInterface) => file.interface.privateKey.kind !== 'absent'
+
+function createKeyStep(iface: MeshInterface): PlanStep {
+  const { device, newKey, oldKey } = getShellWords(iface)
+  return {
+    title: `Generate a new key on host ${iface.host.name}`,
+    guarantee: 'as before',
+    actions: () => [
+      {
+        kind: 'run',
+        on: `host ${iface.host.name}`,
+        // With `set -C`, running this again cannot overwrite either key.
+        command: `(umask 077; set -C; wg genkey >${newKey} && wg show ${device} private-key >${oldKey}) && wg pubkey <${newKey}`,
+        verify: 'The command must print the new public key. It also saves the current key, which stays in use.',
+        undo: `Run ${code(`rm ${newKey} ${oldKey}`)}.`,
+      },
+    ],
+    outOfOrder: 'The peers need the new public key in their files before the host starts to use the new key.',
+  }
+}
+
+function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
+  const { name } = iface.host
+  const { newKey } = getShellWords(iface)
+  const peers = listSectionsWithKey(iface, mesh).map(peer => peer.iface)
+  const outsiders = iface.peers.filter(({ remote }) => !remote).length
+  const copy = joinSentences(
+    `Replace ${code(formatHostPlaceholder(name, 'PUBLIC_KEY'))} with the public key from step 1.`,
+    hasInlineKey(iface) &&
+      `Replace ${code(formatHostPlaceholder(name, 'PRIVATE_KEY'))} with the content of ${newKey}, but do not commit it unencrypted.`,
+    `Copy the files to ${formatHosts(hasInlineKey(iface) ? [iface, ...peers] : peers)}, and do not reload WireGuard yet.`,
+    outsiders > 0 &&
+      msg`Host ${name} also has ${outsiders} [peer|peers] whose [file is|files are] not in this workspace. Update the key there too.`,
+  )
+  return {
+    title: 'Put the new public key into the files of the peers',
+    guarantee: 'as before',
+    edit: state => draftKeyPlaceholders(state, name),
+    actions: () => [
+      {
+        kind: 'do',
+        instruction: copy,
+        verify: 'The file on each peer must contain the new public key, while `wg show` still lists the old one.',
+        undo: 'Restore the previous files.',
+      },
+    ],
+    outOfOrder: `A peer that reloads its file or reboots before the next step loses its tunnel to host ${name}. Continue right away.`,
+  }
+}
+
+function createSwitchStep(iface: MeshInterface, mesh: Mesh): PlanStep {
+  const { host, node } = iface
+  const { device, newKey, oldKey } = getShellWords(iface)
+  const peers = [...new Set(listSectionsWithKey(iface, mesh).map(peer => peer.iface))]
+  const targets = node ? [`node:${node.name}`] : [`gateway:${host.name}`]
+  return {
+    title: `Switch host ${host.name} and its peers to the new key`,
+    guarantee: 'as before',
+    preconditions: state => [
+      buildOutagePrecondition(state, `${node ? 'node' : 'host'} ${host.name}`, targets),
+      { description: 'You can reach these hosts without using their tunnels.' },
+    ],
+    actions: state => [
+      {
+        kind: 'run',
+        on: `host ${host.name}`,
+        command: `wg set ${device} private-key ${newKey}`,
+        verify: `${code(`wg show ${device} public-key`)} must print the new public key.`,
+        undo: `Run ${code(`wg set ${device} private-key ${oldKey}`)}, and restore and reload the previous files on the peers.`,
+      },
+      ...buildTunnelSyncActions(peers, `${formatHosts(peers)}, immediately`),
+      buildKeepKeyAction(iface),
+      ...(node ? listRecoveryActions(state, targets) : []),
+    ],
+    outOfOrder: `From the first command until a peer has reloaded its file, the tunnel between that peer and host ${host.name} is down.`,
+  }
+}
+
+/** Builds the action that makes the new key permanent, and deletes the copies. */
+function buildKeepKeyAction(iface: MeshInterface): PlanStepAction {
+  const { device, key, newKey, oldKey } = getShellWords(iface)
+  const on = `host ${iface.host.name}, once ${code(`wg show ${device}`)} lists a new handshake for every peer`
+  const undo = 'This deletes the old key, so it cannot be undone. Rotate the key again instead.'
+  if (hasInlineKey(iface)) {
+    const verify = `The PrivateKey in the host's ${iface.interfaceName}.conf must be the new key.`
+    return { kind: 'run', on, command: `rm ${newKey} ${oldKey}`, verify, undo }
+  }
+  if (findPrivateKeyFile(iface) === undefined)
+    return {
+      kind: 'do',
+      instruction: joinSentences(
+        `Store the key from ${newKey} wherever host ${iface.host.name} gets its private key at startup.`,
+        `Otherwise, the old key returns at the next reboot. Then delete ${newKey} and ${oldKey}.`,
+      ),
+      undo,
+    }
+  const verify = `${code(`wg pubkey <${key}`)} must print the new public key.`
+  return { kind: 'run', on, command: `mv ${newKey} ${key} && rm ${oldKey}`, verify, undo }
+}
 
 /**
  * Replaces both keys with placeholders: the public key in the files of the peers, and the private key if the host's
  * file contains it.
  */
-function writeKeyPlaceholders({ cluster, snapshot }: PlanClusterState, name: string) {
-  const drafts = createPlanFileDrafts({ cluster, snapshot })
-  const interfaces = cluster.mesh?.interfaces ?? []
-  const hostInterfaces = interfaces.filter(({ host }) => host.name === name)
-  const addresses = new Set(
-    hostInterfaces.flatMap(iface => iface.addresses.map(({ address }) => formatIpAddress(address))),
-  )
-  const publicKey = formatHostPlaceholder(name, 'PUBLIC_KEY')
-  for (const { file } of hostInterfaces) {
-    const keySpan = file.settings.findLast(({ key }) => key === 'PrivateKey')?.valueSpan
-    if (!keySpan) continue
-    const text = drafts.read(file.file.path)
-    const privateKey = formatHostPlaceholder(name, 'PRIVATE_KEY')
-    drafts.write(file.file.path, text.slice(0, keySpan.start) + privateKey + text.slice(keySpan.end))
-  }
-  for (const { file } of interfaces) {
-    const peers = file.peers.filter(
-      ({ allowedIps }) => allowedIps.length > 0 && allowedIps.some(prefix => addresses.has(formatIpAddress(prefix))),
-    )
-    let text = drafts.read(file.file.path)
-    for (const { publicKeySpan: span } of peers.toReversed())
-      if (span) text = text.slice(0, span.start) + publicKey + text.slice(span.end)
-    if (peers.length > 0) drafts.write(file.file.path, text)
-  }
-  return drafts.contents
+function draftKeyPlaceholders({ cluster: { mesh } }: PlanClusterState, name: string): FileTextByPath {
+  const iface = mesh?.interfaces.find(({ host }) => host.name === name)
+  if (!mesh || !iface) return new Map()
+  const privateKeySpan = iface.file.settings.findLast(({ key }) => key === 'PrivateKey')?.valueSpan
+  const edits: readonly TextEdit[] = [
+    ...(privateKeySpan ? [{ span: privateKeySpan, newText: formatHostPlaceholder(name, 'PRIVATE_KEY') }] : []),
+    ...listSectionsWithKey(iface, mesh).flatMap(({ section: { publicKeySpan: span } }) =>
+      span ? [{ span, newText: formatHostPlaceholder(name, 'PUBLIC_KEY') }] : [],
+    ),
+  ]
+  return new Map(edits.map(({ span: { file } }) => [file.path, applyEdits(file, edits)]))
 }

@@ -20,6 +20,8 @@ import type { Violation } from '../rule.ts'
 
 const toExplicitVersion = (series: VersionSeries): CassandraVersion => ({ stated: true, series, candidates: [series] })
 
+export const notBlockingNote = 'An existing table does not block the upgrade.'
+
 export function* checkSchemaForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<Violation> {
   yield* checkTablesForUpgrade(target, keyspace)
   const upgraded: Keyspace = { ...keyspace, version: toExplicitVersion(target) }
@@ -49,7 +51,7 @@ function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iter
                   'A node with this table will not start after the upgrade.',
                   `Alter the table while all nodes run ${current}.`,
                 )
-              : 'Change the statement before you run it on that version. An existing table does not block the upgrade.',
+              : `Change the statement before you run it on that version. ${notBlockingNote}`,
           ),
           entities: [tableEntity(keyspace, table)],
           relatedEntities: [keyspace],

@@ -1,0 +1,119 @@
+/** Procedure: restarts the whole cluster, one datacenter or one node, without interrupting clients. */
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { createUnknownNameError } from '../../help/unknown-name.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getRestartPlan } from '../../reports/restart-plan.ts'
+import { knownValue } from '../../source/fact.ts'
+import {
+  pauseRepairsAction,
+  resumeRepairsAction,
+  schemaAgreementPrecondition,
+  stableRingPrecondition,
+} from '../cluster-checks.ts'
+import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import {
+  describeRestartCheck,
+  groupNodesByDatacenter,
+  listRestartBatches,
+  listRestartPreconditions,
+} from '../rolling-restart.ts'
+import { buildOutagePrecondition, getOutageDeadlines } from '../step-outage.ts'
+
+export const rollingRestartProcedure: Procedure = {
+  name: 'rolling-restart',
+  summary: 'Restart every node, one datacenter or one node in safe batches',
+  usage: '[--dc amsterdam | --node db3]',
+  plan(request, state) {
+    const { cluster } = state
+    const selection = selectNodes(request, cluster)
+    if (!selection.ok) return selection
+    const { label, nodes } = selection.value
+    const { sequentialReason } = getRestartPlan(cluster)
+    const groups = nodes.length === 1 ? [selection.value] : groupNodesByDatacenter(cluster, nodes)
+    return ok({
+      title: `Restart ${label}`,
+      rationale: joinSentences(
+        'Draining a node writes its data to disk and tells the other nodes that it is stopping.',
+        nodes.length > 1 &&
+          (sequentialReason === undefined
+            ? 'The first node restarts alone, in case its configuration has an error. After that, the nodes of one batch can be down together.'
+            : `The nodes restart one at a time, because ${sequentialReason}.`),
+      ),
+      steps: [preparationStep, ...groups.map((group, index) => createRestartStep(group, index === 0)), completionStep],
+    })
+  },
+}
+
+interface NodeSelection {
+  readonly label: string
+  readonly nodes: readonly Node[]
+}
+
+function selectNodes(request: PlanRequest, { nodes, datacenters }: Cluster): Result<NodeSelection> {
+  if (request.node !== undefined && request.datacenter !== undefined)
+    return err('rolling-restart takes either --dc or --node, but not both.')
+  if (request.node !== undefined) {
+    const node = nodes.find(({ name }) => name === request.node)
+    return node
+      ? ok({ label: `node ${node.name}`, nodes: [node] })
+      : createUnknownNameError('node', request.node, nodes)
+  }
+  if (request.datacenter !== undefined) {
+    const datacenter = datacenters.find(({ name }) => name === request.datacenter)
+    return datacenter
+      ? ok({ label: `datacenter ${datacenter.name}`, nodes: datacenter.nodes })
+      : createUnknownNameError('datacenter', request.datacenter, datacenters)
+  }
+  return nodes.length > 0 ? ok({ label: 'every node', nodes }) : err('The files define no node to restart.')
+}
+
+const preparationStep: PlanStep = {
+  title: 'Check the cluster and pause repairs',
+  guarantee: 'as before',
+  preconditions: () => [stableRingPrecondition, schemaAgreementPrecondition],
+  actions: () => [pauseRepairsAction],
+  outOfOrder: joinSentences(
+    'If another node is already down, a restart can make data unavailable.',
+    'A restart also aborts any bootstrap, decommission or rebuild that streams to or from the node.',
+  ),
+}
+
+const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): PlanStep => ({
+  title: `Restart ${label}`,
+  guarantee: 'as before',
+  preconditions: state =>
+    nodes.length === 1
+      ? [buildOutagePrecondition(state, `node ${nodes[0]!.name}`, [`node:${nodes[0]!.name}`])]
+      : listRestartPreconditions(state, knownValue(nodes[0]!.location.datacenter)),
+  actions(state) {
+    const [[first, ...others] = [], ...later] = listRestartBatches(state, nodes)
+    const batches = (isFirst ? [[first!], others, ...later] : [[first!, ...others], ...later]).filter(
+      batch => batch.length > 0,
+    )
+    return [
+      { kind: 'restart', batches, verify: describeRestartCheck(batches), undo: describeFailedStart(state, first!) },
+    ]
+  },
+  outOfOrder:
+    nodes.length === 1
+      ? 'A node that stops without a drain replays its commit log at the next start, which takes longer.'
+      : 'If you start a batch before the previous one is up, too many replicas of some data may be down.',
+})
+
+function describeFailedStart(state: PlanClusterState, node: string): string {
+  const { hintWindow } = getOutageDeadlines(state, [`node:${node}`])
+  return joinSentences(
+    'If a node does not start, restart no other node. Read its system.log, and restore its previous configuration.',
+    `Run \`nodetool repair -full\` on it ${hintWindow === undefined ? 'afterward' : `if it was down for more than ${hintWindow}`}.`,
+  )
+}
+
+const completionStep: PlanStep = {
+  title: 'Resume repairs',
+  guarantee: 'as before',
+  preconditions: () => [stableRingPrecondition],
+  actions: () => [resumeRepairsAction],
+  outOfOrder: 'If repairs stay paused for longer than gc_grace_seconds, deleted data can come back.',
+}

@@ -1,0 +1,209 @@
+/** The steps of an upgrade that can start only after every node runs the new version. */
+import { type CassandraVersion, isSince } from '../../catalog/cassandra-version.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import {
+  formatCassandraVersion,
+  getLegacySslPortKey,
+  isLegacySslPortEnabled,
+  listCmsReplicationFactors,
+  type UpgradeRequirements,
+} from '../../rules/migration/upgrade-steps-table.ts'
+import { knownValue } from '../../source/fact.ts'
+import { pauseRepairsAction, resumeRepairsAction, schemaAgreementPrecondition } from '../cluster-checks.ts'
+import { draftSettingEdit } from '../file-drafts.ts'
+import { getCmsInitializeCommand, nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
+import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
+import { getSnapshotName } from './preparation-step.ts'
+import { draftClusterVersion } from './upgrade-edits.ts'
+
+export function createCompletionSteps(
+  { cluster }: PlanClusterState,
+  upgrade: UpgradeRequirements,
+): readonly PlanStep[] {
+  const { target, compatibilityMode, initializesCms } = upgrade
+  const hasModes = compatibilityMode !== undefined
+  const closesLegacyPort =
+    !upgrade.isPatch && (upgrade.legacySslPortKey !== undefined || cluster.nodes.some(isLegacySslPortEnabled))
+  return [
+    createConfirmationStep(target, hasModes && !initializesCms),
+    ...(initializesCms ? [createCmsStep(cluster, target)] : []),
+    ...(closesLegacyPort ? [createLegacyPortStep(target)] : []),
+    ...(hasModes ? createModeSteps(!initializesCms) : []),
+    createCleanupStep(cluster, upgrade.changesSstableFormat, getSnapshotName(target)),
+  ]
+}
+
+/** Creates the steps that are left if every node runs the target version. The list is empty if the upgrade is done. */
+export function createRemainingSteps(state: PlanClusterState, target: CassandraVersion): readonly PlanStep[] {
+  const { cluster } = state
+  const hasModes = isSince(target.series, '5.0') && !cluster.nodes.every(isInFinalMode)
+  const closesLegacyPort = isSince(target.series, '4.0') && cluster.nodes.some(isLegacySslPortEnabled)
+  if (!hasModes && !closesLegacyPort && draftClusterVersion(state, target).size === 0) return []
+  return [
+    createConfirmationStep(target, false),
+    ...(hasModes && getCmsInitializeCommand(target.series) ? [createCmsStep(cluster, target)] : []),
+    ...(closesLegacyPort ? [createLegacyPortStep(target)] : []),
+    ...(hasModes ? createModeSteps(true) : []),
+    createCleanupStep(cluster, true, getSnapshotName(target)),
+  ]
+}
+
+const getStorageMode = (node: Node) => knownValue(getStringSetting(node, 'storage_compatibility_mode'))
+const isInFinalMode = (node: Node) => getStorageMode(node) === 'NONE'
+
+function createConfirmationStep(target: CassandraVersion, canWait: boolean): PlanStep {
+  const version = formatCassandraVersion(target)
+  const wait: PlanStepAction = {
+    kind: 'do',
+    instruction: joinSentences(
+      'You can stay at this step for as long as you want to be able to roll back.',
+      'If you do, resume repairs in the meantime, so that they still finish within gc_grace_seconds.',
+    ),
+  }
+  return {
+    title: `Confirm that every node runs Cassandra ${version}`,
+    guarantee: 'as before',
+    isCombinable: true,
+    preconditions: () => [
+      { description: `Every node reports Cassandra ${version}.`, verifyWith: 'nodetool version' },
+      schemaAgreementPrecondition,
+    ],
+    edit: state => draftClusterVersion(state, target),
+    actions: () => (canWait ? [wait] : []),
+    outOfOrder: 'The remaining steps can fail or cut off a node that still runs the old version.',
+  }
+}
+
+const pointOfNoReturn: PlanPrecondition = {
+  description: joinSentences(
+    'You will not roll back the upgrade.',
+    'After this step, the only way back is to restore the snapshot on every node, which loses all later writes.',
+  ),
+}
+
+function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep {
+  const on = `node ${cluster.nodes[0]!.name} only`
+  const factors = listCmsReplicationFactors(cluster)
+  return {
+    title: 'Initialize the cluster metadata service',
+    guarantee: 'as before',
+    preconditions: () => [
+      pointOfNoReturn,
+      {
+        description: 'The Service State is GOSSIP. Otherwise, the service is initialized, so skip the first command.',
+        verifyWith: 'nodetool cms describe',
+      },
+    ],
+    actions: () => [
+      {
+        kind: 'run',
+        on,
+        command: getCmsInitializeCommand(series)!,
+        verify: '`nodetool cms describe` must no longer show the Service State GOSSIP on any node.',
+        undo: 'This cannot be undone.',
+      },
+      {
+        kind: 'run',
+        on,
+        command: `nodetool cms reconfigure ${factors.map(quoteShellWord).join(' ')}`,
+        verify: joinSentences(
+          '`nodetool cms reconfigure --status` must print "No active reconfiguration",',
+          'and `nodetool cms describe` must list the new members.',
+        ),
+        undo: 'Run the command again with other replication factors.',
+      },
+    ],
+    outOfOrder: joinSentences(
+      'Schema and topology changes fail until the service is initialized.',
+      'Until it is reconfigured, it has a single member, and they fail whenever that node is down.',
+    ),
+  }
+}
+
+const createLegacyPortStep = ({ series }: CassandraVersion): PlanStep =>
+  createRollingStep({
+    title: 'Close the legacy TLS port',
+    instruction: `Start each node with ${code(`server_encryption_options.${getLegacySslPortKey(series)}: false`)}.`,
+    write(drafts, { cluster }) {
+      for (const node of cluster.nodes.filter(isLegacySslPortEnabled)) {
+        // Cassandra 4.1 accepts both names, so change the one that the file has.
+        const oldKey = getLegacySslPortKey('4.0')
+        const key = node.yaml?.file.text.includes(`${getLegacySslPortKey(series)}:`)
+          ? getLegacySslPortKey(series)
+          : oldKey
+        draftSettingEdit(drafts, [node], ['server_encryption_options', key], 'false')
+      }
+    },
+    outOfOrder: 'A node that still runs Cassandra 3.x cannot connect to a node that has closed this port.',
+  })
+
+/** `endsRollback` is false if an earlier step has already made a rollback impossible. */
+function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
+  const upgrading = createRollingStep({
+    title: 'Set storage_compatibility_mode to UPGRADING',
+    preconditions: endsRollback ? [pointOfNoReturn] : [],
+    initialActions: endsRollback ? [pauseRepairsAction] : [],
+    ...buildModeChange('UPGRADING', node => getStorageMode(node) !== 'UPGRADING' && !isInFinalMode(node)),
+    undo: 'This cannot be undone. The node writes SSTables in the new format, and will not start in the previous mode.',
+    outOfOrder: 'A node that still runs the old version cannot read the SSTables that nodes in this mode stream to it.',
+  })
+  const none = createRollingStep({
+    title: 'Set storage_compatibility_mode to NONE',
+    preconditions: [{ description: 'Every node has restarted in mode UPGRADING.' }],
+    ...buildModeChange('NONE', node => !isInFinalMode(node)),
+    undo: 'Set the mode to `UPGRADING` and restart. The node will not start in an earlier mode.',
+    outOfOrder:
+      'Every node must be in mode UPGRADING first. Otherwise, NONE enables features that some nodes do not support.',
+  })
+  return [upgrading, none]
+}
+
+const buildModeChange = (
+  mode: string,
+  isAffected: (node: Node) => boolean,
+): Pick<RollingChange, 'instruction' | 'write'> => ({
+  instruction: `Start each node with ${code(`storage_compatibility_mode: ${mode}`)}.`,
+  write: (drafts, { cluster }) =>
+    draftSettingEdit(drafts, cluster.nodes.filter(isAffected), ['storage_compatibility_mode'], mode),
+})
+
+function createCleanupStep({ name }: Cluster, rewritesSstables: boolean, snapshot: string): PlanStep {
+  const rewrite: PlanStepAction = {
+    kind: 'run',
+    on: `each node of cluster ${name}, one at a time`,
+    command: nodetoolCommands.upgradeSstables,
+    verify: 'The command must exit with status 0. `nodetool compactionstats` shows its progress.',
+    undo: 'This cannot be undone. The old version cannot read the rewritten SSTables.',
+  }
+  const diskSpace: PlanPrecondition = {
+    description: joinSentences(
+      'Each node has as much free disk space as data, because the snapshot keeps every SSTable that is rewritten.',
+      'If a node has less, copy its snapshot elsewhere and delete it first.',
+    ),
+    verifyWith: 'df -h',
+  }
+  return {
+    title: `${rewritesSstables ? 'Rewrite the SSTables, resume repairs,' : 'Resume repairs'} and delete the snapshot`,
+    guarantee: 'as before',
+    preconditions: () => (rewritesSstables ? [diskSpace] : []),
+    actions: () => [
+      ...(rewritesSstables ? [rewrite] : []),
+      resumeRepairsAction,
+      {
+        kind: 'run',
+        on: `each node of cluster ${name}, once you have a backup from the new version`,
+        command: `nodetool clearsnapshot -t ${snapshot}`,
+        verify: `${code('nodetool listsnapshots')} must no longer list ${code(snapshot)}.`,
+        undo: 'This cannot be undone.',
+      },
+    ],
+    outOfOrder: joinSentences(
+      'If repairs stay paused for longer than gc_grace_seconds, deleted data can come back.',
+      'A snapshot that is never deleted keeps using disk space.',
+    ),
+  }
+}

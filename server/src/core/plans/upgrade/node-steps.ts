@@ -1,0 +1,149 @@
+/** The steps of an upgrade that install the new version: one canary node first, then one datacenter at a time. */
+import type { VersionMigration } from '../../editor/cassandra-yaml/version-migration.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Node } from '../../model/node/node.ts'
+import {
+  formatCassandraVersion,
+  runsFromImage,
+  type UpgradeRequirements,
+} from '../../rules/migration/upgrade-steps-table.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
+import { describeRestartCheck, groupNodesByDatacenter, listRestartBatches } from '../rolling-restart.ts'
+import { getSnapshotName } from './preparation-step.ts'
+import { draftNodeUpgrade, listTransitionSettings } from './upgrade-edits.ts'
+
+interface NodeGroup extends Pick<PlanStep, 'title' | 'outOfOrder'> {
+  readonly nodes: readonly Node[]
+  readonly preconditions: readonly PlanPrecondition[]
+}
+
+export function createNodeUpgradeSteps(
+  start: PlanClusterState,
+  upgrade: UpgradeRequirements,
+  getMigration: () => VersionMigration,
+): readonly PlanStep[] {
+  return listNodeGroups(start, upgrade).map(({ nodes, preconditions, ...step }, index): PlanStep => {
+    const names = new Set<string>(nodes.map(({ name }) => name))
+    return {
+      ...step,
+      guarantee: 'as before',
+      isCombinable: true,
+      restartsNodes: true,
+      preconditions: () => preconditions,
+      edit: state => draftNodeUpgrade(state, names, upgrade.target, upgrade.isPatch ? undefined : getMigration),
+      actions: () => [buildUpgradeAction(start, nodes, upgrade, index === 0)],
+    }
+  })
+}
+
+function listNodeGroups({ cluster }: PlanClusterState, { oldNodes }: UpgradeRequirements): readonly NodeGroup[] {
+  const datacenters = groupNodesByDatacenter(cluster, oldNodes)
+  // If some node already runs the new version, it has served as the canary.
+  const canary = oldNodes.length === cluster.nodes.length ? datacenters[0]!.nodes[0] : undefined
+  const groups = datacenters.map(
+    ({ label, nodes }): NodeGroup => ({
+      title: `Upgrade the remaining nodes of ${label}`,
+      nodes: nodes.filter(node => node !== canary),
+      preconditions: [
+        {
+          description: joinSentences(
+            'The nodes that are already upgraded have served real traffic with normal latency and error rates,',
+            'and their system.log has no new errors.',
+          ),
+        },
+      ],
+      outOfOrder:
+        datacenters.length > 1
+          ? 'If you upgrade several datacenters at once, clients have nowhere to fail over to if the new version has a problem.'
+          : 'If you stop two batches of nodes at the same time, all replicas of some data may be down.',
+    }),
+  )
+  return [...(canary ? [createCanaryGroup(canary)] : []), ...groups.filter(({ nodes }) => nodes.length > 0)]
+}
+
+function createCanaryGroup(node: Node): NodeGroup {
+  const description = describeRolloutLimit(node)
+  return {
+    title: `Upgrade node ${node.name} as a canary`,
+    nodes: [node],
+    preconditions: description === undefined ? [] : [{ description }],
+    outOfOrder: 'Without a canary, a problem with the new version or its configuration affects several nodes at once.',
+  }
+}
+
+/** Describes how to keep an edit that all nodes share from upgrading all of them at once. */
+function describeRolloutLimit({ deployment, name }: Node): string | undefined {
+  switch (deployment?.kind) {
+    case 'compose':
+      return joinSentences(
+        `You recreate one service at a time, as in ${code(`docker compose up -d --no-deps ${name}`)}.`,
+        'Without a service name, Compose recreates every changed node at once.',
+      )
+    case 'ansible':
+      return `You run the playbook for one batch of hosts at a time, as in ${code(`--limit ${name}`)}.`
+    case 'kubernetes':
+      return joinSentences(
+        'The StatefulSet has `updateStrategy.type: OnDelete`, so that only the pods that you delete are upgraded.',
+        'Otherwise, Kubernetes upgrades all of its pods in turn.',
+      )
+    case 'cass-operator':
+      return joinSentences(
+        'The CassandraDatacenter has `canaryUpgrade: true` and `canaryUpgradeCount: 1`, which you remove for the next step.',
+        'The operator then upgrades one pod of the first rack, which may not be the one named here.',
+      )
+    case 'k8ssandra':
+    case 'casskop':
+    case 'instaclustr':
+      return joinSentences(
+        'You have tested the upgrade on another cluster.',
+        'The operator chooses the order of the pods, and does not wait for you after the first one.',
+      )
+    default:
+      return undefined
+  }
+}
+
+function buildUpgradeAction(
+  start: PlanClusterState,
+  nodes: readonly Node[],
+  upgrade: UpgradeRequirements,
+  isFirst: boolean,
+): PlanStepAction {
+  const version = formatCassandraVersion(upgrade.target)
+  const batches = listRestartBatches(start, nodes)
+  const settings = new Set(
+    nodes
+      .flatMap(node => listTransitionSettings(node, upgrade.target))
+      .map(({ keys, value }) => code(`${keys.join('.')}: ${value}`)),
+  )
+  return {
+    kind: 'restart',
+    batches,
+    instruction: joinSentences(
+      nodes.every(runsFromImage)
+        ? `Start each node from the image of Cassandra ${version}, with the same data volume.`
+        : `While a node is stopped, install Cassandra ${version} and its configuration files.`,
+      settings.size > 0 && `From its first start on the new version, the node needs ${formatList([...settings], 4)}.`,
+    ),
+    verify: joinSentences(
+      describeRestartCheck(batches),
+      `${code('nodetool version')} on an upgraded node must print ${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
+    ),
+    undo: isFirst ? describeRollback(upgrade) : 'Roll back each upgraded node in the same way as the first one.',
+  }
+}
+
+function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequirements): string {
+  const snapshot = code(getSnapshotName(target))
+  const reinstall = `Drain and stop the node, and reinstall Cassandra ${formatCassandraVersion(from)} with the old configuration files.`
+  if (canRollBackInPlace)
+    return `${reinstall} It can start on its current data. If it does not, restore snapshot ${snapshot}, and repair the node once all nodes run the old version.`
+  return joinSentences(
+    reinstall,
+    'Move its SSTables, commit log, hints and saved caches aside, but keep the snapshots folders.',
+    `Copy the files of snapshot ${snapshot} back into every table folder, including those of the system keyspaces.`,
+    'Start the node. It lacks the writes since the snapshot, so run `nodetool repair -full` on it',
+    'once all nodes run the old version.',
+  )
+}

@@ -1,0 +1,145 @@
+/** The first step of an upgrade: what must be fixed beforehand, and the snapshot that makes a rollback possible. */
+import { type CassandraVersion, isSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import type { VersionMigration } from '../../editor/cassandra-yaml/version-migration.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import changedDefaultRule from '../../rules/migration/changed-default.ts'
+import refusedAfterUpgradeRule from '../../rules/migration/refused-after-upgrade.ts'
+import { notBlockingNote } from '../../rules/migration/upgrade-errors-table.ts'
+import {
+  describeJavaRequirement,
+  formatCassandraVersion,
+  type UpgradeRequirements,
+} from '../../rules/migration/upgrade-steps-table.ts'
+import type { Violation } from '../../rules/rule.ts'
+import { knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { pauseRepairsAction, schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
+
+export const getSnapshotName = (target: CassandraVersion): string =>
+  `before-${formatCassandraVersion(target).replaceAll('.', '-')}`
+
+export const createPreparationStep = (
+  upgrade: UpgradeRequirements,
+  getMigration: () => VersionMigration,
+): PlanStep => ({
+  title: 'Prepare the cluster and take a snapshot',
+  guarantee: 'as before',
+  preconditions: ({ cluster }) => [
+    ...(upgrade.isPatch ? [] : listCompatibilityPreconditions(cluster, upgrade, getMigration())),
+    {
+      description: joinSentences(
+        `You have read the "Upgrading" sections of NEWS.txt in Cassandra ${formatCassandraVersion(upgrade.target)},`,
+        'back to the version that you run.',
+        !upgrade.isPatch && 'Your drivers, Reaper and backup tools support the new version.',
+      ),
+    },
+    stableRingPrecondition,
+    schemaAgreementPrecondition,
+    {
+      description:
+        'Each node has disk space for a snapshot, which can grow to the size of the data as compaction runs.',
+      verifyWith: 'df -h',
+    },
+  ],
+  actions: ({ cluster }) => listPreparationActions(cluster, upgrade),
+  outOfOrder: joinSentences(
+    'Without a snapshot, you cannot restore a node whose data the old version no longer reads.',
+    !upgrade.isPatch && 'Repairs, schema changes and topology changes can fail while nodes run different versions.',
+  ),
+})
+
+function listPreparationActions({ name }: Cluster, { from, target }: UpgradeRequirements): readonly PlanStepAction[] {
+  const snapshot = getSnapshotName(target)
+  // Only 3.x still reads the SSTables of 2.x (BigFormat.earliest_supported_version).
+  const rewriteOldSstables: PlanStepAction = {
+    kind: 'run',
+    on: `each node of cluster ${name}, one at a time`,
+    command: nodetoolCommands.upgradeSstables,
+    verify: 'The command must exit with status 0. It rewrites any SSTables from 2.x, which 4.0 and later cannot read.',
+    undo: 'This needs no undo, because the node writes the format of the version that it already runs.',
+  }
+  return [
+    pauseRepairsAction,
+    {
+      kind: 'do',
+      instruction: joinSentences(
+        'Until every node is upgraded, do not change the schema, truncate tables, or add or remove nodes.',
+        'Keep the old package or image and the old configuration files for a rollback.',
+      ),
+    },
+    ...(isSeriesBefore(from.series, '4.0') && from.series !== target.series ? [rewriteOldSstables] : []),
+    {
+      kind: 'run',
+      on: `each node of cluster ${name}`,
+      command: `nodetool snapshot -t ${snapshot}`,
+      verify: `${code('nodetool listsnapshots')} must list ${code(snapshot)} on every node.`,
+      undo: `Run ${code(`nodetool clearsnapshot -t ${snapshot}`)} on each node.`,
+    },
+  ]
+}
+
+function listCompatibilityPreconditions(
+  cluster: Cluster,
+  upgrade: UpgradeRequirements,
+  migration: VersionMigration,
+): readonly PlanPrecondition[] {
+  const { java, target, legacySslPortKey } = upgrade
+  const upgrading: Cluster = { ...cluster, config: { ...cluster.config, upgradeTo: target } }
+  const defaults = [...new Set([...changedDefaultRule.check(upgrading)].map(({ message }) => message))]
+  const storagePort = knownValue(upgrade.oldNodes[0]!.storagePort)
+  const javaCheck: PlanPrecondition = {
+    description: joinSentences(`Every node must run ${java?.supported}.`, describeJavaRequirement(upgrade)),
+    verifyWith: 'java -version',
+    ...(java?.isDeclared ? { isMet: false } : {}),
+  }
+  const firewallCheck = {
+    description: joinSentences(
+      `Firewalls allow connections between nodes on storage_port${storagePort ? ` (${storagePort})` : ''}.`,
+      'Upgraded nodes use that port for TLS with each other, instead of ssl_storage_port.',
+    ),
+  }
+  return [
+    ...listBlockers(upgrading, target, migration),
+    ...(java ? [javaCheck] : []),
+    ...(legacySslPortKey === undefined ? [] : [firewallCheck]),
+    ...defaults.map(message => ({ description: `You have reviewed this change of a default. ${message}` })),
+  ]
+}
+
+const maxListedBlockers = 5
+
+/**
+ * Lists what the new version rejects, as unmet preconditions. The plan edits a node's own cassandra.yaml where a safe fix exists, so
+ * for those files only the errors that remain after the fixes count.
+ */
+function listBlockers(
+  upgrading: Cluster,
+  target: CassandraVersion,
+  { remaining }: VersionMigration,
+): readonly PlanPrecondition[] {
+  const yamlPaths = new Set(upgrading.nodes.flatMap(({ yaml, deployed }) => (yaml && !deployed ? yaml.file.path : [])))
+  const problems: readonly Pick<Violation, 'span' | 'message'>[] = [
+    ...remaining.filter(({ severity, span }) => severity === 'error' && yamlPaths.has(span.file.path)),
+    ...[...refusedAfterUpgradeRule.check(upgrading)].filter(
+      ({ span, effect, message }) =>
+        effect !== 'tidies' && !yamlPaths.has(span.file.path) && !message.includes(notBlockingNote),
+    ),
+  ]
+  const descriptions = [...groupBy(problems, ({ message }) => message)].map(([message, group]) => {
+    const paths = [...new Set(group.map(({ span }) => resolveOrigin(span).file.path))]
+    return msg`Fix ${paths}. ${message}`
+  })
+  const omitted = descriptions.length - maxListedBlockers
+  const rest = joinSentences(
+    msg`${omitted} more [problem|problems] must be fixed.`,
+    `To list them, add ${code(`upgradeTo: "${target.series}"`)} to foretell.yaml and run \`foretell check\`.`,
+  )
+  return [...descriptions.slice(0, maxListedBlockers), ...(omitted > 0 ? [rest] : [])].map(description => ({
+    description,
+    isMet: false,
+  }))
+}

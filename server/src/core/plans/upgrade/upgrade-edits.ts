@@ -1,0 +1,75 @@
+/** The file edits of an upgrade: the version of each node, and the settings that the new version needs. */
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import type { VersionMigration } from '../../editor/cassandra-yaml/version-migration.ts'
+import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
+import {
+  findUpgradeMode,
+  formatCassandraVersion,
+  getLegacySslPortKey,
+  isOlderVersion,
+  needsLegacySslPort,
+} from '../../rules/migration/upgrade-steps-table.ts'
+import { applyEdits } from '../../source/text-edit.ts'
+import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../file-drafts.ts'
+import type { FileTextByPath, PlanClusterState } from '../procedure.ts'
+
+interface TransitionSetting {
+  readonly keys: readonly [string, ...string[]]
+  readonly value: string
+}
+
+/** Lists the settings that a node needs from its first start on the new version until every node is upgraded. */
+export function listTransitionSettings(node: Node, { series }: CassandraVersion): readonly TransitionSetting[] {
+  const mode = findUpgradeMode(node, series)
+  const legacyPort: TransitionSetting = {
+    keys: ['server_encryption_options', getLegacySslPortKey(series)],
+    value: 'true',
+  }
+  return [
+    ...(mode === undefined ? [] : [{ keys: ['storage_compatibility_mode'] as const, value: mode }]),
+    ...(needsLegacySslPort(node, series) ? [legacyPort] : []),
+  ]
+}
+
+/** Whether the version comes from an image tag, an operator's field or a variable, and not from foretell.yaml. */
+const hasDeployedVersion = ({ deployed, config }: Node): boolean =>
+  deployed?.version !== undefined && config.release === undefined
+
+/** Upgrades the named nodes that are still old. Fixes are not applied to a template, which old nodes still share. */
+export function draftNodeUpgrade(
+  state: PlanClusterState,
+  names: ReadonlySet<string>,
+  target: CassandraVersion,
+  getMigration: (() => VersionMigration) | undefined,
+): FileTextByPath {
+  const drafts = createPlanFileDrafts(state)
+  const nodes = state.cluster.nodes.filter(({ name, version }) => names.has(name) && isOlderVersion(version, target))
+  const paths = new Set(nodes.flatMap(node => (node.deployed ? [] : [...getNodeFilePaths(node)])))
+  // A file that an earlier step has edited already has its fixes.
+  const fixes = (paths.size > 0 && getMigration ? getMigration().edits : []).filter(
+    ({ span: { file } }) => paths.has(file.path) && drafts.read(file.path) === file.text,
+  )
+  for (const file of new Set(fixes.map(({ span }) => span.file))) drafts.write(file.path, applyEdits(file, fixes))
+  for (const node of nodes) {
+    for (const { keys, value } of listTransitionSettings(node, target)) draftSettingEdit(drafts, [node], keys, value)
+    writeProjectConfig(drafts, state, ['nodes', node.name, 'cassandra'], `"${formatCassandraVersion(target)}"`)
+  }
+  return drafts.contents
+}
+
+/** Declares the new version for the whole cluster, at the place in foretell.yaml that declared the old version. */
+export function draftClusterVersion(state: PlanClusterState, target: CassandraVersion): FileTextByPath {
+  const drafts = createPlanFileDrafts(state)
+  const { config, name, nodes, datacenters } = state.cluster
+  for (const node of nodes) writeProjectConfig(drafts, state, ['nodes', node.name, 'cassandra'], undefined)
+  for (const datacenter of datacenters)
+    if (datacenter.config?.release)
+      writeProjectConfig(drafts, state, ['datacenters', datacenter.name, 'cassandra'], undefined)
+  const clusterVersion = config.clusters.get(name)?.release
+  const declared = clusterVersion ?? config.release
+  if (declared ? isOlderVersion(declared, target) : !nodes.every(hasDeployedVersion)) {
+    const keys = clusterVersion ? ['clusters', name, 'cassandra'] : ['cassandra']
+    writeProjectConfig(drafts, state, keys, `"${formatCassandraVersion(target)}"`)
+  }
+  return drafts.contents
+}
