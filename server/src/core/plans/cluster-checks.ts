@@ -1,7 +1,12 @@
 /** Checks and precautions on the running cluster that several procedures share. */
+
+import { formatDuration } from '../format/duration.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { parseFailure } from '../simulation/failure-targets.ts'
+import { buildFailureTimeline } from '../simulation/failure-timeline.ts'
 import { nodetoolCommands } from './operator-commands.ts'
-import type { PlanPrecondition, PlanStepAction } from './procedure.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
 
 export const stableRingPrecondition: PlanPrecondition = {
   description: 'Every node is up (UN), and none is joining (UJ), leaving (UL) or moving (UM).',
@@ -28,6 +33,21 @@ export const pauseRepairsAction: PlanStepAction = {
     'or for any pool whose name starts with `Repair`.',
   ),
   undo: 'Resume the repairs.',
+}
+
+/** Describes when a node needs a repair after planned downtime. */
+export function describeRepairAfterDowntime(
+  { cluster }: PlanClusterState,
+  node: string,
+  subject = `node ${node}`,
+): string {
+  const { failure } = parseFailure([`node:${node}`], getClusterAnalysisInput(cluster)).named
+  const seconds = buildFailureTimeline(cluster, failure, undefined, undefined).find(
+    ({ event }) => event === 'hints-stop' || event === 'hints-expire',
+  )?.after
+  return !seconds
+    ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
+    : `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')}, run \`nodetool repair -full\` on it, because hints cover only that long.`
 }
 
 export const resumeRepairsAction: PlanStepAction = {

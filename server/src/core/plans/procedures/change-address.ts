@@ -16,12 +16,12 @@ import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
-import { stableRingPrecondition } from '../cluster-checks.ts'
+import { describeRepairAfterDowntime, stableRingPrecondition } from '../cluster-checks.ts'
 import { validateNodesEditable } from '../file-drafts.ts'
 import { getReloadSeedsCommand, nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildConfigRestartActions } from '../rolling-restart.ts'
-import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
+import { buildOutagePrecondition } from '../step-outage.ts'
 import { buildTunnelSyncActions, formatHosts } from '../sync-tunnels.ts'
 
 interface AddressChange {
@@ -231,6 +231,6 @@ function listFinalActions(state: PlanClusterState, { node, to }: AddressChange):
     ...(command === undefined
       ? []
       : [{ kind: 'run' as const, on: `each node of cluster ${name}`, command, ...checks }]),
-    ...listRecoveryActions(state, [`node:${node.name}`]),
+    { kind: 'do', instruction: describeRepairAfterDowntime(state, node.name) },
   ]
 }

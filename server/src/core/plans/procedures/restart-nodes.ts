@@ -7,6 +7,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getRestartPlan } from '../../reports/restart-plan.ts'
 import { knownValue } from '../../source/fact.ts'
 import {
+  describeRepairAfterDowntime,
   pauseRepairsAction,
   resumeRepairsAction,
   schemaAgreementPrecondition,
@@ -19,7 +20,7 @@ import {
   listRestartBatches,
   listRestartPreconditions,
 } from '../rolling-restart.ts'
-import { buildOutagePrecondition, getOutageDeadlines } from '../step-outage.ts'
+import { buildOutagePrecondition } from '../step-outage.ts'
 
 export const rollingRestartProcedure: Procedure = {
   name: 'rolling-restart',
@@ -103,10 +104,9 @@ const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): P
 })
 
 function describeFailedStart(state: PlanClusterState, node: string): string {
-  const { hintWindow } = getOutageDeadlines(state, [`node:${node}`])
   return joinSentences(
     'If a node does not start, restart no other node. Read its system.log, and restore its previous configuration.',
-    `Run \`nodetool repair -full\` on it ${hintWindow === undefined ? 'afterward' : `if it was down for more than ${hintWindow}`}.`,
+    describeRepairAfterDowntime(state, node, 'the node'),
   )
 }
 

@@ -8,10 +8,11 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
+import { describeRepairAfterDowntime } from '../cluster-checks.ts'
 import { formatHostPlaceholder } from '../new-tunnels.ts'
 import { quoteShellWord } from '../operator-commands.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
-import { buildOutagePrecondition, listRecoveryActions } from '../step-outage.ts'
+import { buildOutagePrecondition } from '../step-outage.ts'
 import { buildTunnelSyncActions, findPrivateKeyFile, formatHosts } from '../sync-tunnels.ts'
 
 export const rotateKeyProcedure: Procedure = {
@@ -129,7 +130,7 @@ function createSwitchStep(iface: MeshInterface, mesh: Mesh): PlanStep {
       },
       ...buildTunnelSyncActions(peers, `${formatHosts(peers)}, immediately`),
       buildKeepKeyAction(iface),
-      ...(node ? listRecoveryActions(state, targets) : []),
+      ...(node ? [{ kind: 'do' as const, instruction: describeRepairAfterDowntime(state, node.name) }] : []),
     ],
     outOfOrder: `From the first command until a peer has reloaded its file, the tunnel between that peer and host ${host.name} is down.`,
   }
