@@ -1,25 +1,19 @@
-/** Terminal output of `foretell plan`: the summary, then the steps. Commands and paths get their own lines. */
+/** Terminal output of `foretell plan`: the summary, then the steps. No command is ever split over two lines. */
 import type { PlanLine, PlanPage } from '../core/plans/plan-page.ts'
-import { formatLabeledLines, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
+import { getTextWidth, replaceControlCharacters, type TerminalLayout } from './terminal-text.ts'
 
 const labelWidth = 9
+const margin = '  '
 
-export function printPlan({ title, rationale, summary, steps }: PlanPage, layout: TerminalLayout): string {
+export function printPlan({ title, rationale, notes, summary, steps }: PlanPage, layout: TerminalLayout): string {
   const { paint, width } = layout
   const symbols = { good: paint.green('✓'), bad: paint.red('✗'), unknown: paint.blue('?'), 'to do': paint.cyan('→') }
-  const lines = wordWrap(replaceControlCharacters(title), width).map(line => paint.bold(line))
+  const lines = wrapProse(title, width).map(line => paint.bold(line))
   for (const { kind, text } of summary)
-    lines.push(
-      ...wordWrap(replaceControlCharacters(text), width - 2).map(
-        (line, index) => `${index === 0 ? symbols[kind] : ' '} ${line}`,
-      ),
-    )
-  lines.push('', ...wordWrap(replaceControlCharacters(rationale), width))
+    lines.push(...wrapProse(text, width - 2).map((line, index) => `${index === 0 ? symbols[kind] : ' '} ${line}`))
+  for (const text of [rationale, ...notes]) lines.push('', ...wrapProse(text, width))
   for (const [index, step] of steps.entries()) {
-    lines.push(
-      '',
-      ...wordWrap(replaceControlCharacters(`${index + 1}. ${step.title}`), width).map(line => paint.bold(line)),
-    )
+    lines.push('', ...wrapProse(`${index + 1}. ${step.title}`, width).map(line => paint.bold(line)))
     let label = ''
     for (const line of step.lines) {
       lines.push(...printPlanLine(line, line.label === label ? '' : line.label, layout))
@@ -29,11 +23,36 @@ export function printPlan({ title, rationale, summary, steps }: PlanPage, layout
   return `${lines.join('\n')}\n`
 }
 
-function printPlanLine({ kind, text }: PlanLine, label: string, { paint, width }: TerminalLayout): string[] {
-  const column = { width, labelWidth, paint: paint.faint }
-  if (kind === 'command') return [`  ${paint.faint(label.padEnd(labelWidth))}${replaceControlCharacters(text)}`]
-  const symbols = { text: '', 'to check': '☐ ', holds: '✓ ', fails: '✗ ' }
-  const [first = '', ...rest] = formatLabeledLines(label, `${symbols[kind]}${replaceControlCharacters(text)}`, column)
-  const hangingIndent = symbols[kind] === '' ? '' : '  '
-  return [first, ...rest.map(line => `${hangingIndent}${line}`)]
+const prefixes = { text: '', command: '  ', change: '  ', 'to check': '☐ ', holds: '✓ ', fails: '✗ ' }
+
+function printPlanLine({ label, kind, text }: PlanLine, heading: string, { paint, width }: TerminalLayout): string[] {
+  const prefix = label === 'CQL' ? '' : prefixes[kind]
+  const texts =
+    kind === 'command' || kind === 'change'
+      ? [replaceControlCharacters(text).replaceAll('\n', '\ufffd')]
+      : wrapProse(text, Math.max(20, width - margin.length - labelWidth - prefix.length))
+  const firstColumn = paint.faint(heading) + ' '.repeat(labelWidth - heading.length) + prefix
+  return texts.map(
+    (line, index) => margin + (index === 0 ? firstColumn : ' '.repeat(labelWidth + prefix.length)) + line,
+  )
+}
+
+/** Wraps text at spaces, but never inside backticks, so that a quoted command can be copied. */
+function wrapProse(text: string, width: number): string[] {
+  const parts = replaceControlCharacters(text).replaceAll('\n', ' ').split('`')
+  const isBalanced = parts.length % 2 === 1
+  // Control characters are gone by now, so one can stand in for the spaces that must not break.
+  const joined = parts
+    .map((part, index) => (isBalanced && index % 2 === 1 ? part.replaceAll(' ', '\0') : part))
+    .join('`')
+  const lines: string[] = []
+  for (const word of joined
+    .split(' ')
+    .filter(Boolean)
+    .map(part => part.replaceAll('\0', ' '))) {
+    const last = lines.at(-1)
+    if (last !== undefined && getTextWidth(`${last} ${word}`) <= width) lines[lines.length - 1] = `${last} ${word}`
+    else lines.push(word)
+  }
+  return lines
 }

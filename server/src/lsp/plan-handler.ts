@@ -2,7 +2,8 @@
 
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { allProcedures } from '../core/plans/all-procedures.ts'
-import { generatePlan, type PlannedFileChange } from '../core/plans/generate-plan.ts'
+import { generatePlan } from '../core/plans/generate-plan.ts'
+import type { PlannedFileChange } from '../core/plans/plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { parsePlanRequest } from '../core/plans/plan-request.ts'
@@ -18,7 +19,7 @@ export const failedPlanResponse: PlanResponse = {
   markdown: '',
 }
 
-/** Generates a plan, skipping the parts that are already done. Without a name, only lists the procedures. */
+/** Generates a plan, and the edit of the first step that has one. Without a name, only lists the procedures. */
 export function handlePlanRequest(
   snapshot: Snapshot,
   { name, options = '', cluster: clusterName }: PlanParams,
@@ -38,13 +39,14 @@ export function handlePlanRequest(
   const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
   if (!result.ok) return { ...listing, problem: result.error }
   const plan = result.value
-  const nextIndex = plan.steps.findIndex(({ files }) => files.length > 0)
+  const nextIndex = plan.steps.findIndex(({ files, pendingEdits }) => files.length + pendingEdits.length > 0)
   const next = plan.steps[nextIndex]
-  const edit = next && toPlanEdit(next.files, toUri)
+  // Applying only a part of a step's edits would leave the files in a state that was not simulated.
+  const edit = next?.pendingEdits.length === 0 ? toPlanEdit(next.files, toUri) : undefined
   return {
     ...listing,
     markdown: renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(snapshot.coverage),
-    ...(edit ? { next: { number: nextIndex + 1, title: next.title, files: next.files.length, edit } } : {}),
+    ...(next && edit ? { next: { number: nextIndex + 1, title: next.title, files: next.files.length, edit } } : {}),
   }
 }
 

@@ -100,14 +100,21 @@ interface ProjectPart {
 /** Returns the version that the user has set for a path, if any. It takes precedence over all other evidence. */
 export type VersionOverride = (path: string) => CassandraVersion | undefined
 
+/** What takes precedence over the files. */
+interface ModelOverrides {
+  readonly getVersion: VersionOverride
+  readonly reviseDeployment?: ((deployment: Deployment) => Deployment) | undefined
+}
+
 /** Builds the model of a workspace, reusing unchanged objects from `cache`. */
 export function buildModel(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
-  getOverride: VersionOverride,
+  { getVersion: getOverride, reviseDeployment }: ModelOverrides,
   caches: ModelCaches,
 ): Model {
-  const { parts, unusedFiles } = nameDrafts(splitIntoParts(files, configs, caches), getOverride, caches)
+  const allParts = splitIntoParts(files, configs, caches, reviseDeployment)
+  const { parts, unusedFiles } = nameDrafts(allParts, getOverride, caches)
   const provisional = parts.map(part => buildProvisionalPart(part, getOverride, caches))
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
   const models = provisional.map(part => {
@@ -161,6 +168,7 @@ function splitIntoParts(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
   caches: ModelCaches,
+  reviseDeployment = (deployment: Deployment) => deployment,
 ): readonly ProjectPart[] {
   const filesByConfig = new Map<ProjectConfig, ParsedFile[]>()
   for (const file of files) {
@@ -171,7 +179,7 @@ function splitIntoParts(
     const deployments = collectDeployments(
       partFiles.map(({ file }) => file),
       caches.deployments,
-    )
+    ).map(reviseDeployment)
     const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
     const parsed = new Map(partFiles.map(file => [file.file, file]))
     const deployed = createDeployedNodeDrafts(deployments, config, parsed)

@@ -17,7 +17,7 @@ export function buildIsolatedModel(
   getOverride: VersionOverride,
 ): Model {
   const configs = createSingleProjectConfigIndex(config)
-  const fileModels = files.map(file => buildModel([file], configs, getOverride, createModelCaches()))
+  const fileModels = files.map(file => buildModel([file], configs, { getVersion: getOverride }, createModelCaches()))
   const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
   const renderedFiles = fileModels.flatMap(model => model.renderedFiles)
   return {

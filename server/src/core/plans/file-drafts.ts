@@ -3,9 +3,11 @@
  * Each edit sees the result of the edits before it.
  */
 
-import { joinSentences, msg } from '../format/message-template.ts'
-import type { Node } from '../model/node/node.ts'
+import { msg } from '../format/message-template.ts'
+import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { getNodeSettingName } from '../model/node/setting.ts'
+import { isRendered } from '../source/rendered-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { FileTextByPath, PlanClusterState } from './procedure.ts'
 import { removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
@@ -75,18 +77,29 @@ export function validateClusterEditable(state: PlanClusterState): string | undef
 }
 
 /**
- * Returns an error message if the settings of a node cannot be edited, because it has no cassandra.yaml or only a
- * rendered one.
+ * Lists the files that a plan copies for a new node, or removes with the node. For a deployed node these are its
+ * rendered files, never their sources.
  */
-export function validateNodesEditable({ snapshot }: PlanClusterState, nodes: readonly Node[]): string | undefined {
-  const uneditable = nodes.filter(({ yaml }) => !yaml || !snapshot.parsed.has(yaml.file.path))
+export function listEditableNodeFiles({ snapshot, overrides }: PlanClusterState, node: Node): readonly ParsedFile[] {
+  const wantsRendered = overrides !== undefined && node.deployed !== undefined
+  return [...getNodeFilePaths(node)]
+    .flatMap(path => snapshot.findFile(path) ?? [])
+    .filter(({ file }) => isRendered(file) === wantsRendered)
+}
+
+/**
+ * Returns an error message if the settings of a node cannot be edited, because it has no cassandra.yaml, or only a
+ * rendered one and the state has no overrides.
+ */
+export function validateNodesEditable(
+  { snapshot, overrides }: PlanClusterState,
+  nodes: readonly Node[],
+): string | undefined {
+  const uneditable = nodes.filter(({ yaml }) => !yaml || !(overrides || snapshot.parsed.has(yaml.file.path)))
   if (uneditable.length === 0) return undefined
   const names = uneditable.map(({ name }) => name as string)
   const [deploymentPath] = uneditable.flatMap(({ deployed, files }) => (deployed ? (files[0]?.path ?? []) : []))
   return deploymentPath === undefined
     ? msg`No cassandra.yaml was found for [node|nodes] ${names}.`
-    : joinSentences(
-        'This plan supports only nodes that have their own cassandra.yaml.',
-        msg`[Node|Nodes] ${names} [is|are] defined only in ${deploymentPath}.`,
-      )
+    : msg`The cassandra.yaml of [node|nodes] ${names} cannot be derived from ${deploymentPath}.`
 }

@@ -4,117 +4,57 @@
  * step is computed from that step's files.
  */
 
-import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { describeDataRisks } from '../changes/data-risks.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
-import { computeLineEdits } from '../source/line-diff.ts'
-import type { SourceFile } from '../source/source-file.ts'
-import type { TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { applyStepEdit } from './apply-step-edit.ts'
 import { checkDataSafety } from './data-safety.ts'
-import type {
-  PlanClusterState,
-  PlanPrecondition,
-  PlanRequest,
-  PlanStep,
-  PlanStepAction,
-  Procedure,
-} from './procedure.ts'
+import { adaptPlanToDeployment, adaptRequestToDeployment, enableOverrides } from './deployed/adapt-plan.ts'
+import type { Plan, PlannedStep } from './plan.ts'
+import type { NewHost, PlanClusterState, PlanRequest, PlanStep, Procedure } from './procedure.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
-import { mapRenderedContentsToSources } from './source-edits.ts'
-import {
-  describeClientTolerance,
-  evaluateStepGuarantee,
-  getClientResilienceRows,
-  type StepGuaranteeResult,
-} from './step-tolerance.ts'
+import { describeClientTolerance, evaluateStepGuarantee, getClientResilienceRows } from './step-tolerance.ts'
 
-export interface Plan {
-  readonly name: string
-  readonly cluster: string
-  readonly title: string
-  readonly rationale: string
-  readonly steps: readonly PlannedStep[]
-}
+export type { Plan, PlannedStep }
 
-export interface PlannedStep {
-  readonly title: string
-  readonly preconditions: readonly PlanPrecondition[]
-  readonly files: readonly PlannedFileChange[]
-  /** True if the step edits files and they already have the intended content. */
-  readonly isApplied: boolean
-  readonly actions: readonly PlanStepAction[]
-  readonly guarantee: PlanStep['guarantee']
-  readonly outOfOrder: string
-  readonly result: PlanStepResult
-  /** The state with the edits of this step and of all earlier steps. */
-  readonly after: PlanClusterState
-}
-
-/** A file that a step changes. `before` is undefined for a new file, and `text` is undefined for a deleted file. */
-export interface PlannedFileChange {
-  readonly path: string
-  readonly before: SourceFile | undefined
-  readonly text: string | undefined
-  /** The edits that turn `before` into `text`. */
-  readonly edits: readonly TextEdit[]
-}
-
-export function getPlannedFileChangeKind({ before, text }: PlannedFileChange): 'new' | 'edited' | 'removed' {
-  if (!before) return 'new'
-  return text === undefined ? 'removed' : 'edited'
-}
-
-export interface PlanStepResult {
-  readonly rows: readonly ResilienceRow[]
-  /** Describes the failures that client requests tolerate. */
-  readonly tolerance: readonly string[]
-  /** Whether `tolerance` is the same as after the previous step. */
-  readonly isUnchanged: boolean
-  readonly guarantee: StepGuaranteeResult
-  /** Errors and warnings that the cluster's files did not have before the procedure. */
-  readonly findings: readonly Finding[]
-  /** Describes how the step can lose data or let reads miss it, the worst risk first. Empty if the step is safe. */
-  readonly dataRisks: readonly string[]
-}
-
-export function generatePlan(procedure: Procedure, request: PlanRequest, start: PlanClusterState): Result<Plan> {
-  const result = procedure.plan(request, start)
+export function generatePlan(procedure: Procedure, request: PlanRequest, initial: PlanClusterState): Result<Plan> {
+  const start = enableOverrides(initial)
+  const adapted = adaptRequestToDeployment(procedure.name, request, start)
+  if (!adapted.ok) return adapted
+  const result = procedure.plan(adapted.value, start)
   if (!result.ok) return result
   const outline = result.value
   const steps: PlannedStep[] = []
   let state = start
   for (const step of outline.steps) {
-    const planned = applyStep(step, state, start)
+    const planned = applyStep(step, state, start, adapted.value.hosts)
     if (!planned.ok) return planned
     steps.push(planned.value)
     state = planned.value.after
   }
   const dataRisks = checkDataSafety(start, steps).map(describeDataRisks)
-  return ok({
+  return adaptPlanToDeployment({
     name: procedure.name,
     cluster: start.cluster.name,
     title: outline.title,
     rationale: outline.rationale,
+    notes: [],
+    start,
     steps: steps.map((step, index) => ({ ...step, result: { ...step.result, dataRisks: dataRisks[index]! } })),
   })
 }
 
-function applyStep(step: PlanStep, before: PlanClusterState, start: PlanClusterState): Result<PlannedStep> {
-  const written = mapRenderedContentsToSources(before.snapshot, step.edit?.(before) ?? new Map())
-  if (!written.ok) return err(`Cannot generate the edits for step "${step.title}". ${written.error}`)
-  const contents = written.value
-  const files = [...contents].flatMap(([path, text]): readonly PlannedFileChange[] => {
-    const file = before.snapshot.parsed.get(path)?.file
-    if (file?.text === text) return []
-    return [{ path, before: file, text, edits: file && text !== undefined ? computeLineEdits(file, text) : [] }]
-  })
-  const snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(contents)
-  const cluster = findSameCluster(before, snapshot)
-  if (!cluster)
-    return err(`After step "${step.title}", the files would no longer describe cluster ${before.cluster.name}.`)
-  const after = { snapshot, cluster }
+function applyStep(
+  step: PlanStep,
+  before: PlanClusterState,
+  start: PlanClusterState,
+  hosts: readonly NewHost[],
+): Result<PlannedStep> {
+  const applied = applyStepEdit(before, step.edit?.(before) ?? new Map(), hosts)
+  if (!applied.ok) return err(`After step "${step.title}", ${applied.error}`)
+  const { files, pendingEdits, after } = applied.value
+  const { snapshot, cluster } = after
   const [oldRows, newRows] = [getClientResilienceRows(before.cluster), getClientResilienceRows(cluster)]
   const tolerance = describeClientTolerance(newRows)
   return ok({
@@ -124,7 +64,7 @@ function applyStep(step: PlanStep, before: PlanClusterState, start: PlanClusterS
       ...(step.restartsNodes ? listRestartPreconditions(before) : []),
     ],
     files,
-    isApplied: step.edit !== undefined && files.length === 0,
+    pendingEdits,
     actions: step.actions?.(after) ?? [],
     guarantee: step.guarantee,
     outOfOrder: step.outOfOrder,
@@ -139,10 +79,6 @@ function applyStep(step: PlanStep, before: PlanClusterState, start: PlanClusterS
     },
     after,
   })
-}
-
-function findSameCluster({ cluster }: PlanClusterState, { clusters }: Snapshot) {
-  return clusters.find(({ name }) => name === cluster.name) ?? (clusters.length === 1 ? clusters[0] : undefined)
 }
 
 /**

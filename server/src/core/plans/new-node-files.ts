@@ -7,7 +7,7 @@ import { joinSentences } from '../format/message-template.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, dirName } from '../source/source-file.ts'
-import { type PlanFileDrafts, validateNodesEditable } from './file-drafts.ts'
+import { listEditableNodeFiles, type PlanFileDrafts, validateNodesEditable } from './file-drafts.ts'
 import type { NewHost, PlanClusterState } from './procedure.ts'
 import { formatYamlScalar, removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
@@ -23,7 +23,7 @@ const addressSettings = ['listen_address', 'broadcast_address', 'rpc_address', '
 /** Returns an error message if the files of `reference` cannot be copied for a new node. */
 export function validateNodeCopyable(state: PlanClusterState, reference: Node): string | undefined {
   const problem = validateNodesEditable(state, [reference])
-  if (problem !== undefined) return problem
+  if (problem !== undefined || (state.overrides && reference.deployed)) return problem
   const { listen, effectiveBroadcast } = reference.addresses
   const advice = 'Write the files of the new nodes yourself, and then run the plan again.'
   if (knownValue(listen) !== knownValue(effectiveBroadcast) || knownValue(listen) === undefined)
@@ -53,15 +53,9 @@ export function draftNewNodeFiles(
     state.cluster.nodes.flatMap(other => (other.name === reference.name ? [] : [...getNodeFilePaths(other)])),
   )
   const wireGuardPaths = new Set(reference.wireguard.map(({ file }) => file.path))
-  for (const path of getNodeFilePaths(reference)) {
-    const kind = state.snapshot.parsed.get(path)?.kind
-    if (
-      !kind ||
-      sharedPaths.has(path) ||
-      wireGuardPaths.has(path) ||
-      kind === 'foretell-yaml' ||
-      kind === 'unrecognised'
-    )
+  for (const { kind, file } of listEditableNodeFiles(state, reference)) {
+    const { path } = file
+    if (sharedPaths.has(path) || wireGuardPaths.has(path) || kind === 'foretell-yaml' || kind === 'unrecognised')
       continue
     const text = drafts.read(path)
     const newPath = getNewNodeFilePath(path, reference, node)
@@ -103,7 +97,7 @@ function adaptCassandraYaml(text: string, reference: Node, node: NewNode): strin
   const addresses = new Set([knownValue(reference.addresses.listen), knownValue(reference.addresses.rpc)])
   for (const key of addressSettings) {
     const value = findTopLevelValue(result, key)
-    if (value !== undefined && addresses.has(value))
+    if (value !== undefined && value !== '0.0.0.0' && addresses.has(value))
       result = setYamlValue(result, [key], formatAddressScalar(node.address))
   }
   return node.bootstraps ? result : setYamlValue(result, ['auto_bootstrap'], 'false')

@@ -7,9 +7,9 @@ import { formatIpAddress, normalizeIpAddress } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
-import { type PlanFileDrafts, writeProjectConfig } from './file-drafts.ts'
+import { listEditableNodeFiles, type PlanFileDrafts, writeProjectConfig } from './file-drafts.ts'
 import type { PlanClusterState } from './procedure.ts'
-import { chooseSeeds, writeSeeds } from './seed-lists.ts'
+import { chooseSeeds, listSeedNames, writeSeeds } from './seed-lists.ts'
 
 const createNodeMatcher = (nodes: readonly Node[]) => {
   const names = new Set<string>(nodes.map(({ name }) => name))
@@ -18,16 +18,16 @@ const createNodeMatcher = (nodes: readonly Node[]) => {
 
 /** Returns true if any of the nodes is in a seed list. */
 export function includesSeed({ cluster }: PlanClusterState, nodes: readonly Node[]): boolean {
-  const addresses = new Set(nodes.flatMap(({ knownAddresses }) => knownAddresses))
+  const addresses = new Set(nodes.flatMap(listSeedNames))
   return cluster.nodes.some(({ seeds }) =>
-    knownValue(seeds)?.some(({ value }) => value.address !== undefined && addresses.has(value.address)),
+    knownValue(seeds)?.some(({ value }) => addresses.has(value.address ?? value.host)),
   )
 }
 
 /** Removes the nodes from every seed list. Each is replaced by another node of its datacenter, if there is one. */
 export function removeFromSeedLists(drafts: PlanFileDrafts, state: PlanClusterState, leaving: readonly Node[]): void {
   const isLeavingNode = createNodeMatcher(leaving)
-  const addresses = new Set(leaving.flatMap(({ knownAddresses }) => knownAddresses))
+  const addresses = new Set(leaving.flatMap(listSeedNames))
   const isLeavingSeed = (seed: string) => addresses.has(normalizeIpAddress(seed) ?? seed)
   const datacenters = new Set(leaving.map(({ location }) => knownValue(location.datacenter)))
   writeSeeds(drafts, state, seeds => {
@@ -37,7 +37,7 @@ export function removeFromSeedLists(drafts: PlanFileDrafts, state: PlanClusterSt
       node =>
         datacenters.has(knownValue(node.location.datacenter)) &&
         !isLeavingNode(node) &&
-        !kept.some(seed => node.knownAddresses.includes(normalizeIpAddress(seed) ?? seed)),
+        !kept.some(seed => listSeedNames(node).includes(normalizeIpAddress(seed) ?? seed)),
     )
     return [...kept, ...chooseSeeds(candidates).slice(0, seeds.length - kept.length)]
   })
@@ -54,9 +54,9 @@ export function removeNodeFiles(drafts: PlanFileDrafts, state: PlanClusterState,
   )
   for (const node of leaving) {
     const wireGuardPaths = new Set(node.wireguard.map(({ file }) => file.path))
-    for (const path of getNodeFilePaths(node)) {
-      const kind = state.snapshot.parsed.get(path)?.kind
-      if (kind && kind !== 'foretell-yaml' && !keptPaths.has(path) && !wireGuardPaths.has(path)) drafts.remove(path)
+    for (const { kind, file } of listEditableNodeFiles(state, node)) {
+      const { path } = file
+      if (kind !== 'foretell-yaml' && !keptPaths.has(path) && !wireGuardPaths.has(path)) drafts.remove(path)
     }
     writeProjectConfig(drafts, state, ['nodes', node.name], undefined)
   }

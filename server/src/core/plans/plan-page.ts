@@ -1,20 +1,25 @@
 /**
  * The human-readable form of a plan, for the terminal and the Markdown checklist. The summary comes first. Each step
- * then lists its preconditions, the files to edit, the commands to run, and the failures that the cluster tolerates
- * afterwards. A page is plain data, which the front ends only lay out.
+ * then lists its preconditions, its edits, its commands with how to verify and undo them, and its simulated result. A
+ * text that an earlier step has is not repeated. A page is plain data, which the front ends only lay out.
  */
 
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
-import { containsSecret } from '../source/redact-secrets.ts'
-import { getPlannedFileChangeKind, type Plan, type PlannedFileChange, type PlannedStep } from './generate-plan.ts'
+import { isManagedByOperator } from './deployed/platform.ts'
+import type { EditDescription } from './edit-description.ts'
+import type { Plan, PlannedStep } from './plan.ts'
 import { type PlanSummaryLine, summarizePlan } from './plan-summary.ts'
-import type { PlanStepAction } from './procedure.ts'
+import type { PlanPrecondition, PlanStepAction } from './procedure.ts'
+import { describeStepEdits } from './step-edits.ts'
 
 export interface PlanLine {
-  readonly label: 'Before' | 'Files' | 'Do' | 'CQL' | 'Run' | 'Restart' | 'After' | 'Risk'
-  /** `text` is prose, and a `command` is meant to be copied verbatim. The other kinds give the status of a check. */
-  readonly kind: 'text' | 'command' | 'to check' | 'holds' | 'fails'
+  readonly label: 'Before' | 'Edit' | 'Do' | 'CQL' | 'Run' | 'Restart' | 'Verify' | 'Undo' | 'After' | 'Risk'
+  /**
+   * `text` is prose, a `command` is meant to be copied verbatim, and a `change` is one line of an edit. The other kinds
+   * give the status of a check.
+   */
+  readonly kind: 'text' | 'command' | 'change' | 'to check' | 'holds' | 'fails'
   readonly text: string
 }
 
@@ -26,95 +31,180 @@ export interface PlanStepPage {
 export interface PlanPage {
   readonly title: string
   readonly rationale: string
+  readonly notes: readonly string[]
   readonly summary: readonly PlanSummaryLine[]
   readonly steps: readonly PlanStepPage[]
 }
 
-const maxListedFiles = 6
-const changeSymbols = { new: '+', edited: '~', removed: '-' } as const
-
 export function buildPlanPage(plan: Plan): PlanPage {
+  const edits = describeStepEdits(plan)
+  const steps = plan.steps.map((step, index) => ({
+    title: step.title,
+    lines: [
+      ...buildPreconditionLines(plan.steps, index),
+      ...buildWorkLines(step, edits[index]!),
+      ...buildResultLines(step.result, index === 0),
+      ...buildFindingLines(plan.steps, index),
+      { label: 'Risk', kind: 'text', text: step.outOfOrder } as const,
+    ],
+  }))
   return {
     title: `Cluster ${plan.cluster}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
     rationale: plan.rationale,
-    summary: summarizePlan(plan),
-    steps: plan.steps.map((_, index) => buildStepPage(plan.steps, index)),
+    notes: plan.notes,
+    summary: summarizePlan(plan, edits),
+    steps: shortenRepeatedLines(steps),
   }
 }
 
-function buildStepPage(steps: readonly PlannedStep[], index: number): PlanStepPage {
-  const step = steps[index]!
-  const { preconditions, files, actions, result, outOfOrder } = step
-  return {
-    title: step.title,
-    lines: [
-      ...preconditions.map(({ description, isMet, verifyWith }): PlanLine => {
-        const kind = isMet ? 'holds' : 'fails'
-        return {
-          label: 'Before',
-          kind: isMet === undefined ? 'to check' : kind,
-          text: joinSentences(
-            isMet === false && 'Not met:',
-            description,
-            verifyWith !== undefined && `Check with ${code(verifyWith)}.`,
-          ),
-        }
-      }),
-      ...buildFileLines(files),
-      ...actions.flatMap(buildActionLines),
-      ...buildResultLines(result, index === 0),
-      ...buildFindingLines(steps, index),
-      { label: 'Risk', kind: 'text', text: outOfOrder },
-    ],
-  }
+function formatPrecondition({ description, isMet, verifyWith }: PlanPrecondition): string {
+  return joinSentences(
+    isMet === false && 'Not met:',
+    description,
+    verifyWith !== undefined && `Check with ${code(verifyWith)}.`,
+  )
 }
 
-function buildFileLines(files: readonly PlannedFileChange[]): readonly PlanLine[] {
-  const shown = files.length > maxListedFiles ? files.slice(0, maxListedFiles - 1) : files
-  const entries = shown.map(file => `${changeSymbols[getPlannedFileChangeKind(file)]} ${file.path}`)
-  const omitted = files.length - shown.length
-  return [...entries, ...(omitted > 0 ? [`and ${pluralize(omitted, 'more file')}`] : [])].map(text => ({
-    label: 'Files',
-    kind: 'command',
-    text,
-  }))
+/** Lists the preconditions of a step. If it has all the manual checks of an earlier step, it refers to that step. */
+function buildPreconditionLines(steps: readonly PlannedStep[], index: number): readonly PlanLine[] {
+  const listTexts = ({ preconditions }: PlannedStep, status: boolean | undefined) => [
+    ...new Set(preconditions.filter(({ isMet }) => isMet === status).map(formatPrecondition)),
+  ]
+  const [step, earlier] = [steps[index]!, steps.slice(0, index)]
+  const checks = listTexts(step, undefined)
+  const [repeated] = earlier
+    .map((other, i) => ({ number: i + 1, texts: listTexts(other, undefined) }))
+    .filter(({ texts }) => texts.length > 1 && texts.every(text => checks.includes(text)))
+    .sort((a, b) => b.texts.length - a.texts.length)
+  const met = listTexts(step, true).filter(text => !earlier.some(other => listTexts(other, true).includes(text)))
+  const toLines = (kind: PlanLine['kind'], texts: readonly string[]) =>
+    texts.map((text): PlanLine => ({ label: 'Before', kind, text }))
+  return [
+    ...toLines('fails', listTexts(step, false)),
+    ...toLines('to check', repeated ? [`Repeat the checks of step ${repeated.number}.`] : []),
+    ...toLines(
+      'to check',
+      checks.filter(text => !repeated?.texts.includes(text)),
+    ),
+    ...toLines('holds', met),
+  ]
 }
 
-function buildActionLines(action: PlanStepAction): readonly PlanLine[] {
+/** Lists the edits and actions in the order in which to carry them out. */
+function buildWorkLines({ actions, after }: PlannedStep, edits: readonly EditDescription[]) {
+  const actionLines = actions.map((action, index) => [
+    ...buildActionLines(action, actions[index - 1]),
+    ...buildFollowUpLines(action, actions[index + 1]),
+  ])
+  const lastRemoval = actions.findLastIndex(({ data }) => data?.kind === 'decommission' || data?.kind === 'remove-node')
+  // A node must leave the ring before its files, service or pod are removed. Only an operator does that by itself.
+  if (lastRemoval < 0 || edits.length === 0 || isManagedByOperator(after.cluster))
+    return [...buildEditLines(edits), ...actionLines.flat()]
+  const reload = actions.findIndex(
+    (action, i) => i > lastRemoval && action.kind === 'run' && action.command.startsWith('wg '),
+  )
+  const position = reload < 0 ? actions.length : reload
+  return [
+    ...actionLines.slice(0, position).flat(),
+    {
+      label: 'Edit',
+      kind: 'text',
+      text: 'Make these edits only after `nodetool status` no longer lists the removed nodes.',
+    } as const,
+    ...buildEditLines(edits),
+    ...actionLines.slice(position).flat(),
+  ]
+}
+
+const maxListedEdits = 20
+const maxListedChanges = 40
+
+function buildEditLines(edits: readonly EditDescription[]): readonly PlanLine[] {
+  const describeOmitted = (count: number, noun: string): readonly PlanLine[] =>
+    count > 0 ? [{ label: 'Edit', kind: 'text', text: `Use \`--format json\` to see ${pluralize(count, noun)}.` }] : []
+  return [
+    ...edits
+      .slice(0, maxListedEdits)
+      .flatMap(({ where, changes }): readonly PlanLine[] => [
+        { label: 'Edit', kind: 'text', text: where },
+        ...changes.slice(0, maxListedChanges).map((text): PlanLine => ({ label: 'Edit', kind: 'change', text })),
+        ...describeOmitted(changes.length - maxListedChanges, 'more line'),
+      ]),
+    ...describeOmitted(edits.length - maxListedEdits, 'more edit'),
+  ]
+}
+
+function buildActionLines(action: PlanStepAction, previous: PlanStepAction | undefined): readonly PlanLine[] {
   switch (action.kind) {
     case 'do':
       return [{ label: 'Do', kind: 'text', text: action.instruction }]
     case 'cql':
       return [{ label: 'CQL', kind: 'command', text: action.statement }]
-    case 'run':
-      return [
-        { label: 'Run', kind: 'text', text: `On ${action.on}:` },
-        { label: 'Run', kind: 'command', text: action.command },
-      ]
-    case 'restart': {
-      const batches = action.batches.map(batch => formatList(batch, 8))
-      const shown =
-        batches.length > 12
-          ? [...batches.slice(0, 11), `and ${pluralize(batches.length - 11, 'more batch', 'more batches')}`]
-          : batches
-      const text = joinSentences(
-        `${shown.join(', then ')}.`,
-        action.instruction,
-        action.batches.flat().length === 1 ? 'On that node,' : 'On each of these nodes,',
-        'run `nodetool drain`, stop Cassandra, start it again, and wait until the node is up (UN).',
-      )
-      return [{ label: 'Restart', kind: 'text', text }]
+    case 'run': {
+      const isContinued =
+        previous?.kind === 'run' && previous.on === action.on && buildFollowUpLines(previous, action).length === 0
+      const heading: PlanLine = { label: 'Run', kind: 'text', text: `On ${action.on}:` }
+      return [...(isContinued ? [] : [heading]), { label: 'Run', kind: 'command', text: action.command }]
     }
+    case 'restart':
+      return [
+        {
+          label: 'Restart',
+          kind: 'text',
+          text: describeBatches(action.batches),
+        },
+        ...(action.method ?? []).flatMap(({ text, command }): readonly PlanLine[] => [
+          { label: 'Restart', kind: 'text', text },
+          ...(command === undefined ? [] : [{ label: 'Restart', kind: 'command', text: command } as const]),
+        ]),
+      ]
   }
 }
 
+function describeBatches(batches: readonly (readonly string[])[]): string {
+  const order = batches.map(batch => formatList(batch, batch.length)).join(', then ')
+  return `${batches.flat().length === 1 ? 'Node' : 'Nodes'} ${order}.`
+}
+
+/** Lists how to verify and undo an action. If the next action has the same text, it is shown once after both. */
+function buildFollowUpLines({ verify, undo }: PlanStepAction, next: PlanStepAction | undefined): readonly PlanLine[] {
+  return [
+    ...(verify === undefined || verify === next?.verify
+      ? []
+      : [{ label: 'Verify', kind: 'text', text: verify } as const]),
+    ...(undo === undefined || undo === next?.undo ? [] : [{ label: 'Undo', kind: 'text', text: undo } as const]),
+  ]
+}
+
+/** A text this short is quicker to read again than to look up. */
+const maxRepeatedLength = 60
+
+/** Replaces a long Verify, Undo or Risk text by a reference to the step that has it, if that is unambiguous. */
+function shortenRepeatedLines(steps: readonly PlanStepPage[]): readonly PlanStepPage[] {
+  const firstSteps = new Map<string, number>()
+  return steps.map(({ title, lines }, index) => ({
+    title,
+    lines: lines.map(line => {
+      const { label, text } = line
+      if (!['Verify', 'Undo', 'Risk'].includes(label) || text.length <= maxRepeatedLength) return line
+      const first = firstSteps.get(`${label} ${text}`)
+      if (first === undefined) {
+        if (lines.filter(other => other.label === label).length === 1) firstSteps.set(`${label} ${text}`, index + 1)
+        return line
+      }
+      return { ...line, text: `As in step ${first}.` }
+    }),
+  }))
+}
+
 function buildResultLines(
-  { tolerance, isUnchanged, guarantee }: PlannedStep['result'],
+  { tolerance, isUnchanged, guarantee, dataRisks }: PlannedStep['result'],
   isFirst: boolean,
 ): readonly PlanLine[] {
-  const texts = isUnchanged && !isFirst && tolerance.length > 0 ? ['Failure tolerance is unchanged.'] : tolerance
+  const texts = isUnchanged && !isFirst ? [] : tolerance
   const kind = guarantee.isMet === false ? 'fails' : 'to check'
   return [
+    ...dataRisks.map((text): PlanLine => ({ label: 'After', kind: 'fails', text })),
     ...texts.map((text): PlanLine => ({ label: 'After', kind: 'text', text })),
     ...guarantee.reasons.map((text): PlanLine => ({ label: 'After', kind, text })),
   ]
@@ -152,8 +242,3 @@ function buildFindingLines(steps: readonly PlannedStep[], index: number): readon
 }
 
 const maxListedFindings = 5
-
-/** Returns true if a text contains no secret. A placeholder that is filled in later is not a secret. */
-export function isFreeOfSecrets(text: string): boolean {
-  return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !containsSecret(line))
-}

@@ -3,16 +3,32 @@
  * null.
  */
 import { toOneBasedRange } from '../source/one-based-range.ts'
-import { getPlannedFileChangeKind, type Plan, type PlannedFileChange, type PlannedStep } from './generate-plan.ts'
-import { isFreeOfSecrets } from './plan-page.ts'
-import { listPlannedFilePlaceholders } from './plan-summary.ts'
+import { containsSecret } from '../source/redact-secrets.ts'
+import type { EditDescription } from './edit-description.ts'
+import { getPlannedFileChangeKind, type Plan, type PlannedFileChange, type PlannedStep } from './plan.ts'
+import { listPlaceholders, summarizePlan } from './plan-summary.ts'
 import type { PlanStepAction } from './procedure.ts'
+import { describeStepEdits } from './step-edits.ts'
 
-export function buildPlanReport({ name, cluster, title, rationale, steps }: Plan) {
-  return { version: 1, name, cluster, title, why: rationale, steps: steps.map(toStepJson) }
+export function buildPlanReport(plan: Plan) {
+  const { name, cluster, title, rationale, notes, steps } = plan
+  const edits = describeStepEdits(plan)
+  return {
+    version: 1,
+    name,
+    cluster,
+    title,
+    why: rationale,
+    summary: summarizePlan(plan, edits),
+    notes,
+    steps: steps.map((step, index) => toStepJson(step, edits[index]!)),
+  }
 }
 
-function toStepJson({ title, preconditions, files, actions, guarantee, result, outOfOrder }: PlannedStep) {
+function toStepJson(
+  { title, preconditions, files, actions, guarantee, result, outOfOrder }: PlannedStep,
+  edits: readonly EditDescription[],
+) {
   return {
     do: title,
     holds: preconditions.map(({ description, isMet, verifyWith }) => ({
@@ -21,7 +37,12 @@ function toStepJson({ title, preconditions, files, actions, guarantee, result, o
       ask: verifyWith ?? null,
     })),
     files: files.map(toFileJson),
-    actions: actions.map(toActionJson),
+    edits: edits.map(({ where, changes, isManual }) => ({ where, changes, manual: isManual })),
+    actions: actions.map(action => ({
+      ...toActionJson(action),
+      ...(action.verify === undefined ? {} : { verify: action.verify }),
+      ...(action.undo === undefined ? {} : { undo: action.undo }),
+    })),
     after: {
       promise: guarantee,
       kept: result.guarantee.isMet ?? null,
@@ -59,7 +80,7 @@ function toFileJson(file: PlannedFileChange) {
   return {
     file: path,
     change,
-    fillIn: [...new Set(listPlannedFilePlaceholders(file))],
+    fillIn: [...new Set(listPlaceholders(before?.text ?? '', text ?? ''))],
     ...(change === 'new' ? { text: isPrintable ? text : null } : {}),
     ...(change === 'edited'
       ? { edits: isPrintable ? edits.map(({ span, newText }) => ({ range: toOneBasedRange(span), newText })) : null }
@@ -76,6 +97,15 @@ function toActionJson(action: PlanStepAction) {
     case 'do':
       return { do: action.instruction }
     case 'restart':
-      return { restart: action.batches, ...(action.instruction === undefined ? {} : { do: action.instruction }) }
+      return {
+        restart: action.batches,
+        ...(action.instruction === undefined ? {} : { do: action.instruction }),
+        how: action.method ?? [],
+      }
   }
+}
+
+/** Returns true if a text contains no secret. A placeholder that is filled in later is not a secret. */
+function isFreeOfSecrets(text: string): boolean {
+  return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !containsSecret(line))
 }

@@ -38,12 +38,15 @@ export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: Pl
 
 const namePattern = /^\w[\w.-]*$/
 
-/** Parses a host such as `db7=10.20.3.11,r1,198.51.100.71`. The rack and the underlay endpoint are optional. */
+/**
+ * Parses a host such as `db7=10.20.3.11,r1,198.51.100.71`. Only the name is required, because a container gets its
+ * address when it starts.
+ */
 function parseNewHost(text: string): NewHost | undefined {
   const [name = '', ...rest] = text.split('=')
   const [address = '', rack = '', endpoint = '', ...extra] = rest.join('=').split(',')
   const isValid = namePattern.test(name) && (rack === '' || namePattern.test(rack)) && extra.length === 0
-  if (!isValid || !parseIpAddress(address)) return undefined
+  if (!isValid || (address !== '' && !parseIpAddress(address))) return undefined
   return { name, address, ...(rack === '' ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) }
 }
 

@@ -1,44 +1,77 @@
 /**
- * The summary at the top of a plan: whether clients are affected, which steps reduce failure tolerance, and what the
- * operator still has to provide.
+ * The summary at the top of a plan. It starts with the worst step, and says that all is well only if no step has a
+ * problem. It ends with what the operator still has to provide.
  */
+import { addToGroup } from '../collections/group-by.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
-import type { Plan, PlannedFileChange, PlannedStep } from './generate-plan.ts'
+import { formatAllClear, formatCoverageWarning } from '../reports/coverage-text.ts'
+import type { EditDescription } from './edit-description.ts'
+import type { Plan, PlannedStep } from './plan.ts'
 
 export interface PlanSummaryLine {
   readonly kind: 'good' | 'bad' | 'unknown' | 'to do'
   readonly text: string
 }
 
-export function summarizePlan({ steps }: Plan): readonly PlanSummaryLine[] {
-  const numbered = steps.map((step, index) => ({ ...step, number: index + 1 }))
-  const problems = numbered.flatMap(({ number, result }): readonly PlanSummaryLine[] => {
-    const error = result.findings.find(({ severity }) => severity === 'error')
-    return [
-      ...(result.guarantee.isMet === false
-        ? [
-            {
-              kind: 'bad' as const,
-              text: `Step ${number} reduces availability. ${joinResults(result.guarantee.reasons)}`,
-            },
-          ]
-        : []),
-      ...(error ? [{ kind: 'bad' as const, text: `Step ${number} causes an error. ${error.message}` }] : []),
-    ]
-  })
-  const undecided = numbered
-    .filter(({ result }) => result.guarantee.isMet === undefined)
-    .map(({ number, result }) => ({
-      kind: 'unknown' as const,
-      text: `Step ${number} may reduce availability. ${joinResults(result.guarantee.reasons)}`,
-    }))
-  return [
-    ...problems,
-    ...undecided,
-    ...(problems.length + undecided.length === 0 ? [buildSuccessLine(steps)] : []),
-    ...buildToDoLines(steps),
-  ]
+interface StepProblem {
+  readonly kind: 'bad' | 'unknown'
+  /** Completes a sentence whose subject is one step or several. */
+  readonly describe: (steps: readonly string[]) => string
+  readonly listDetails: (step: PlannedStep) => readonly string[]
+}
+
+/** From the worst to the mildest. */
+const stepProblems: readonly StepProblem[] = [
+  {
+    kind: 'bad',
+    describe: steps => msg`[Step|Steps] ${steps} [puts|put] data at risk.`,
+    listDetails: ({ result }) => result.dataRisks,
+  },
+  {
+    kind: 'bad',
+    describe: steps => msg`[Step|Steps] ${steps} [reduces|reduce] availability.`,
+    listDetails: ({ result: { guarantee } }) => (guarantee.isMet === false ? guarantee.reasons : []),
+  },
+  {
+    kind: 'bad',
+    describe: steps => msg`After [step|steps] ${steps}, the configuration has an error.`,
+    listDetails: ({ result }) =>
+      result.findings.flatMap(({ severity, message }) => (severity === 'error' ? message : [])),
+  },
+  {
+    kind: 'bad',
+    describe: steps => msg`A precondition of [step|steps] ${steps} is not met.`,
+    listDetails: ({ preconditions }) =>
+      preconditions.flatMap(({ isMet, description }) => (isMet === false ? description : [])),
+  },
+  {
+    kind: 'unknown',
+    describe: steps => msg`[Step|Steps] ${steps} may reduce availability.`,
+    listDetails: ({ result: { guarantee } }) => (guarantee.isMet === undefined ? guarantee.reasons : []),
+  },
+]
+
+export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescription[])[]): readonly PlanSummaryLine[] {
+  const problems = stepProblems.flatMap(problem => summarizeProblem(problem, plan.steps))
+  const warning = formatCoverageWarning(plan.start.snapshot.coverage)
+  const results =
+    problems.length === 0
+      ? [buildSuccessLine(plan)]
+      : [...problems, ...(warning ? [{ kind: 'unknown' as const, text: warning }] : [])]
+  const placeholders = listNewPlaceholders(edits.flat())
+  const toDo = `Fill in these placeholders in the edits: ${formatList(placeholders, 12)}.`
+  return placeholders.length > 0 ? [...results, { kind: 'to do', text: toDo }] : results
+}
+
+/** Builds one line for each distinct problem. Steps with the same problem share a line. */
+function summarizeProblem({ kind, describe, listDetails }: StepProblem, steps: readonly PlannedStep[]) {
+  const stepsByText = new Map<string, string[]>()
+  for (const [index, step] of steps.entries()) {
+    const text = joinResults(listDetails(step))
+    if (text !== '') addToGroup(stepsByText, text, String(index + 1))
+  }
+  return [...stepsByText].map(([text, numbers]): PlanSummaryLine => ({ kind, text: `${describe(numbers)} ${text}` }))
 }
 
 const maxSummaryResults = 2
@@ -52,42 +85,30 @@ function joinResults(sentences: readonly string[]): string {
   )
 }
 
-function buildSuccessLine(steps: readonly PlannedStep[]): PlanSummaryLine {
+function buildSuccessLine({ steps, start: { snapshot } }: Plan): PlanSummaryLine {
   const [first] = steps
   if (!first || steps.every(({ result }) => result.rows.length === 0))
     return { kind: 'unknown', text: 'The effect on clients is unknown, because the files define no keyspace.' }
   const prefix = steps.length === 1 ? 'After this step' : `After each of the ${steps.length} steps`
-  const text = steps.every(({ result }) => result.isUnchanged)
+  const claim = steps.every(({ result }) => result.isUnchanged)
     ? `${prefix}, failure tolerance is the same as now. ${joinResults(first.result.tolerance)}`
     : joinSentences(
         `${prefix}, requests that succeed now will still succeed.`,
         'Requests that now succeed with any one node down will also continue to do so.',
       )
-  return { kind: 'good', text }
+  const { coverage } = snapshot
+  return { kind: coverage.complete ? 'good' : 'unknown', text: formatAllClear({ kind: 'safe-plan', claim }, coverage) }
 }
 
-function buildToDoLines(steps: readonly PlannedStep[]): readonly PlanSummaryLine[] {
-  const blockedSteps = steps.flatMap(({ preconditions }, index) =>
-    preconditions.some(({ isMet }) => isMet === false) ? [String(index + 1)] : [],
-  )
-  const placeholders = [...new Set(steps.flatMap(({ files }) => files.flatMap(listPlannedFilePlaceholders)))].sort()
-  const nextIndex = steps.findIndex(({ files }) => files.length > 0)
-  const lastApplied =
-    steps.slice(0, nextIndex < 0 ? undefined : nextIndex).findLastIndex(({ isApplied }) => isApplied) + 1
-  const texts = [
-    lastApplied > 0 &&
-      nextIndex > 0 &&
-      `The next file edit is in step ${nextIndex + 1}. You may still have to carry out the earlier steps.`,
-    lastApplied > 0 && nextIndex < 0 && 'The files need no edits. You may still have to carry out the steps.',
-    blockedSteps.length > 0 && msg`A precondition is not met in [step|steps] ${blockedSteps}.`,
-    placeholders.length > 0 && `Fill in these placeholders in the files: ${formatList(placeholders, 12)}.`,
-  ]
-  return texts.filter(text => text !== false).map(text => ({ kind: 'to do', text }))
+/** Lists the placeholders that the edits add, which only the operator can fill in. */
+function listNewPlaceholders(edits: readonly EditDescription[]): readonly string[] {
+  const lines = edits.flatMap(({ changes }) => changes)
+  const removed = lines.filter(line => line.startsWith('- ')).join('\n')
+  const added = lines.filter(line => !line.startsWith('- ')).map(line => line.slice(line.indexOf(' → ') + 1))
+  return [...new Set(listPlaceholders(removed, added.join('\n')))].sort()
 }
 
-/** Lists the placeholders that a step adds to a file, which only the operator can fill in. */
-export function listPlannedFilePlaceholders({ before, text }: PlannedFileChange): readonly string[] {
-  const oldText = before?.text ?? ''
-  const names = text?.match(/\$\{[A-Z][A-Z0-9_]*\}/g) ?? []
-  return names.filter(name => !oldText.includes(name))
+/** Lists the placeholders that only the new text has. */
+export function listPlaceholders(oldText: string, newText: string): readonly string[] {
+  return (newText.match(/\$\{[A-Z][A-Z0-9_]*\}/g) ?? []).filter(name => !oldText.includes(name))
 }

@@ -8,11 +8,14 @@ import type { DataOperation } from '../changes/data-operation.ts'
 import type { Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import type { DeploymentOverrides } from './deployed/deployment-overrides.ts'
 
 /** A cluster and its workspace, before or after a step. */
 export interface PlanClusterState {
   readonly snapshot: Snapshot
   readonly cluster: Cluster
+  /** Set while a plan is generated for deployed nodes. Their rendered files can then be edited like any others. */
+  readonly overrides?: DeploymentOverrides
 }
 
 /** The new text of each file, by path. An undefined text deletes the file. */
@@ -48,7 +51,18 @@ type PlanActionContent =
   | { readonly kind: 'cql'; readonly statement: string }
   | { readonly kind: 'do'; readonly instruction: string }
   /** A rolling restart. The nodes of one batch may be down at the same time. */
-  | { readonly kind: 'restart'; readonly batches: readonly (readonly string[])[]; readonly instruction?: string }
+  | {
+      readonly kind: 'restart'
+      readonly batches: readonly (readonly string[])[]
+      readonly instruction?: string
+      /** How to restart one node in this kind of deployment. `generatePlan` adds it. */
+      readonly method?: readonly RestartInstruction[]
+    }
+
+export interface RestartInstruction {
+  readonly text: string
+  readonly command?: string
+}
 
 export interface PlanStep {
   /** In the imperative, and unique within the procedure. */

@@ -46,5 +46,16 @@ export function buildSeedReloadActions(state: PlanClusterState): readonly PlanSt
 export function chooseSeeds(nodes: readonly Node[]): readonly string[] {
   const [first, ...rest] = nodes
   const second = rest.find(node => knownValue(node.location.rack) !== knownValue(first!.location.rack)) ?? rest[0]
-  return [first, second].flatMap(node => (node && knownValue(node.addresses.effectiveBroadcast)) ?? [])
+  return [first, second].flatMap(
+    node => (node && (knownValue(node.addresses.effectiveBroadcast) ?? listSeedNames(node)[0])) ?? [],
+  )
+}
+
+/** Lists the addresses and host names by which a seed list can name this node alone. */
+export function listSeedNames({ knownAddresses, deployed, deployment }: Node): readonly string[] {
+  const isShared = (name: string) =>
+    deployment?.nodes.some(other => other.name !== deployed?.name && other.hostNames?.includes(name))
+  // Other pods resolve the name of a pod only together with its service.
+  const isResolvable = (name: string) => deployment?.kind !== 'kubernetes' || name.includes('.')
+  return [...knownAddresses, ...(deployed?.hostNames ?? []).filter(name => isResolvable(name) && !isShared(name))]
 }

@@ -5,20 +5,20 @@
  * made there instead, but only if every rendered file then has exactly the text that the step intends.
  */
 
-import { err, ok, type Result } from '../control-flow/result.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
 import { computeLineEdits } from '../source/line-diff.ts'
-import { listOriginFiles, mapEditToSource, resolveOrigin } from '../source/rendered-file.ts'
-import { baseName } from '../source/source-file.ts'
+import { mapEditToSource, resolveOrigin } from '../source/rendered-file.ts'
 import { createSpan, getSpanText } from '../source/span.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { FileTextByPath } from './procedure.ts'
 
-/** Translates edits of rendered files into edits of the workspace files that they are rendered from. */
-export function mapRenderedContentsToSources(snapshot: Snapshot, desired: FileTextByPath): Result<FileTextByPath> {
+/**
+ * Translates edits of rendered files into edits of the workspace files that they are rendered from. Returns undefined
+ * if no such edit makes only the desired change.
+ */
+export function mapRenderedContentsToSources(snapshot: Snapshot, desired: FileTextByPath): FileTextByPath | undefined {
   const renderedFiles = snapshot.renderedFiles.flatMap(({ file }) => (desired.has(file.path) ? [file] : []))
-  if (renderedFiles.length === 0) return ok(desired)
+  if (renderedFiles.length === 0) return desired
   const allEdits = renderedFiles.flatMap(file => computeLineEdits(file, desired.get(file.path) ?? '')).map(toSourceEdit)
   // Many hosts share one template, so duplicate edits are removed.
   const edits = [...new Map(allEdits.map(edit => [`${edit.span.start} ${edit.span.file.path}`, edit])).values()]
@@ -26,21 +26,14 @@ export function mapRenderedContentsToSources(snapshot: Snapshot, desired: FileTe
   for (const { path } of renderedFiles) contents.delete(path)
   for (const path of new Set(edits.map(({ span }) => span.file.path))) {
     const file = snapshot.parsed.get(path)?.file
+    if (desired.has(path)) return undefined
     if (file) contents.set(path, applyEdits(file, edits))
   }
   const after = snapshot.withTexts(contents)
   const hasMismatch = snapshot.renderedFiles.some(
     ({ file: { path, text } }) => after.findFile(path)?.file.text !== (desired.has(path) ? desired.get(path) : text),
   )
-  if (!hasMismatch) return ok(contents)
-  const sourcePaths = listOriginFiles(renderedFiles[0]!).map(({ path }) => path)
-  return err(
-    joinSentences(
-      msg`${baseName(renderedFiles[0]!.path)} is generated from ${sourcePaths},`,
-      'and Foretell found no edit there that makes only this change.',
-      'Make the edit yourself, and check it with `foretell diff`.',
-    ),
-  )
+  return hasMismatch ? undefined : contents
 }
 
 function toSourceEdit(lineEdit: TextEdit): TextEdit {

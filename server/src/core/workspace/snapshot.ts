@@ -75,6 +75,8 @@ export interface Snapshot {
   withEdits(edits: readonly TextEdit[]): Task<Snapshot>
   /** Returns the snapshot in which the files at these paths have these texts. An undefined text deletes the file. */
   withTexts(texts: ReadonlyMap<string, string | undefined>): Snapshot
+  /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
+  withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */
   withPaths(mapPath: (path: string) => string): Snapshot
   /** Returns the findings of a file as an editor shows them, with one entry for each occurrence. */

@@ -1,6 +1,7 @@
 /** The options with which a front end configures a workspace. */
 
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import type { Deployment } from '../deployments/deployment.ts'
 import type { SourceFile } from '../source/source-file.ts'
 
 export interface WorkspaceOptions {
@@ -20,4 +21,6 @@ export interface WorkspaceOptions {
   readonly neverExcluded?: ReadonlySet<string>
   /** Files and folders that the host could not read. Each reason is worded to follow a colon. */
   readonly unreadPaths?: readonly { readonly path: string; readonly reason: string }[]
+  /** Revises each deployment after it is read. Plans use this to simulate edits that they cannot write to a file. */
+  readonly reviseDeployment?: (deployment: Deployment) => Deployment
 }

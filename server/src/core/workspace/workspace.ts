@@ -197,7 +197,7 @@ function takeSnapshot(
   const checkedFiles = config ? [...workspaceFiles, config] : workspaceFiles
   const model: Model = options.isolated
     ? buildIsolatedModel(checkedFiles, configs.getConfig(''), createVersionOverride(options))
-    : buildModel(checkedFiles, configs, createVersionOverride(options), caches.model)
+    : buildModel(checkedFiles, configs, { ...options, getVersion: createVersionOverride(options) }, caches.model)
   let checked: CheckedModel | undefined
   const getFindingsByPath = lazy(() => groupFindingsByPath(getChecked().findings))
   const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
@@ -245,6 +245,7 @@ function takeSnapshot(
       return after
     },
     withTexts: texts => takeForkedSnapshot(files, replaceTexts(files, texts), options, caches),
+    withDeployments: reviseDeployment => takeForkedSnapshot(files, files, { ...options, reviseDeployment }, caches),
     withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), options, caches),
     *check() {
       yield* check()

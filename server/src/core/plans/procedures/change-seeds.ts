@@ -9,7 +9,7 @@ import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanStep, Procedure } from '../procedure.ts'
-import { buildSeedReloadActions, writeSeeds } from '../seed-lists.ts'
+import { buildSeedReloadActions, listSeedNames, writeSeeds } from '../seed-lists.ts'
 
 export const changeSeedsProcedure: Procedure = {
   name: 'change-seeds',
@@ -20,7 +20,7 @@ export const changeSeedsProcedure: Procedure = {
     if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS.')
     const { nodes } = state.cluster
     const unknownSeed = newSeeds.find(
-      seed => !nodes.some(({ knownAddresses }) => knownAddresses.includes(normalizeIpAddress(seed) ?? seed)),
+      seed => !nodes.some(node => listSeedNames(node).includes(normalizeIpAddress(seed) ?? seed)),
     )
     if (unknownSeed !== undefined) return err(`No node in this cluster has the address ${unknownSeed}.`)
     const problem = validateNodesEditable(state, nodes)

@@ -1,0 +1,52 @@
+/**
+ * Fits a procedure to the way in which a cluster is deployed. Procedures are written for nodes on hosts. Here their
+ * requests are checked against what the deployment allows, and their steps get its commands.
+ */
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Plan } from '../plan.ts'
+import type { PlanClusterState, PlanRequest } from '../procedure.ts'
+import { applyOverrides, noOverrides } from './deployment-overrides.ts'
+import { adaptRequestToOperator, adaptRequestToStatefulSet } from './kubernetes-requests.ts'
+import { adaptPlanToOperator } from './operator-steps.ts'
+import { getPlatform, isContainer, isManagedByOperator } from './platform.ts'
+import { listPlatformNotes } from './platform-commands.ts'
+import { adaptStepToPlatform } from './platform-steps.ts'
+
+/** Returns the state in which procedures can edit the files of deployed nodes. */
+export function enableOverrides(state: PlanClusterState): PlanClusterState {
+  if (state.overrides || !state.cluster.nodes.some(({ deployed }) => deployed)) return state
+  const snapshot = applyOverrides(state.snapshot, noOverrides)
+  const cluster = snapshot.clusters.find(({ name }) => name === state.cluster.name)
+  return cluster ? { snapshot, cluster, overrides: noOverrides } : state
+}
+
+export function adaptRequestToDeployment(
+  procedure: string,
+  request: PlanRequest,
+  { cluster }: PlanClusterState,
+): Result<PlanRequest> {
+  const withoutAddress = request.hosts.find(({ address }) => address === '')
+  if (withoutAddress && needsAddresses(cluster))
+    return err(`Host ${withoutAddress.name} needs an address. Use --new ${withoutAddress.name}=ADDRESS,RACK.`)
+  if (procedure === 'change-address' && !needsAddresses(cluster))
+    return err(
+      joinSentences(
+        'The nodes have no fixed addresses to change.',
+        'Each container gets its address when it starts, and the other nodes learn it by themselves.',
+      ),
+    )
+  if (isManagedByOperator(cluster)) return adaptRequestToOperator(procedure, request, cluster)
+  return getPlatform(cluster) === 'kubernetes' ? adaptRequestToStatefulSet(procedure, request, cluster) : ok(request)
+}
+
+const needsAddresses = ({ nodes }: Cluster) => nodes.some(node => !isContainer(node) || node.knownAddresses.length > 0)
+
+export function adaptPlanToDeployment(plan: Plan): Result<Plan> {
+  const { cluster } = plan.start
+  const hasEdits = plan.steps.some(({ files, pendingEdits }) => files.length + pendingEdits.length > 0)
+  const withNotes = { ...plan, notes: listPlatformNotes(cluster, hasEdits) }
+  if (isManagedByOperator(cluster)) return adaptPlanToOperator(withNotes)
+  return ok({ ...withNotes, steps: plan.steps.map(step => adaptStepToPlatform(step, plan)) })
+}

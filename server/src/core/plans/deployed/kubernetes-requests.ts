@@ -1,0 +1,134 @@
+/**
+ * Checks a request against what Kubernetes and the operators allow. They name the pods, and add or remove only the pod
+ * with the highest number.
+ *
+ * Sources: `SplitRacks`, `DecommissionNodes` and the CassandraDatacenter webhook of cass-operator.
+ */
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { isDnsLabel, toDnsLabel, toDnsSubdomain } from '../../deployments/kubernetes/object-names.ts'
+import { readKubernetesListField, readManifestString } from '../../deployments/kubernetes/resource-fields.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { NewHost, PlanRequest } from '../procedure.ts'
+import { findKubernetesObject, findOperatorName, getDeclaredName, getPlatform } from './platform.ts'
+
+/** Why a procedure is not possible, by its name. Each text follows the name of the operator. */
+const operatorLimits: Readonly<Record<string, string>> = {
+  'change-seeds': 'chooses the seeds itself, and overwrites any seed list in the resource. No change is needed.',
+  'change-client-port':
+    'publishes port 9042 in its services, so clients would lose the cluster if the nodes used another port. ' +
+    'Add a Service that maps your port to 9042 instead.',
+  'remove-node':
+    'recreates every pod up to the size of the datacenter, so a dead node cannot be removed. ' +
+    'Use `foretell plan replace-node`, and then `foretell plan decommission` if you need fewer nodes.',
+}
+
+export function adaptRequestToOperator(procedure: string, request: PlanRequest, cluster: Cluster): Result<PlanRequest> {
+  const platform = getPlatform(cluster)
+  if (platform !== 'k8ssandra' && platform !== 'cass-operator') return ok(request)
+  const operator = findOperatorName(cluster)!
+  const limit = operatorLimits[procedure]
+  if (limit) return err(`${platform === 'k8ssandra' ? capitalize(operator) : operator} ${limit}`)
+  const datacenter = findRequestedDatacenter(request, cluster)
+  if (procedure === 'decommission') return checkDecommission(request, cluster)
+  if (procedure === 'add-node' && datacenter) {
+    const getPod = createPodNamer(datacenter.nodes[0]!, getDeclaredName(datacenter.nodes[0]!), listRacks(datacenter))
+    return ok({ ...request, hosts: request.hosts.map((_, index) => getPod(datacenter.nodes.length + index)) })
+  }
+  if (procedure === 'add-datacenter' && request.datacenter !== undefined && !datacenter)
+    return adaptNewDatacenter(request, request.datacenter, cluster)
+  return ok({ ...request, hosts: procedure === 'replace-node' ? [] : request.hosts })
+}
+
+const findRequestedDatacenter = ({ datacenter }: PlanRequest, { datacenters }: Cluster) =>
+  datacenters.find(({ name }) => name === datacenter || (datacenter === undefined && datacenters.length === 1))
+
+/** Lists the racks in the order of the resource. */
+function listRacks({ nodes }: Datacenter): readonly string[] {
+  const { racks } = nodes[0]!.deployed!.operator!
+  return racks.length > 0 ? racks.map(({ value }) => value) : ['default']
+}
+
+/** Returns a function that gives the pod that the operator creates at an index. It fills the racks in turn. */
+function createPodNamer(reference: Node, datacenter: string, racks: readonly string[]): (index: number) => NewHost {
+  const prefix = `${toDnsLabel(knownValue(reference.clusterName) ?? '')}-${toDnsLabel(datacenter)}`
+  return index => {
+    const rack = racks[index % racks.length]!
+    return { name: `${prefix}-${toDnsSubdomain(rack)}-sts-${Math.floor(index / racks.length)}`, address: '', rack }
+  }
+}
+
+function checkDecommission(request: PlanRequest, { datacenters }: Cluster): Result<PlanRequest> {
+  const datacenter = datacenters.find(({ nodes }) => nodes.some(({ name }) => name === request.node))
+  if (!datacenter) return ok(request)
+  const { name, nodes } = datacenter
+  const racks = listRacks(datacenter)
+  if (nodes.length <= racks.length)
+    return err(
+      joinSentences(
+        `The operator keeps at least one node in each rack, and every rack of datacenter ${name} has only one.`,
+        'It also rejects the removal of a rack. To use fewer racks, move to a new datacenter.',
+      ),
+    )
+  const last = createPodNamer(nodes[0]!, getDeclaredName(nodes[0]!), racks)(nodes.length - 1).name
+  if (nodes.some(node => node.name === request.node && node.deployed!.name === last)) return ok(request)
+  return err(
+    joinSentences(
+      `The operator chooses the node to remove. In datacenter ${name}, that is ${last}, so use --node ${last}.`,
+      `To move node ${request.node} to a new disk instead, use ${code('foretell plan replace-node')}.`,
+    ),
+  )
+}
+
+function adaptNewDatacenter(request: PlanRequest, name: string, { nodes }: Cluster): Result<PlanRequest> {
+  if (!isDnsLabel(name))
+    return err(`The operator will reject the name ${name}. Use only lowercase letters, digits and hyphens.`)
+  // In K8ssandra, every datacenter also gets the racks that are defined for the whole cluster.
+  const inherited = readKubernetesListField(findKubernetesObject(nodes[0]!)?.root, 'spec', 'cassandra', 'racks')
+  const named = new Set([
+    ...inherited.flatMap(rack => readManifestString(rack, 'name')?.value ?? []),
+    ...request.hosts.flatMap(({ rack }) => rack ?? []),
+  ])
+  const racks = named.size > 0 ? [...named] : ['default']
+  if (request.hosts.length > 0 && request.hosts.length < racks.length)
+    return err(
+      `The operator needs at least one node in each rack (${racks.join(', ')}). Add ${racks.length} nodes or more.`,
+    )
+  const getPod = createPodNamer(nodes[0]!, name, racks)
+  return ok({ ...request, hosts: request.hosts.map((_, index) => getPod(index)) })
+}
+
+const getOrdinal = ({ name }: Node) => Number(name.slice(name.lastIndexOf('-') + 1))
+
+export function adaptRequestToStatefulSet(
+  procedure: string,
+  request: PlanRequest,
+  cluster: Cluster,
+): Result<PlanRequest> {
+  const listSiblings = (node: Node) =>
+    findKubernetesObject(node)?.kind === 'StatefulSet'
+      ? cluster.nodes.filter(other => findKubernetesObject(other) === findKubernetesObject(node))
+      : []
+  const node = cluster.nodes.find(({ name }) => name === request.node)
+  const last = node && listSiblings(node).find(other => getOrdinal(other) > getOrdinal(node))
+  if (node && last && (procedure === 'decommission' || procedure === 'remove-node'))
+    return err(
+      joinSentences(
+        `StatefulSet ${getDeclaredName(node)} can remove only its pod with the highest number, and would recreate ${node.name}.`,
+        `Choose that pod, or use ${code('foretell plan replace-node')}.`,
+      ),
+    )
+  const datacenter = findRequestedDatacenter(request, cluster)
+  if (procedure !== 'add-node' || !datacenter) return ok(request)
+  const hosts: NewHost[] = []
+  for (const host of request.hosts) {
+    const reference = datacenter.nodes.find(({ location }) => knownValue(location.rack) === host.rack)
+    const siblings = reference ? listSiblings(reference) : []
+    const ordinal = Math.max(...siblings.map(getOrdinal)) + 1 + hosts.filter(({ rack }) => rack === host.rack).length
+    hosts.push(siblings.length > 0 ? { ...host, name: `${getDeclaredName(reference!)}-${ordinal}` } : host)
+  }
+  return ok({ ...request, hosts })
+}

@@ -1,0 +1,139 @@
+/** Describes the edits that Foretell cannot write: what to set, and in which file, variable or field. */
+import { groupBy } from '../../collections/group-by.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { isRendered, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import type { EditDescription } from '../edit-description.ts'
+import { summarizeWireGuardFile } from '../file-edit-descriptions.ts'
+import { formatLineChanges } from '../line-changes.ts'
+import { formatYamlChange } from '../yaml-changes.ts'
+import { describeAddedNodes, describeRemovedNodes } from './node-edit-descriptions.ts'
+import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
+import { formatSourceLocation, getDeclaredName, getNodePlatform, isContainer, isManagedByOperator } from './platform.ts'
+import { findSettingLocation, type SettingLocation } from './setting-locations.ts'
+import { findVersionEdit } from './version-edits.ts'
+
+/** Where earlier steps put each setting, by node and setting. A later step must change it in the same place. */
+export type SettingLocations = Map<string, SettingLocation>
+
+/** One line of a description, for one node. */
+interface NodeChange extends SettingLocation {
+  readonly node: Node
+  readonly line: string
+}
+
+/** `cluster` is the cluster before the step. Adds the locations of the step's settings to `locations`. */
+export function describeManualEdits(
+  edits: readonly PendingEdit[],
+  cluster: Cluster,
+  locations: SettingLocations,
+): readonly EditDescription[] {
+  const removed = selectPendingEdits(edits, 'remove').map(({ node }) => node)
+  const additions = selectPendingEdits(edits, 'add')
+  for (const { node, reference, changes } of additions)
+    for (const change of changes) {
+      const { place, variable } = findSettingLocation(reference, { ...change, from: undefined }, false)
+      locations.set(`${node.name} ${change.name}`, { place, variable })
+    }
+  const changes = [...listVersionChanges(edits, cluster), ...listSettingChanges(edits, cluster, locations)]
+  return [
+    ...describeAddedNodes(additions, cluster),
+    ...describeRemovedNodes(removed, cluster),
+    ...groupNodeChanges(changes, cluster.nodes.length - removed.length, isManagedByOperator(cluster)),
+    ...describeTextEdits(edits, cluster),
+  ].map(description => ({ ...description, isManual: true }))
+}
+
+function listSettingChanges(edits: readonly PendingEdit[], cluster: Cluster, locations: SettingLocations) {
+  const settings = selectPendingEdits(edits, 'setting')
+  const byValue = groupBy(settings, ({ change }) => `${change.name} ${change.to?.text}`)
+  const preparedNodes = new Set([...locations.keys()].map(key => key.slice(0, key.lastIndexOf(' '))))
+  return settings.map(({ node, change }): NodeChange => {
+    const key = `${node.name} ${change.name}`
+    const isClusterWide = byValue.get(`${change.name} ${change.to?.text}`)!.length === cluster.nodes.length
+    const { preparation, ...location } = locations.get(key) ?? findSettingLocation(node, change, isClusterWide)
+    locations.set(key, location)
+    const line = formatYamlChange(change, location.variable)
+    return { ...location, ...(preparation && !preparedNodes.has(node.name) && { preparation }), node, line }
+  })
+}
+
+function listVersionChanges(edits: readonly PendingEdit[], cluster: Cluster): readonly NodeChange[] {
+  return selectPendingEdits(edits, 'version').map(({ node, to }) => {
+    const { value, span } = node.deployed!.version!
+    if (isManagedByOperator(cluster)) {
+      const place = `datacenter ${getDeclaredName(node)} (${formatSourceLocation(node.span)})`
+      // The operators accept only a version with three numbers.
+      const version = to.split('.').length < 3 ? `${to}.\${PATCH}` : to
+      const hasImage = resolveOrigin(span).file.text.includes('serverImage:')
+      const preparation = 'The resource sets `serverImage`, which takes precedence. Change it to the same version.'
+      return { node, place, line: `serverVersion: ${value} → ${version}`, ...(hasImage && { preparation }) }
+    }
+    const edit = findVersionEdit(node.deployed!, to)
+    const [from, target] = edit ? [getSpanText(edit.span), edit.newText] : [value, to]
+    const label = isContainer(node) && from.includes(':') ? 'image' : 'version'
+    return { node, place: formatSourceLocation(span), line: `${label}: ${from} → ${target}` }
+  })
+}
+
+/** Groups the changes by their place, and then the nodes that have the same changes there. */
+function groupNodeChanges(changes: readonly NodeChange[], nodeCount: number, isPerResource: boolean) {
+  return [...groupBy(changes, ({ place }) => place)].flatMap(([place, inPlace]) => {
+    const byNode = [...groupBy(inPlace, ({ node }) => node.name).values()]
+    return [...groupBy(byNode, lines => lines.map(({ line }) => line).join('\n')).values()].map(group => {
+      const nodes = group.map(([change]) => change!.node)
+      const scope = nodes.length >= nodeCount ? ', for every node' : `, only for ${formatNodes(nodes)}`
+      const preparation = group[0]!.find(change => change.preparation)?.preparation
+      return {
+        where: joinSentences(preparation, `In ${place}${isPerResource ? '' : scope}:`),
+        changes: group[0]!.map(({ line }) => line),
+      }
+    })
+  })
+}
+
+function formatNodes(nodes: readonly Node[]): string {
+  const platform = getNodePlatform(nodes[0]!)
+  const noun = { compose: 'service', ansible: 'host' }[platform as string] ?? 'node'
+  const list = `${noun}${nodes.length > 1 ? 's' : ''} ${formatList(
+    nodes.map(({ name }) => name),
+    12,
+  )}`
+  if (platform === 'ansible') return `${list} (use a host variable, or run the playbook with ${code('--limit')})`
+  return platform === 'kubernetes' ? `${list} (restart no other pod after the edit)` : list
+}
+
+/** Describes edits of rendered files other than cassandra.yaml by the result that their sources must produce. */
+function describeTextEdits(edits: readonly PendingEdit[], { nodes }: Cluster) {
+  const described = selectPendingEdits(edits, 'text').map(({ node, path, before, text }) => {
+    const sources = before && isRendered(before) ? listOriginFiles(before).map(file => file.path) : []
+    const changes = before ? formatLineChanges(before.text, text) : summarizeWireGuardFile(text)
+    const host = node?.name ?? baseName(dirName(path))
+    return { host, isSchema: path.endsWith('.cql'), name: baseName(path), sources, changes }
+  })
+  return [...groupBy(described, ({ name, changes }) => [name, ...changes].join('\n')).values()].map(group => {
+    const { name, isSchema, changes } = group[0]!
+    const sources = [...new Set(group.flatMap(edit => edit.sources))]
+    const hosts =
+      group.length >= nodes.length
+        ? 'every existing host'
+        : formatList(
+            group.map(({ host }) => host),
+            12,
+          )
+    if (isSchema) return { where: `In the CQL in ${formatList(sources)}:`, changes }
+    if (sources.length === 0)
+      return {
+        where: `Add host ${hosts} to your deployment with this ${name}, but do not start Cassandra there:`,
+        changes,
+      }
+    return {
+      where: `Edit ${formatList(sources, 3).replace(' and ', ' or ')}, so that ${name} changes on ${hosts}:`,
+      changes,
+    }
+  })
+}

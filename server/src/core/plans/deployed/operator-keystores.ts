@@ -1,0 +1,37 @@
+/**
+ * Keystores under an operator, where they come from Secrets.
+ *
+ * K8ssandra mounts `clientEncryptionStores` once client encryption is enabled, but `serverEncryptionStores` only once
+ * `internode_encryption` is not `none`. That is too late for nodes that must first accept TLS without using it. Source:
+ * `HandleEncryptionOptions` of k8ssandra-operator.
+ */
+import { joinSentences } from '../../format/message-template.ts'
+import type { PlannedStep } from '../plan.ts'
+import { isK8ssandra } from './operator-actions.ts'
+import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
+
+const isStoreEdit = (edit: PendingEdit) =>
+  edit.kind === 'setting' && /^(?:key|trust)store(?:_password)?$/.test(String(edit.change.to?.keys[1]))
+
+export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
+  const [first] = selectPendingEdits(step.pendingEdits.filter(isStoreEdit), 'setting')
+  if (!first) return step
+  const usesStores = isK8ssandra(first.node) && first.change.name.startsWith('client_')
+  const instruction = usesStores
+    ? joinSentences(
+        'Create a Secret with the keys `keystore`, `keystore-password`, `truststore` and `truststore-password`.',
+        'Name it in `keystoreSecretRef` and `truststoreSecretRef` of `spec.cassandra.clientEncryptionStores`.',
+        'The operator then sets the paths and passwords. It also enables TLS for JMX, so nodetool will need `--ssl`.',
+      )
+    : joinSentences(
+        'Put the stores in a Secret, and mount it in the container `cassandra` so that the paths above exist.',
+        isK8ssandra(first.node)
+          ? 'Use `spec.cassandra.extraVolumes` and `spec.cassandra.containers` for that. The operator ignores `serverEncryptionStores` while `internode_encryption` is `none`.'
+          : 'Use `spec.podTemplateSpec` for that.',
+      )
+  return {
+    ...step,
+    pendingEdits: usesStores ? step.pendingEdits.filter(edit => !isStoreEdit(edit)) : step.pendingEdits,
+    actions: [{ kind: 'do', instruction }, ...step.actions],
+  }
+}

@@ -1,0 +1,213 @@
+/**
+ * Rewrites a plan for a cluster that an operator manages. The operator chooses the seeds, restarts the pods and changes
+ * whole datacenters, so the steps become edits of its resource and tasks. Their simulated results stay valid, because
+ * the operator makes the same changes to the ring.
+ */
+import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
+import type { Plan, PlannedStep } from '../plan.ts'
+import type { PlanStepAction } from '../procedure.ts'
+import { describeRestartCheck } from '../rolling-restart.ts'
+import {
+  buildApplyAction,
+  buildTaskAction,
+  getDatacenterResource,
+  isK8ssandra,
+  pickOnePerDatacenter,
+  runsOn,
+} from './operator-actions.ts'
+import { adaptKeystoreEdits } from './operator-keystores.ts'
+import { adaptTopologyStep } from './operator-topology.ts'
+import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
+import { findOperatorName, formatPodKubectl, getPlatform } from './platform.ts'
+import { findNodes, isSeedReload } from './platform-steps.ts'
+
+export function adaptPlanToOperator(plan: Plan): Result<Plan> {
+  const { cluster } = plan.start
+  const problem = findObstacle(plan)
+  if (problem !== undefined) return err(problem)
+  const merged = mergeSteps(plan.steps.flatMap(dropOperatorWork))
+  const steps = merged.map((step, index) => {
+    const previous = merged[index - 1]
+    const adapted = adaptKeystoreEdits(adaptTopologyStep(step, previous?.after.cluster ?? cluster))
+    const followsCanary = previous !== undefined && isPartialUpgrade(previous)
+    const actions = adapted.actions.flatMap(action =>
+      action.kind === 'restart' ? adaptRestart(action, step, followsCanary) : adaptCommand(action, step, plan),
+    )
+    return { ...adapted, actions, pendingEdits: followsCanary ? [] : adapted.pendingEdits }
+  })
+  return ok({ ...plan, steps })
+}
+
+const listChangedNodes = ({ pendingEdits }: PlannedStep, kind: 'setting' | 'version') =>
+  selectPendingEdits(pendingEdits, kind).map(({ node }) => node)
+
+/** Checks whether nodes make up whole datacenters. */
+function coversDatacenters(nodes: readonly Node[], cluster: Cluster): boolean {
+  const [names, datacenters] = [new Set(nodes.map(({ name }) => name)), new Set(nodes.map(getDatacenterResource))]
+  return cluster.nodes.every(node => names.has(node.name) || !datacenters.has(getDatacenterResource(node)))
+}
+
+/** Returns why the operator cannot carry out the plan, or why Foretell cannot tell how it would. */
+function findObstacle({ name, steps, start: { cluster } }: Plan): string | undefined {
+  const operator = findOperatorName(cluster)
+  const platform = getPlatform(cluster)
+  const actions = steps.flatMap(step => step.actions)
+  if (platform !== 'k8ssandra' && platform !== 'cass-operator') {
+    const changesNodes =
+      steps.some(({ pendingEdits }) => pendingEdits.length > 0) ||
+      actions.some(({ kind, data }) => kind === 'restart' || data?.kind === 'replace')
+    const reason = joinSentences(
+      `Foretell cannot plan this change for ${platform === 'mixed' ? 'a cluster with some ' : ''}nodes that ${operator} manages.`,
+      'The operator starts, restarts and removes nodes itself, and commands that you run beside it can conflict with it.',
+      'Follow the documentation of the operator, and review your edit with `foretell diff`.',
+    )
+    return changesNodes ? reason : undefined
+  }
+  if (actions.some(({ data }) => data?.kind === 'remove-node'))
+    return joinSentences(
+      `The nodes are managed by ${operator}, which can remove a datacenter only while its nodes are up.`,
+      'Bring them back first, or follow the documentation of the operator to take the datacenter out of its control.',
+    )
+  if (platform === 'k8ssandra' && name === 'change-factor' && actions.some(altersSystemKeyspace))
+    return 'The K8ssandra operator sets the replication of the system keyspaces itself, and would undo this change.'
+  const partial = steps
+    .flatMap(dropOperatorWork)
+    .find(
+      step =>
+        listChangedNodes(step, 'version').length === 0 &&
+        !coversDatacenters(listChangedNodes(step, 'setting'), cluster),
+    )
+  if (!partial) return undefined
+  return joinSentences(
+    `Step "${partial.title}" changes only some nodes, but ${operator} configures a whole datacenter at once.`,
+    name === 'login' &&
+      'Move the clients to another datacenter or plan a downtime, enable authentication in the resource, and then create the roles.',
+  )
+}
+
+const altersSystemKeyspace = (action: PlanStepAction) =>
+  action.kind === 'cql' &&
+  replicatedSystemKeyspaces.some(name => action.statement.startsWith(`ALTER KEYSPACE ${name} `))
+
+/** Settings that the operator sets for each pod, or that it does not need. */
+const isOperatorEdit = (edit: PendingEdit) =>
+  edit.kind === 'text' || (edit.kind === 'setting' && ['seeds', 'auto_bootstrap'].includes(edit.change.name))
+
+/** Removes what the operator does by itself from a step, or the whole step if that is all it does. */
+function dropOperatorWork(step: PlannedStep): readonly PlannedStep[] {
+  const pendingEdits = step.pendingEdits.filter(edit => !isOperatorEdit(edit))
+  const managesKeyspaces = step.after.cluster.nodes.every(isK8ssandra)
+  const actions = step.actions.filter(
+    action => !isSeedReload(action) && !(managesKeyspaces && altersSystemKeyspace(action)),
+  )
+  const isAboutSeedsOrFlags =
+    actions.every(({ kind, data }) => kind !== 'cql' && !data) && /\bseeds?\b|replace_address/.test(step.title)
+  const isEmpty = pendingEdits.length + step.files.length === 0 && step.result.dataRisks.length === 0
+  return isAboutSeedsOrFlags && isEmpty ? [] : [{ ...step, pendingEdits, actions }]
+}
+
+/** Checks whether a step leaves a datacenter with nodes of two versions. */
+function isPartialUpgrade(step: PlannedStep): boolean {
+  const datacenters = new Set(listChangedNodes(step, 'version').map(getDatacenterResource))
+  const nodes = step.after.cluster.nodes.filter(node => datacenters.has(getDatacenterResource(node)))
+  return new Set(nodes.map(({ deployed }) => deployed!.version?.value)).size > 1
+}
+
+/** Merges the steps that one edit of the resource starts together. Only cass-operator can stop after a canary. */
+function mergeSteps(steps: readonly PlannedStep[]): readonly PlannedStep[] {
+  const listAdded = (step: PlannedStep) => selectPendingEdits(step.pendingEdits, 'add').map(({ node }) => node)
+  const merged: PlannedStep[] = []
+  for (const step of steps) {
+    const previous = merged.at(-1)
+    const [upgraded] = listChangedNodes(step, 'version')
+    if (previous && listAdded(previous).length > 0 && listAdded(step).length > 0)
+      merged.splice(-1, 1, combine(previous, step, msg`Bootstrap nodes ${[previous, step].flatMap(listAdded)}`))
+    else if (previous && upgraded && isK8ssandra(upgraded) && isPartialUpgrade(previous))
+      merged.splice(-1, 1, combine(previous, step, `Upgrade datacenter ${getDatacenterResource(upgraded)}`))
+    else merged.push(step)
+  }
+  return merged
+}
+
+function combine(first: PlannedStep, second: PlannedStep, title: string): PlannedStep {
+  const worse = first.result.guarantee.isMet === true ? second : first
+  const laterFiles = new Set(second.files.map(({ path }) => path))
+  return {
+    ...second,
+    title,
+    preconditions: [...first.preconditions, ...second.preconditions.filter(({ isMet }) => isMet === false)],
+    files: [...first.files.filter(({ path }) => !laterFiles.has(path)), ...second.files],
+    pendingEdits: [...first.pendingEdits, ...second.pendingEdits],
+    result: {
+      ...second.result,
+      isUnchanged: first.result.isUnchanged && second.result.isUnchanged,
+      guarantee: worse.result.guarantee,
+      dataRisks: [...first.result.dataRisks, ...second.result.dataRisks],
+    },
+  }
+}
+
+const upgradeUndo = joinSentences(
+  'Restore the previous `serverVersion` and settings only while the old version can still read the data.',
+  'After that, the only way back is to restore a backup.',
+)
+
+function adaptRestart(
+  action: Extract<PlanStepAction, { kind: 'restart' }>,
+  step: PlannedStep,
+  followsCanary: boolean,
+): readonly PlanStepAction[] {
+  const nodes = findNodes(step.after.cluster, action.batches.flat())
+  const [first] = nodes
+  if (!first) return []
+  const undo = listChangedNodes(step, 'version').length > 0 ? upgradeUndo : action.undo
+  if (step.pendingEdits.length > 0) {
+    const effect = 'The operator drains and restarts the pods one at a time, so do not restart them yourself.'
+    const apply = buildApplyAction(nodes, effect, undo)
+    const changeCheck = action.verify?.replace(describeRestartCheck(action.batches), '').trim()
+    const removeCanary: PlanStepAction = { kind: 'do', instruction: 'Remove `canaryUpgrade` and `canaryUpgradeCount`.' }
+    return [...(followsCanary ? [removeCanary] : []), { ...apply, verify: joinSentences(apply.verify, changeCheck) }]
+  }
+  const checks = undo === undefined ? {} : { undo }
+  if (nodes.length > 1)
+    return pickOnePerDatacenter(nodes).map(node => ({ ...buildTaskAction(node, 'restart'), ...checks }))
+  const command = `${formatPodKubectl(first)} delete pod ${quoteShellWord(first.deployed!.name)}`
+  const verify = `The pod drains its node and is recreated. ${code(nodetoolCommands.status)} must then show every node as UN.`
+  return [{ kind: 'run', on: runsOn, command, verify, ...checks }]
+}
+
+/** Replaces a nodetool command by a task, if the operator has one that does the same. */
+function adaptCommand(
+  action: PlanStepAction,
+  { after: { cluster } }: PlannedStep,
+  plan: Plan,
+): readonly PlanStepAction[] {
+  if (action.kind !== 'run') return [action]
+  const { data, command, undo } = action
+  const nodes = data && 'nodes' in data ? findNodes(cluster, data.nodes) : cluster.nodes
+  const toTasks = (name: Parameters<typeof buildTaskAction>[1], args?: Record<string, string>) =>
+    pickOnePerDatacenter(nodes).map(node => ({
+      ...buildTaskAction(node, name, args),
+      ...(undo && { undo }),
+      ...(data && { data }),
+    }))
+  if (command === nodetoolCommands.upgradeSstables) return toTasks('upgradesstables')
+  if (data?.kind === 'rebuild' && data.keyspaces.length === 0)
+    return toTasks('rebuild', { source_datacenter: data.sourceDatacenter })
+  if (data?.kind !== 'cleanup' || !nodes[0]) return [action]
+  if (plan.name !== 'add-node')
+    return data.keyspaces.length === 0
+      ? toTasks('cleanup')
+      : data.keyspaces.flatMap(name => toTasks('cleanup', { keyspace_name: name }))
+  const instruction = joinSentences(
+    'Wait for the cleanup task that the operator creates once the new nodes have joined.',
+    'It creates none if the datacenter has the annotation `cassandra.datastax.com/no-cleanup`.',
+  )
+  const verify = `${code(`${formatPodKubectl(nodes[0])} get cassandratasks`)} must show the task as completed.`
+  return [{ kind: 'do', instruction, verify, data }]
+}

@@ -1,0 +1,136 @@
+/**
+ * Steps that add, remove or replace nodes under an operator, which starts, decommissions and cleans up nodes itself.
+ *
+ * Sources: `DecommissionNodes`, `cleanupAfterScaling` and `replacePod` of cass-operator, and `reconcileDcRebuild` and
+ * `checkDcDeletion` of k8ssandra-operator.
+ */
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { quoteShellWord } from '../operator-commands.ts'
+import type { PlannedStep } from '../plan.ts'
+import type { PlanStepAction } from '../procedure.ts'
+import { buildApplyAction, buildTaskAction, getDatacenterResource, isK8ssandra, runsOn } from './operator-actions.ts'
+import { selectPendingEdits } from './pending-edit.ts'
+import { formatPodKubectl, formatResourceKubectl } from './platform.ts'
+import { findNodes } from './platform-steps.ts'
+
+type StepContent = Pick<PlannedStep, 'actions' | 'outOfOrder'>
+
+/** Replaces the commands that change the topology by what the operator needs instead. */
+export function adaptTopologyStep(step: PlannedStep, before: Cluster): PlannedStep {
+  const added = selectPendingEdits(step.pendingEdits, 'add').map(({ node }) => node)
+  const removed = selectPendingEdits(step.pendingEdits, 'remove').map(({ node }) => node)
+  const replaced = findNodes(
+    before,
+    step.actions.flatMap(({ data }) => (data?.kind === 'replace' ? data.nodes : [])),
+  )
+  const isIn = ({ nodes }: Cluster, node: Node) =>
+    nodes.some(other => getDatacenterResource(other) === getDatacenterResource(node))
+  let content: StepContent
+  if (replaced[0]) content = describeReplacement(replaced[0])
+  else if (added[0]) content = isIn(before, added[0]) ? describeScaleUp(added) : describeNewDatacenter(added[0])
+  else if (removed[0])
+    content = isIn(step.after.cluster, removed[0]) ? describeScaleDown(removed) : describeRemoval(removed[0])
+  else return step
+  const firstChange = step.actions.findIndex(action => !isStillNeeded(action))
+  const [earlier, later] = [step.actions.slice(0, firstChange), step.actions.slice(firstChange).filter(isStillNeeded)]
+  return {
+    ...step,
+    // The other preconditions are about hosts and directories, which the operator provides.
+    preconditions: step.preconditions.filter(
+      ({ isMet, verifyWith }) => isMet !== undefined || verifyWith !== undefined || !replaced[0],
+    ),
+    pendingEdits: replaced[0] ? [] : step.pendingEdits,
+    actions: [...earlier, ...content.actions, ...later],
+    outOfOrder: content.outOfOrder,
+  }
+}
+
+const isStillNeeded = ({ kind, data }: PlanStepAction) =>
+  kind === 'cql' || data?.kind === 'repair' || data?.kind === 'restrict-reads' || data?.kind === 'rebuild'
+
+function describeReplacement(node: Node): StepContent {
+  const task = buildTaskAction(node, 'replacenode', { pod_name: node.deployed!.name })
+  return {
+    actions: [
+      {
+        ...task,
+        undo: `This cannot be undone. The task deletes the volumes of pod ${node.name}, and starts it as a replacement.`,
+      },
+    ],
+    outOfOrder: 'If you delete the volume of the pod yourself, the operator may start it as a new node or not at all.',
+  }
+}
+
+const describeScaleUp = (nodes: readonly Node[]): StepContent => ({
+  actions: [
+    buildApplyAction(
+      nodes,
+      'The operator names the new pods, chooses their racks, and bootstraps them one at a time.',
+      'Wait until the datacenter is ready, and then use `foretell plan decommission`.',
+    ),
+  ],
+  outOfOrder: 'The operator rejects another change of the size until the new nodes have joined.',
+})
+
+const describeScaleDown = (nodes: readonly Node[]): StepContent => ({
+  actions: [
+    buildApplyAction(
+      nodes,
+      'The operator decommissions the node, and then deletes its pod and volumes.',
+      'Wait until the datacenter is ready, and then raise the size again. The node will stream its data anew.',
+    ),
+  ],
+  outOfOrder: 'Do not run `nodetool decommission` yourself. The operator would try to start the node again.',
+})
+
+function describeNewDatacenter(node: Node): StepContent {
+  const name = getDatacenterResource(node)
+  const outOfOrder = `You cannot add datacenter ${name} to a keyspace before its nodes are up.`
+  const undo = 'Use `foretell plan remove-datacenter`.'
+  const verify = `\`nodetool status\` must show every node of datacenter ${name} as UN.`
+  if (!isK8ssandra(node))
+    return {
+      actions: [{ kind: 'do', instruction: 'Apply the new resource. The operator starts its nodes.', verify, undo }],
+      outOfOrder,
+    }
+  const instruction = joinSentences(
+    'Apply the edited resource. The operator starts the nodes, and replicates and rebuilds the system keyspaces.',
+    'It streams them from the first ready datacenter, unless you set `spec.cassandra.rebuild.sourceDc`.',
+    'Do not set the annotation `k8ssandra.io/dc-replication`, because the next steps replicate your keyspaces.',
+  )
+  const command = `${formatResourceKubectl(node)} get k8ssandraclusters -o yaml`
+  const rebuildCheck = `Then ${code(command)} must no longer show the annotation \`k8ssandra.io/rebuild-dc\`.`
+  return { actions: [{ kind: 'do', instruction, verify: `${verify} ${rebuildCheck}`, undo }], outOfOrder }
+}
+
+function describeRemoval(node: Node): StepContent {
+  const name = getDatacenterResource(node)
+  const checks = {
+    verify: `\`nodetool status\` on a remaining node must no longer list datacenter ${name}.`,
+    undo: 'This cannot be undone. The operator deletes the volumes of the datacenter.',
+  }
+  if (isK8ssandra(node)) {
+    const instruction =
+      'Apply the edited resource. The operator decommissions the nodes and updates the system keyspaces.'
+    const outOfOrder = joinSentences(
+      `The operator will not decommission the nodes while one of your keyspaces has replicas in datacenter ${name}.`,
+      'It rejects an edit that also adds a datacenter.',
+    )
+    return { actions: [{ kind: 'do', instruction, ...checks }], outOfOrder }
+  }
+  const [kubectl, resource] = [formatPodKubectl(node), `cassandradatacenter ${quoteShellWord(name)}`]
+  const annotate = `${kubectl} annotate --overwrite ${resource} cassandra.datastax.com/decommission-on-delete=true`
+  return {
+    actions: [
+      {
+        kind: 'run',
+        on: `${runsOn}, before you apply the edit`,
+        command: `${annotate} && ${kubectl} delete ${resource}`,
+        ...checks,
+      },
+    ],
+    outOfOrder: 'If the resource is deleted without the annotation, its nodes stay in the ring as down nodes.',
+  }
+}

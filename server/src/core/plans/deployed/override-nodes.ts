@@ -1,0 +1,122 @@
+/** Turns a step's drafts of rendered files into overrides of the nodes, and lists the edits that they stand for. */
+import type { DeployedNode } from '../../deployments/deployment.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import type { FileTextByPath, NewHost, PlanClusterState } from '../procedure.ts'
+import { listYamlChanges, listYamlValues } from '../yaml-changes.ts'
+import { removeYamlKey, setYamlValue } from '../yaml-edits.ts'
+import { getDeployedNodeKey, mapDeployedFiles, reviseRenderedFile } from './deployment-overrides.ts'
+import type { PendingEdit } from './pending-edit.ts'
+
+export interface NodeDrafts {
+  /** The new texts of rendered files, including those of new nodes. */
+  readonly texts: FileTextByPath
+  readonly versions: ReadonlyMap<Node, string>
+  /** The nodes in `versions`, as their deployment renders them with the new version. */
+  readonly upgraded: ReadonlyMap<string, DeployedNode>
+  readonly hosts: readonly NewHost[]
+}
+
+interface NodeOverrides {
+  readonly nodes: ReadonlyMap<string, readonly DeployedNode[]>
+  readonly edits: readonly PendingEdit[]
+  /** For each new node, by name, the node that it is modeled on. */
+  readonly references: ReadonlyMap<string, Node>
+}
+
+/** Overrides every deployed node, so that a later edit of a shared source cannot reach the wrong nodes. */
+export function overrideNodes({ cluster, overrides }: PlanClusterState, drafts: NodeDrafts): NodeOverrides {
+  const deployedNodes = cluster.nodes.filter(({ deployed }) => deployed)
+  const edits: PendingEdit[] = []
+  const references = new Map<string, Node>()
+  const replacements = new Map(deployedNodes.map(node => [node.deployed!, reviseNode(node, drafts, edits)]))
+  for (const host of drafts.hosts) {
+    const added = createNode(host, deployedNodes, drafts.texts)
+    if (!added) continue
+    replacements.get(added.reference.deployed!)!.push(added.node)
+    references.set(host.name, added.reference)
+  }
+  const nodes = new Map(overrides?.nodes)
+  if (nodes.size === 0)
+    for (const { deployment, deployed } of deployedNodes)
+      nodes.set(getDeployedNodeKey(deployment!, deployed!), [deployed!])
+  for (const [key, current] of nodes)
+    nodes.set(
+      key,
+      current.flatMap(node => replacements.get(node) ?? node),
+    )
+  return { nodes, edits, references }
+}
+
+/** Returns the node with the drafts applied, or no node if the step removes it. Appends what changed to `edits`. */
+function reviseNode(node: Node, drafts: NodeDrafts, edits: PendingEdit[]): DeployedNode[] {
+  const { cassandraYaml } = node.deployed!
+  if (cassandraYaml && drafts.texts.has(cassandraYaml.path) && drafts.texts.get(cassandraYaml.path) === undefined) {
+    edits.push({ kind: 'remove', node })
+    return []
+  }
+  const version = drafts.versions.get(node)
+  if (version !== undefined) edits.push({ kind: 'version', node, to: version })
+  const { deployed, texts } = version === undefined ? { ...drafts, deployed: node.deployed! } : rebase(node, drafts)
+  const revised = mapDeployedFiles(deployed, file => {
+    const { path } = file
+    const text = texts.get(path) ?? file.text
+    if (text === file.text) return file
+    if (file !== deployed.cassandraYaml) edits.push({ kind: 'text', node, path, before: file, text })
+    else for (const change of listYamlChanges(file, text)) edits.push({ kind: 'setting', node, change })
+    return reviseRenderedFile(file, { path, text }, deployed.span)
+  })
+  return [revised]
+}
+
+/** Moves the drafted settings of a node to the cassandra.yaml that it gets with its new version. */
+function rebase(node: Node, { texts, versions, upgraded }: NodeDrafts) {
+  const current = node.deployed!
+  const version = { ...current.version!, value: versions.get(node)! }
+  const deployed = { ...(upgraded.get(node.name) ?? current), span: current.span, version }
+  const [oldYaml, newYaml] = [current.cassandraYaml, deployed.cassandraYaml]
+  if (!oldYaml || !newYaml) return { deployed, texts }
+  let { text } = newYaml
+  for (const { from, to } of listYamlChanges(oldYaml, texts.get(oldYaml.path) ?? oldYaml.text)) {
+    const keys = (to ?? from)!.keys.map(String)
+    text = to ? setYamlValue(text, keys, getSpanText(to.span)) : removeYamlKey(text, keys)
+  }
+  // The operators default to the BTI format, with which a node will not start in the mode for a rolling upgrade.
+  const values = listYamlValues({ path: newYaml.path, text })
+  if (
+    values.get('storage_compatibility_mode')?.text === 'CASSANDRA_4' &&
+    values.get('sstable.selected_format')?.text === 'bti'
+  )
+    text = setYamlValue(text, ['sstable', 'selected_format'], 'big')
+  return { deployed, texts: new Map(texts).set(newYaml.path, text) }
+}
+
+/** Creates the node for a new host, if the step drafts its cassandra.yaml. */
+function createNode(host: NewHost, nodes: readonly Node[], texts: FileTextByPath) {
+  const files = [...texts].flatMap(([path, text]): SourceFile[] =>
+    text !== undefined && baseName(dirName(path)) === host.name ? [{ path, text }] : [],
+  )
+  const findDraft = ({ path }: SourceFile) => files.find(file => baseName(file.path) === baseName(path))
+  const candidates = nodes.filter(({ yaml }) => yaml && findDraft(yaml.file))
+  if (candidates.length === 0 || nodes.some(({ deployed }) => deployed!.name === host.name)) return undefined
+  const isInSameDatacenter = ({ rackdc, location }: Node) => {
+    const lines = (rackdc && findDraft(rackdc.file)?.text.replaceAll(' ', '').split('\n')) ?? []
+    return lines.some(line => line.trim() === `dc=${knownValue(location.datacenter)}`)
+  }
+  const reference = candidates.find(isInSameDatacenter) ?? candidates[0]!
+  const template = reference.deployed!
+  const hostNames = (template.hostNames ?? [])
+    .filter(name => name.includes(template.name))
+    .map(name => name.replace(template.name, () => host.name))
+  const addresses = host.address === '' ? [] : [host.address]
+  const node = mapDeployedFiles(
+    { ...template, name: host.name, hostNames, addresses, wireguard: [], faults: [] },
+    file => {
+      const path = `${dirName(files[0]!.path)}/${baseName(file.path)}`
+      return reviseRenderedFile(file, findDraft(file) ?? { path, text: file.text }, template.span)
+    },
+  )
+  return { node, reference }
+}

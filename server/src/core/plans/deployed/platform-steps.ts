@@ -1,0 +1,122 @@
+/** Fits the actions of a step to nodes that no operator manages: on hosts, in Compose or in a StatefulSet. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { quoteShellWord } from '../operator-commands.ts'
+import type { Plan, PlannedStep } from '../plan.ts'
+import type { PlanStepAction } from '../procedure.ts'
+import { buildRestartActions, describeRestartCheck } from '../rolling-restart.ts'
+import { selectPendingEdits } from './pending-edit.ts'
+import { formatPodKubectl, getDeclaredName, getNodePlatform, isContainer } from './platform.ts'
+import {
+  describeRestart,
+  formatCompose,
+  formatComposeUp,
+  listRestartRequirements,
+  type Restart,
+} from './platform-commands.ts'
+
+export function adaptStepToPlatform(step: PlannedStep, { name, start }: Plan): PlannedStep {
+  const { cluster } = step.after
+  const hasEdits = step.files.length + step.pendingEdits.length > 0
+  const preconditions = [...step.preconditions]
+  const actions = addContainerActions(step, start.cluster)
+    .flatMap(action => (reloadsContainerSeeds(action, cluster) ? replaceSeedReload(step, name) : action))
+    .map((action): PlanStepAction => {
+      if (action.kind !== 'restart') return action
+      const nodes = findNodes(cluster, action.batches.flat())
+      if (nodes.length === 0) return action
+      const restart: Restart = { cluster, nodes, instruction: action.instruction, hasEdits }
+      preconditions.push(...listRestartRequirements(restart))
+      return { verify: describeRestartCheck(action.batches), ...action, method: describeRestart(restart) }
+    })
+  return { ...step, preconditions, actions }
+}
+
+export function findNodes({ nodes }: Cluster, names: readonly string[]): readonly Node[] {
+  const byName = new Map(nodes.map(node => [node.name as string, node]))
+  return names.flatMap(name => byName.get(name) ?? [])
+}
+
+export const isSeedReload = (action: PlanStepAction): boolean =>
+  action.kind === 'run' && action.command === 'nodetool reloadseeds'
+
+const reloadsContainerSeeds = (action: PlanStepAction, { nodes }: Cluster) =>
+  isSeedReload(action) && nodes.some(isContainer)
+
+/** A container gets its seeds when it is created. Only a plan that does nothing else restarts all nodes for that. */
+function replaceSeedReload({ after }: PlannedStep, procedure: string): readonly PlanStepAction[] {
+  if (procedure === 'change-seeds') return buildRestartActions(after, after.cluster.nodes)
+  const instruction = joinSentences(
+    'Do not restart the running containers for the new seed list. Each gets the list when it is next recreated.',
+    after.cluster.nodes.some(node => getNodePlatform(node) === 'kubernetes') &&
+      'So set `spec.updateStrategy` to `{type: OnDelete}` in each StatefulSet before you apply the edit.',
+  )
+  return [{ kind: 'do', instruction }]
+}
+
+/** Adds the commands that create and remove containers. */
+function addContainerActions({ actions, pendingEdits }: PlannedStep, cluster: Cluster): readonly PlanStepAction[] {
+  const added = selectPendingEdits(pendingEdits, 'add').map(({ node }) => node)
+  const replaced = findNodes(
+    cluster,
+    actions.flatMap(({ data }) => (data?.kind === 'replace' ? data.nodes : [])),
+  )
+  const removed = selectPendingEdits(pendingEdits, 'remove').map(({ node }) => node)
+  const startIndex = actions.findIndex(({ data }) => data?.kind === 'bootstrap' || data?.kind === 'replace')
+  const index = Math.max(0, startIndex) + 1
+  return [
+    ...actions.slice(0, index),
+    ...buildStartActions(added),
+    ...(added.length === 0 ? replaced.flatMap(buildReplaceActions) : []),
+    ...actions.slice(index),
+    ...buildRemoveActions(removed),
+  ]
+}
+
+const onDockerHost = 'the Docker host'
+
+function buildStartActions(nodes: readonly Node[]): readonly PlanStepAction[] {
+  const [first] = nodes
+  if (!first || !isContainer(first)) return []
+  if (getNodePlatform(first) !== 'compose') return [{ kind: 'do', instruction: 'Apply the edit to start the pods.' }]
+  const on = nodes.length === 1 ? onDockerHost : `${onDockerHost}, for ${first.name} and then each of the others`
+  return [{ kind: 'run', on, command: formatComposeUp(first, first.name) }]
+}
+
+function buildReplaceActions(node: Node): readonly PlanStepAction[] {
+  if (!isContainer(node)) return []
+  const isCompose = getNodePlatform(node) === 'compose'
+  const instruction = joinSentences(
+    'Pass the JVM option in the variable `JVM_EXTRA_OPTS`.',
+    isCompose
+      ? `If service ${getDeclaredName(node)} keeps its data in a named volume or a host folder, give it a new, empty one.`
+      : joinSentences(
+          'The variable applies to every pod of the StatefulSet, so set `spec.updateStrategy` to `{type: OnDelete}` first.',
+          `Then apply the edit, delete the PersistentVolumeClaims of pod ${node.name}, and delete the pod.`,
+        ),
+  )
+  if (!isCompose) return [{ kind: 'do', instruction }]
+  const command = formatComposeUp(node).replace('--force-recreate', '--force-recreate --renew-anon-volumes')
+  return [
+    { kind: 'do', instruction },
+    { kind: 'run', on: onDockerHost, command },
+  ]
+}
+
+function buildRemoveActions(nodes: readonly Node[]): readonly PlanStepAction[] {
+  const [first] = nodes
+  if (!first || !isContainer(first)) return []
+  if (getNodePlatform(first) === 'compose') {
+    const services = [...new Set(nodes.map(getDeclaredName))].map(quoteShellWord).join(' ')
+    const on = msg`${onDockerHost}, after [node|nodes] ${nodes} [has|have] left the ring`
+    const isScaled = nodes.some(node => node.deployed!.name !== getDeclaredName(node))
+    return isScaled ? [] : [{ kind: 'run', on, command: `${formatCompose(first)} rm --stop --force ${services}` }]
+  }
+  const instruction = joinSentences(
+    msg`After the edit below has removed [pod|pods] ${nodes}, delete [its|their] PersistentVolumeClaims.`,
+    'Otherwise, a new pod with the same name will start with the old data.',
+    `\`${formatPodKubectl(first)} get pvc\` lists the claims.`,
+  )
+  return [{ kind: 'do', instruction }]
+}

@@ -1,0 +1,95 @@
+/** Describes the edits that a step makes to workspace files. */
+import { groupBy } from '../collections/group-by.ts'
+import { formatList } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { getNodeFilePaths, indexNodesByFile } from '../model/node/node.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { getSpanText } from '../source/span.ts'
+import { formatSourceLocation } from './deployed/platform.ts'
+import type { EditDescription } from './edit-description.ts'
+import { formatLineChanges, redactLines } from './line-changes.ts'
+import { getPlannedFileChangeKind, type PlannedFileChange } from './plan.ts'
+import type { PlanClusterState } from './procedure.ts'
+import { formatYamlChange, listYamlChanges } from './yaml-changes.ts'
+
+const maxListedNames = 12
+
+export function describeFileEdits(
+  files: readonly PlannedFileChange[],
+  before: PlanClusterState,
+  after: PlanClusterState,
+): readonly EditDescription[] {
+  const byKind = groupBy(files, getPlannedFileChangeKind)
+  const removed = byKind.get('removed')?.map(({ path }) => path)
+  return [
+    ...(byKind.get('new') ?? []).map(file => describeNewFile(file, before, after)),
+    ...describeEditedFiles(byKind.get('edited') ?? [], before),
+    ...(removed ? [{ where: `Delete ${formatList(removed, maxListedNames)}.`, changes: [] }] : []),
+  ].map(description => ({ ...description, isManual: false }))
+}
+
+function describeEditedFiles(files: readonly PlannedFileChange[], { snapshot, cluster }: PlanClusterState) {
+  // Thousands of files may have the same edit, so only one of them is compared.
+  const getSignature = ({ path, edits }: PlannedFileChange) =>
+    JSON.stringify([snapshot.parsed.get(path)?.kind, edits.map(({ span, newText }) => [getSpanText(span), newText])])
+  const described = [...groupBy(files, getSignature).values()].map(group => {
+    const { path, before, text } = group[0]!
+    const parsed = snapshot.parsed.get(path)
+    const hasKeys = parsed?.kind === 'foretell-yaml' || (parsed?.kind === 'cassandra-yaml' && !parsed.template)
+    const keyChanges = hasKeys ? formatKeyChanges(before!, text!) : []
+    return { group, changes: keyChanges.length > 0 ? keyChanges : formatLineChanges(before!.text, text!) }
+  })
+  return [...groupBy(described, ({ changes }) => changes.join('\n')).values()].map(equal => ({
+    where: `In ${formatFiles(
+      equal.flatMap(({ group }) => group),
+      cluster,
+    )}:`,
+    changes: equal[0]!.changes,
+  }))
+}
+
+const formatKeyChanges = (before: SourceFile, text: string) =>
+  listYamlChanges(before, text).map(change => formatYamlChange(change))
+
+function formatFiles(files: readonly PlannedFileChange[], { nodes }: Cluster): string {
+  const { path, edits } = files[0]!
+  if (files.length === 1) return edits.length === 1 ? formatSourceLocation(edits[0]!.span) : path
+  const owners = files.map(file => indexNodesByFile(nodes)(file.path))
+  const areNodeFiles = files.every((file, i) => owners[i]!.length === 1 && baseName(file.path) === baseName(path))
+  if (!areNodeFiles)
+    return formatList(
+      files.map(file => file.path),
+      maxListedNames,
+    )
+  const names = owners.map(([node]) => node!.name).sort()
+  const subject = names.length === nodes.length ? 'every node' : `nodes ${formatList(names, maxListedNames)}`
+  return `${baseName(path)} of ${subject}, such as ${path}`
+}
+
+/** Describes a new file by how it differs from the most similar file of an existing node. */
+function describeNewFile({ path, text = '' }: PlannedFileChange, before: PlanClusterState, after: PlanClusterState) {
+  const kind = after.snapshot.parsed.get(path)?.kind
+  if (kind === 'wireguard') return { where: `Create ${path}:`, changes: summarizeWireGuardFile(text) }
+  const lines = redactLines(text.split('\n'))
+  const [closest] = before.cluster.datacenters
+    .flatMap(({ nodes }) => nodes.slice(0, 1).flatMap(node => [...getNodeFilePaths(node)]))
+    .flatMap(candidate => before.snapshot.parsed.get(candidate) ?? [])
+    .filter(parsed => parsed.kind === kind && kind !== 'rackdc')
+    .map(({ file }) => ({
+      file,
+      changes: kind === 'cassandra-yaml' ? formatKeyChanges(file, text) : formatLineChanges(file.text, text),
+    }))
+    .sort((a, b) => a.changes.length - b.changes.length)
+  if (!closest) return { where: `Create ${path}:`, changes: kind === 'rackdc' ? lines.filter(isNotComment) : lines }
+  const { file, changes } = closest
+  return { where: `Create ${path} as a copy of ${file.path}${changes.length > 0 ? ', and change:' : '.'}`, changes }
+}
+
+const isNotComment = (line: string) => !line.startsWith('#')
+
+/** Shows the [Interface] section, and counts the peers, which are the same as in the files of the other hosts. */
+export function summarizeWireGuardFile(text: string): readonly string[] {
+  const [section = '', ...peers] = text.split('[Peer]')
+  const note = `# and a [Peer] section for each of the ${peers.length} other hosts, as in their files`
+  return [...redactLines(section.split('\n')).filter(isNotComment), ...(peers.length > 0 ? [note] : [])]
+}

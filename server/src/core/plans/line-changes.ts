@@ -1,0 +1,28 @@
+/** Formats the edits of a file as a short diff without secrets. */
+import { findLineReplacements } from '../source/line-diff.ts'
+import { redactLineInContext } from '../source/redact-secrets.ts'
+import { isPlaceholder } from './yaml-changes.ts'
+
+/** Lists the removed lines with `-` and the added lines with `+`. Blank lines are omitted. */
+export function formatLineChanges(before: string, after: string): readonly string[] {
+  const [oldLines, newLines] = [before.split('\n'), after.split('\n')]
+  return findLineReplacements(oldLines, newLines).flatMap(({ from, to, start, end }) => [
+    ...redactLines(oldLines, from, to).map(line => `- ${line}`),
+    ...redactLines(newLines, start, end).map(line => `+ ${line}`),
+  ])
+}
+
+/** Returns the lines `[start, end)` that are not blank, with their secrets redacted. */
+export function redactLines(lines: readonly string[], start = 0, end = lines.length): readonly string[] {
+  return lines
+    .slice(start, end)
+    .map((line, index) => (setsPlaceholder(line) ? line : redactLineInContext(i => lines[i] ?? '', start + index)))
+    .map(line => line.trimEnd())
+    .filter(line => line !== '')
+}
+
+/** Checks whether a line is only a key and a placeholder, such as `PrivateKey = ${DB7_PRIVATE_KEY}`. */
+function setsPlaceholder(line: string): boolean {
+  const separator = line.search(/[=:]/)
+  return separator > 0 && isPlaceholder(line.slice(separator + 1).trim())
+}

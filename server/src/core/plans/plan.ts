@@ -1,0 +1,60 @@
+/** A generated plan: the steps of a procedure for one cluster, each with its edits, commands and simulated result. */
+
+import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import type { Finding } from '../findings/finding.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { TextEdit } from '../source/text-edit.ts'
+import type { PendingEdit } from './deployed/pending-edit.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
+import type { StepGuaranteeResult } from './step-tolerance.ts'
+
+export interface Plan {
+  readonly name: string
+  readonly cluster: string
+  readonly title: string
+  readonly rationale: string
+  /** What the operator must know about the deployment to follow the steps, such as how to reach nodetool. */
+  readonly notes: readonly string[]
+  readonly start: PlanClusterState
+  readonly steps: readonly PlannedStep[]
+}
+
+export interface PlannedStep {
+  readonly title: string
+  readonly preconditions: readonly PlanPrecondition[]
+  readonly files: readonly PlannedFileChange[]
+  readonly pendingEdits: readonly PendingEdit[]
+  readonly actions: readonly PlanStepAction[]
+  readonly guarantee: PlanStep['guarantee']
+  readonly outOfOrder: string
+  readonly result: PlanStepResult
+  /** The state with the edits of this step and of all earlier steps. */
+  readonly after: PlanClusterState
+}
+
+/** A file that a step changes. `before` is undefined for a new file, and `text` is undefined for a deleted file. */
+export interface PlannedFileChange {
+  readonly path: string
+  readonly before: SourceFile | undefined
+  readonly text: string | undefined
+  /** The edits that turn `before` into `text`. */
+  readonly edits: readonly TextEdit[]
+}
+
+export function getPlannedFileChangeKind({ before, text }: PlannedFileChange): 'new' | 'edited' | 'removed' {
+  if (!before) return 'new'
+  return text === undefined ? 'removed' : 'edited'
+}
+
+export interface PlanStepResult {
+  readonly rows: readonly ResilienceRow[]
+  /** Describes the failures that client requests tolerate. */
+  readonly tolerance: readonly string[]
+  /** Whether `tolerance` is the same as after the previous step. */
+  readonly isUnchanged: boolean
+  readonly guarantee: StepGuaranteeResult
+  /** Errors and warnings that the cluster's files did not have before the procedure. */
+  readonly findings: readonly Finding[]
+  /** Describes how the step can lose data or let reads miss it, the worst risk first. Empty if the step is safe. */
+  readonly dataRisks: readonly string[]
+}
