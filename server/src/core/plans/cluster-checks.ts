@@ -47,7 +47,10 @@ export function describeRepairAfterDowntime(
   )?.after
   return !seconds
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
-    : `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')}, run \`nodetool repair -full\` on it, because hints cover only that long.`
+    : joinSentences(
+        `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')},`,
+        `run \`nodetool repair -full\` on it, because hints cover only that long.`,
+      )
 }
 
 export const resumeRepairsAction: PlanStepAction = {

@@ -114,7 +114,10 @@ const listPreconditions = (state: PlanClusterState, { node, to }: AddressChange)
 ]
 
 const describeRingCheck = ({ from, to }: AddressChange) =>
-  `On another node, ${code(nodetoolCommands.status)} must show ${to} as UN with the same host ID, and no longer list ${from}.`
+  joinSentences(
+    `On another node, ${code(nodetoolCommands.status)} must show`,
+    `${to} as UN with the same host ID, and no longer list ${from}.`,
+  )
 
 const seedRisk = joinSentences(
   'A node may fail to start if its only seed is the old address.',

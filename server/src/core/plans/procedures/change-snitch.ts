@@ -92,12 +92,18 @@ const switchSnitchStep = createRollingStep({
       verifyWith: 'nodetool status',
     },
   ],
-  verify: `\`nodetool describecluster\` on each restarted node must show ${targetSnitch}, and \`nodetool status\` the same datacenters and racks as before.`,
+  verify: joinSentences(
+    `\`nodetool describecluster\` on each restarted node must show ${targetSnitch},`,
+    `and \`nodetool status\` the same datacenters and racks as before.`,
+  ),
   finalActions: [
     {
       kind: 'do',
       instruction: joinSentences(
-        'Once every node has the new snitch, move cassandra-topology.properties out of the configuration folders, if it exists.',
+        joinSentences(
+          'Once every node has the new snitch,',
+          'move cassandra-topology.properties out of the configuration folders, if it exists.',
+        ),
         'The new snitch falls back on that file, so an outdated copy can put a node in the wrong datacenter.',
       ),
       undo: 'Put the file back before you return to the old snitch.',

@@ -74,7 +74,10 @@ const createSwitchClientsStep = (to: 'on' | 'off', nodes: readonly Node[]): Plan
       kind: 'do',
       instruction: 'Roll out the new driver setting. Include tools such as cqlsh, backups and monitoring.',
       verify: nodes.every(({ version }) => isVersionCertainlySince(version, '4.0'))
-        ? `On every node, \`nodetool clientstats --all\` must show ${to === 'on'} in the SSL column for every connection.`
+        ? joinSentences(
+            `On every node, \`nodetool clientstats --all\` must show`,
+            `${to === 'on'} in the SSL column for every connection.`,
+          )
         : 'Check the configuration of each client. Before 4.0, nodetool cannot list the client connections.',
       undo: 'Restore the previous driver setting. The nodes accept both kinds of connection until the next step.',
     },

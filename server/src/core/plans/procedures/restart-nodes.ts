@@ -39,7 +39,10 @@ export const rollingRestartProcedure: Procedure = {
         'Draining a node writes its data to disk and tells the other nodes that it is stopping.',
         nodes.length > 1 &&
           (sequentialReason === undefined
-            ? 'The first node restarts alone, in case its configuration has an error. After that, the nodes of one batch can be down together.'
+            ? joinSentences(
+                'The first node restarts alone, in case its configuration has an error.',
+                'After that, the nodes of one batch can be down together.',
+              )
             : `The nodes restart one at a time, because ${sequentialReason}.`),
       ),
       steps: [preparationStep, ...groups.map((group, index) => createRestartStep(group, index === 0)), completionStep],

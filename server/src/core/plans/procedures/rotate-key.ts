@@ -87,8 +87,14 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
   const copy = joinSentences(
     `Replace ${code(formatHostPlaceholder(name, 'PUBLIC_KEY'))} with the public key from step 1.`,
     hasInlineKey(iface) &&
-      `Replace ${code(formatHostPlaceholder(name, 'PRIVATE_KEY'))} with the content of ${newKey}, but do not commit it unencrypted.`,
-    `Copy the files to ${formatHosts(hasInlineKey(iface) ? [iface, ...peers] : peers)}, and do not reload WireGuard yet.`,
+      joinSentences(
+        `Replace ${code(formatHostPlaceholder(name, 'PRIVATE_KEY'))} with`,
+        `the content of ${newKey}, but do not commit it unencrypted.`,
+      ),
+    joinSentences(
+      `Copy the files to ${formatHosts(hasInlineKey(iface) ? [iface, ...peers] : peers)},`,
+      'and do not reload WireGuard yet.',
+    ),
     outsiders > 0 &&
       msg`Host ${name} also has ${outsiders} [peer|peers] whose [file is|files are] not in this workspace. Update the key there too.`,
   )
@@ -104,7 +110,10 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
         undo: 'Restore the previous files.',
       },
     ],
-    outOfOrder: `A peer that reloads its file or reboots before the next step loses its tunnel to host ${name}. Continue right away.`,
+    outOfOrder: joinSentences(
+      'A peer that reloads its file or reboots before the next',
+      `step loses its tunnel to host ${name}. Continue right away.`,
+    ),
   }
 }
 
@@ -126,13 +135,19 @@ function createSwitchStep(iface: MeshInterface, mesh: Mesh): PlanStep {
         on: `host ${host.name}`,
         command: `wg set ${device} private-key ${newKey}`,
         verify: `${code(`wg show ${device} public-key`)} must print the new public key.`,
-        undo: `Run ${code(`wg set ${device} private-key ${oldKey}`)}, and restore and reload the previous files on the peers.`,
+        undo: joinSentences(
+          `Run ${code(`wg set ${device} private-key ${oldKey}`)},`,
+          'and restore and reload the previous files on the peers.',
+        ),
       },
       ...buildTunnelSyncActions(peers, `${formatHosts(peers)}, immediately`),
       buildKeepKeyAction(iface),
       ...(node ? [{ kind: 'do' as const, instruction: describeRepairAfterDowntime(state, node.name) }] : []),
     ],
-    outOfOrder: `From the first command until a peer has reloaded its file, the tunnel between that peer and host ${host.name} is down.`,
+    outOfOrder: joinSentences(
+      'From the first command until a peer has reloaded its file,',
+      `the tunnel between that peer and host ${host.name} is down.`,
+    ),
   }
 }
 

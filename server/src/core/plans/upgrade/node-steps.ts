@@ -55,7 +55,10 @@ function listNodeGroups({ cluster }: PlanClusterState, { oldNodes }: UpgradeRequ
       ],
       outOfOrder:
         datacenters.length > 1
-          ? 'If you upgrade several datacenters at once, clients have nowhere to fail over to if the new version has a problem.'
+          ? joinSentences(
+              'If you upgrade several datacenters at once,',
+              'clients have nowhere to fail over to if the new version has a problem.',
+            )
           : 'If you stop two batches of nodes at the same time, all replicas of some data may be down.',
     }),
   )
@@ -89,7 +92,10 @@ function describeRolloutLimit({ deployment, name }: Node): string | undefined {
       )
     case 'cass-operator':
       return joinSentences(
-        'The CassandraDatacenter has `canaryUpgrade: true` and `canaryUpgradeCount: 1`, which you remove for the next step.',
+        joinSentences(
+          'The CassandraDatacenter has `canaryUpgrade: true` and `canaryUpgradeCount: 1`,',
+          'which you remove for the next step.',
+        ),
         'The operator then upgrades one pod of the first rack, which may not be the one named here.',
       )
     case 'k8ssandra':
@@ -128,7 +134,10 @@ function buildUpgradeAction(
     ),
     verify: joinSentences(
       describeRestartCheck(batches),
-      `${code('nodetool version')} on an upgraded node must print ${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
+      joinSentences(
+        `${code('nodetool version')} on an upgraded node must print`,
+        `${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
+      ),
     ),
     undo: isFirst ? describeRollback(upgrade) : 'Roll back each upgraded node in the same way as the first one.',
   }
@@ -136,9 +145,15 @@ function buildUpgradeAction(
 
 function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequirements): string {
   const snapshot = code(getSnapshotName(target))
-  const reinstall = `Drain and stop the node, and reinstall Cassandra ${formatCassandraVersion(from)} with the old configuration files.`
+  const reinstall = joinSentences(
+    'Drain and stop the node,',
+    `and reinstall Cassandra ${formatCassandraVersion(from)} with the old configuration files.`,
+  )
   if (canRollBackInPlace)
-    return `${reinstall} It can start on its current data. If it does not, restore snapshot ${snapshot}, and repair the node once all nodes run the old version.`
+    return joinSentences(
+      `${reinstall} It can start on its current data. If it does not,`,
+      `restore snapshot ${snapshot}, and repair the node once all nodes run the old version.`,
+    )
   return joinSentences(
     reinstall,
     'Move its SSTables, commit log, hints and saved caches aside, but keep the snapshots folders.',

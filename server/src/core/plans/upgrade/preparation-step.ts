@@ -113,8 +113,8 @@ function listCompatibilityPreconditions(
 const maxListedBlockers = 5
 
 /**
- * Lists what the new version rejects, as unmet preconditions. The plan edits a node's own cassandra.yaml where a safe fix exists, so
- * for those files only the errors that remain after the fixes count.
+ * Lists what the new version rejects, as unmet preconditions. The plan edits a node's own cassandra.yaml where a safe
+ * fix exists, so for those files only the errors that remain after the fixes count.
  */
 function listBlockers(
   upgrading: Cluster,

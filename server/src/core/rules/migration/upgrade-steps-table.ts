@@ -136,7 +136,7 @@ export const isLegacySslPortEnabled = (node: Node): boolean | undefined =>
 export const getLegacySslPortKey = (series: VersionSeries): string =>
   isSeriesBefore(series, '4.1') ? 'enable_legacy_ssl_storage_port' : 'legacy_ssl_storage_port_enabled'
 
-/** Returns the arguments of `nodetool cms reconfigure`. The service starts with one member, and fails with that node. */
+/** Returns the arguments of `nodetool cms reconfigure`. The service starts with a single member. */
 export function listCmsReplicationFactors({ datacenters, nodes }: Cluster): readonly string[] {
   if (datacenters.length === 0) return [String(Math.min(3, nodes.length))]
   return datacenters.map(datacenter => `${datacenter.name}:${Math.min(3, datacenter.nodes.length)}`)
@@ -174,11 +174,17 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
       `Start each upgraded node with ${code(`${legacySslPortKey}: true`)} in server_encryption_options.`,
     joinSentences(
       cluster.nodes.length > 1 &&
-        `Upgrade one node and check it, then the others${cluster.datacenters.length > 1 ? ', one datacenter at a time' : ''}.`,
+        joinSentences(
+          'Upgrade one node and check it,',
+          `then the others${cluster.datacenters.length > 1 ? ', one datacenter at a time' : ''}.`,
+        ),
       describeRollbackLimit(upgrade),
     ),
     initializesCms &&
-      `When all nodes run ${target.series}, run \`nodetool cms initialize\` on one of them and then ${code(reconfigure)}.`,
+      joinSentences(
+        `When all nodes run ${target.series},`,
+        `run \`nodetool cms initialize\` on one of them and then ${code(reconfigure)}.`,
+      ),
     legacySslPortKey !== undefined && `When all nodes run ${target.series}, set ${code(legacySslPortKey)} to false.`,
     compatibilityMode !== undefined &&
       'Set storage_compatibility_mode to `UPGRADING` with one rolling restart, and to `NONE` with another.',
