@@ -4,7 +4,7 @@
  */
 import { type CassandraVersion, parseCassandraVersion } from '../server/src/core/catalog/cassandra-version.ts'
 import { getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
-import type { SourceFile } from '../server/src/core/source/source-file.ts'
+import { type FileEncoding, fileNotFoundError, type SourceFile } from '../server/src/core/source/source-file.ts'
 import { exampleHostConfig } from './example-mesh.ts'
 import { patchYaml } from './yaml-patch.ts'
 
@@ -49,6 +49,7 @@ interface Section {
 /** Parses the files, marks and options of a fixture. */
 export function parseFixture(text: string): Fixture {
   const contents = new Map<string, string>()
+  const metadata = new Map<string, Pick<SourceFile, 'encoding' | 'readError'>>()
   let version: CassandraVersion | undefined
   let today: string | undefined
   let isolated = false
@@ -63,7 +64,10 @@ export function parseFixture(text: string): Fixture {
     else if (directive === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
     else if (directive === 'removed') removePath(contents, value)
     else {
-      writeFiles(contents, section)
+      const [, path, state] = /^(\S+) \((utf-8-bom|utf-16|missing)\)$/.exec(section.header) ?? []
+      if (path)
+        metadata.set(path, state === 'missing' ? { readError: fileNotFoundError } : { encoding: state as FileEncoding })
+      writeFiles(contents, { ...section, header: path ?? section.header })
       continue
     }
     rejectStrayLines(section.lines)
@@ -73,7 +77,11 @@ export function parseFixture(text: string): Fixture {
   const marks: Mark[] = []
   for (const [path, content] of contents) {
     const offset = content.indexOf('$0')
-    const file = { path, text: offset < 0 ? content : content.slice(0, offset) + content.slice(offset + 2) }
+    const file = {
+      path,
+      ...metadata.get(path),
+      text: offset < 0 ? content : content.slice(0, offset) + content.slice(offset + 2),
+    }
     if (offset >= 0) cursor = { file, offset }
     files.push(file)
     marks.push(...parseMarks(file))

@@ -88,7 +88,6 @@ function printExampleOutput(rule: AnyRule): string {
     nodes: 0,
     clusters: 0,
     coverage: { complete: true, notAnalyzed: [] },
-    fixCount: 0,
     columns: 80,
     colors: false,
     quiet: true,

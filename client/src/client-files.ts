@@ -5,14 +5,10 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
+import { describeLimit, inputLimits } from '../../server/src/core/source/limits.ts'
 import type { ListFilesParams, ReadFileParams } from '../../server/src/lsp/custom-requests.ts'
 import type { FileText } from '../../server/src/lsp/host.ts'
 import { listFilesMethod, readFileMethod } from './server-requests.ts'
-
-/** A larger file is not a configuration file. */
-const maxFileBytes = 32 * 2 ** 20
-/** A real configuration has fewer files than this. */
-const maxFiles = 20_000
 
 export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.Disposable {
   return vscode.Disposable.from(
@@ -21,7 +17,8 @@ export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.
       const uris = await vscode.workspace.findFiles(
         new vscode.RelativePattern(base, include),
         new vscode.RelativePattern(base, exclude),
-        maxFiles,
+        // The server reports the limit when it gets one file more.
+        inputLimits.editorConfigFiles.max + 1,
       )
       return uris.map(uri => uri.toString())
     }),
@@ -29,7 +26,9 @@ export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.
       try {
         const fileUri = vscode.Uri.parse(uri)
         const stat = await vscode.workspace.fs.stat(fileUri)
-        if (stat.size > maxFileBytes || (isNamed && stat.type !== vscode.FileType.File)) return null
+        if (isNamed && stat.type !== vscode.FileType.File) return null
+        if (stat.size > inputLimits.fileSize.max * 2 ** 20)
+          return { text: '', readError: `it has ${describeLimit(inputLimits.fileSize)}` }
         const bytes = await vscode.workspace.fs.readFile(fileUri)
         const detected = detectEncoding(bytes)
         const text = new TextDecoder(detected?.charset).decode(bytes)

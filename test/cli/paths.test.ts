@@ -118,11 +118,11 @@ describe('workspace of a path', () => {
     const outsideText = 'a precious file'
     writeFiles({ 'own.txt': outsideText, 'work/foretell.yaml': 'baseline: ../own.txt\n' })
     const workspace = join(root, 'work')
-    expect((await runCli(workspace, ['check'])).output).toContain('Expected a relative path inside')
+    expect((await runCli(workspace, ['check'])).output).toContain('Cannot read the baseline ../own.txt')
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     writeFileSync(join(workspace, 'foretell.yaml'), 'baseline: known.json\n')
     symlinkSync(join(root, 'own.txt'), join(workspace, 'known.json'))
-    expect((await runCli(workspace, ['check'])).output).toContain('the path contains a symbolic link')
+    expect((await runCli(workspace, ['check'])).output).toContain('Cannot read the baseline known.json')
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     expect(readFileSync(join(root, 'own.txt'), 'utf8')).toBe(outsideText)
   })

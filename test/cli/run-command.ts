@@ -66,6 +66,9 @@ export async function runCommand(
       return text === undefined ? err({ path, reason: 'no such file or folder' }) : ok({ path, text })
     },
     validateConfiguredPath: () => undefined,
+    findRepositoryRoot: () => undefined,
+    getFileId: (_, path) => (files === workspaceFiles && files.has(path) ? path : undefined),
+    validateEditable: () => undefined,
     resolveWorkspaceRoot: path => {
       const folders = [...files.keys()].filter(filePath => /(?:^|\/)foretell\.yaml$/.test(filePath)).map(dirName)
       return folders.sort((a, b) => b.length - a.length).find(folder => isInFolder(path, folder)) ?? ''

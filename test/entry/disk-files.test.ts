@@ -1,10 +1,11 @@
 /** Tests reading files from disk: directory traversal, skipped files and .gitignore patterns. */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findForetellFileAbove, listFiles, readFilesAtPaths } from '../../server/src/entry/disk-files.ts'
+import { listFiles, readFilesAtPaths } from '../../server/src/entry/disk-files.ts'
 import { isIgnored, parseIgnoreFile } from '../../server/src/entry/ignore-file.ts'
+import { findForetellFileAbove } from '../../server/src/entry/workspace-boundary.ts'
 
 let root = ''
 const write = (path: string, text: string | Buffer) => {
@@ -24,7 +25,6 @@ beforeAll(() => {
   write('sub/x.tmp.cql', 'a')
   write('sub/x.cql', Buffer.from([0xff, 0x00, 0x41]))
   write('sub/wg0.conf', '\ufeff[Interface]')
-  symlinkSync(join(root, 'db1'), join(root, 'linked'))
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
@@ -32,7 +32,7 @@ const listPaths = (requestedPaths: readonly string[], exclude: (path: string) =>
   readFilesAtPaths(root, root, requestedPaths, exclude).files.map(file => file.path)
 
 describe('reading a folder', () => {
-  test('returns candidate files, and skips ignored files, symbolic links and excluded paths', () => {
+  test('returns candidate files, and skips ignored files and excluded paths', () => {
     expect(listPaths(['.'])).toEqual(['db1/cassandra.yaml', 'foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
     expect(listPaths(['.'], path => path === 'db1')).toEqual(['foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
     expect(listPaths(['sub'])).toEqual(['sub/wg0.conf', 'sub/x.cql'])
@@ -63,7 +63,6 @@ describe('reading a folder', () => {
       'build/cassandra.yaml',
       'sub/x.tmp.cql',
     ])
-    expect(listPaths(['linked'])).toEqual(['linked/cassandra.yaml'])
   })
   test('reports a path that does not exist', () => {
     expect(readFilesAtPaths(root, root, ['nowhere'], () => false).openErrors).toEqual([

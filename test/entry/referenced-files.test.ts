@@ -12,8 +12,8 @@ const yaml = 'cluster_name: prod\nnum_tokens: 1\nlisten_address: 10.0.0.1\nnothi
 const checkArgv = ['check', '--format', 'concise', '--select', 'syntax', '.']
 
 test.each([
-  ['a link', 'linked.txt', 'the path contains a symbolic link'],
-  ['a file behind a linked folder', 'out/tokens.txt', 'the path contains a symbolic link'],
+  ['a link', 'linked.txt', 'a symbolic link in its path leads outside the workspace'],
+  ['a file behind a linked folder', 'out/tokens.txt', 'a symbolic link in its path leads outside the workspace'],
   ['a folder', 'folder', 'it is not a regular file'],
   ['nothing', 'nothing.txt', 'no such file or folder'],
 ])('reports a token path that refers to %s', async (_, tokens, reason) => {
@@ -39,13 +39,15 @@ test.each(['../x', '/dev/zero', String.raw`..\x`, String.raw`C:\x`, String.raw`\
       'foretell.yaml': `baseline: '${path}'\nnodes: { db1: { tokens: '${path}' } }\n`,
     })
     const { output } = await folder.foretell(...checkArgv)
-    expect(output).toMatch(/:1:11: error syntax\/foretell-unreadable .* baseline\. Expected a relative path/)
+    expect(output).toMatch(/:1:11: (?:error|warning) syntax\/foretell-unreadable .* baseline/)
     expect(output).toMatch(/:2:25: error syntax\/foretell-unreadable .* nodes\.db1\.tokens\. Expected a relative path/)
-    expect(await folder.foretell('check', '--update-baseline')).toMatchObject({ status: 2 })
+    // Except on Windows, this is an ordinary file name.
+    if (path !== String.raw`..\x`)
+      expect(await folder.foretell('check', '--update-baseline')).toMatchObject({ status: 2 })
   },
 )
 
-test('neither reads nor writes a baseline through a symbolic link', async () => {
+test('neither reads nor writes a baseline through a link out of the workspace', async () => {
   const outside = createTempFolder({ victim: 'precious' })
   const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
@@ -53,27 +55,30 @@ test('neither reads nor writes a baseline through a symbolic link', async () => 
     'known.json': { to: join(outside.path, 'victim') },
   })
   const { output } = await folder.foretell(...checkArgv)
-  expect(output).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable Cannot read the file known.json')
+  expect(output).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable Cannot read the baseline known.json')
   expect(output).not.toContain('precious')
   expect(await folder.foretell('check', '--update-baseline')).toMatchObject({ status: 2 })
   expect(readFileSync(join(outside.path, 'victim'), 'utf8')).toBe('precious')
 })
 
-test('does not report a baseline that does not exist yet', async () => {
+test('warns about a baseline that does not exist yet, and creates it', async () => {
   const folder = createTempFolder({ 'db1/cassandra.yaml': yaml, 'foretell.yaml': 'baseline: known.json\n' })
-  expect((await folder.foretell(...checkArgv)).output).not.toContain('known.json')
+  expect(await folder.foretell(...checkArgv)).toMatchObject({
+    status: 0,
+    output: expect.stringContaining('warning syntax/foretell-unreadable Cannot read the baseline known.json'),
+  })
   expect((await folder.foretell('check', '--update-baseline', '.')).status).toBe(0)
   expect(existsSync(join(folder.path, 'known.json'))).toBe(true)
 })
 
-test('skips and reports a foretell.yaml that is a symbolic link', async () => {
+test('skips and reports a foretell.yaml that links out of the workspace', async () => {
   const outside = createTempFolder({ secret: 'top secret words\n' })
   const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
     'foretell.yaml': { to: join(outside.path, 'secret') },
   })
   const { output } = await folder.foretell(...checkArgv)
-  expect(output).toContain('Skipped foretell.yaml: it is a symbolic link')
+  expect(output).toContain('error syntax/foretell-unreadable Cannot read this foretell.yaml: a symbolic link')
   expect(output).not.toContain('top secret')
 })
 

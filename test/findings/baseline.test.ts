@@ -1,8 +1,9 @@
 /** Tests baselines. A baseline lists each finding id once, and findings that would share an id are numbered. */
 import { expect, test } from 'vitest'
 import { applyBaseline, serializeBaseline, validateBaseline } from '../../server/src/core/findings/baseline.ts'
+import type { Finding } from '../../server/src/core/findings/finding.ts'
 
-const withIds = (...ids: readonly string[]) => ids.map(id => ({ id }))
+const withIds = (...ids: readonly string[]) => ids.map(id => ({ id }) as Finding)
 const baselineFile = (text: string) => ({ path: 'known.json', text })
 const twoFindings = withIds('seeds/too-few datacenter:prod/dc1', 'seeds/too-few datacenter:prod/dc1 2')
 
@@ -15,7 +16,7 @@ test('writes sorted, unique ids, one per line', () => {
 
 test('hides the listed findings and shows an additional finding of the same kind', () => {
   const baseline = baselineFile(serializeBaseline(twoFindings))
-  const threeFindings = [...twoFindings, { id: 'seeds/too-few datacenter:prod/dc1 3' }]
+  const threeFindings = [...twoFindings, ...withIds('seeds/too-few datacenter:prod/dc1 3')]
   expect(applyBaseline(threeFindings, baseline)).toEqual({ shown: threeFindings.slice(2), unused: [] })
 })
 
@@ -29,8 +30,7 @@ test('reports an unused entry at its line', () => {
 })
 
 test('rejects an invalid baseline or another format version, and hides nothing', () => {
-  expect(validateBaseline('{"version":1,"findings":[]}')).toContain('old format')
-  expect(validateBaseline('{"version":3,"findings":[]}')).toBe('is not a baseline file (format version 2)')
-  expect(validateBaseline('{')).toBe('is not valid JSON')
+  expect(validateBaseline('{"version":3,"findings":[]}')).toBe('it is not a baseline of format version 1 or 2')
+  expect(validateBaseline('{')).toBe('it is not valid JSON')
   expect(applyBaseline(twoFindings, baselineFile('{}')).shown).toEqual(twoFindings)
 })

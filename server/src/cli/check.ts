@@ -4,31 +4,34 @@
  * The whole workspace is analyzed, but only findings in the given paths are shown.
  */
 
-import { applyBaseline, serializeBaseline, validateBaseline } from '../core/findings/baseline.ts'
+import { applyBaseline } from '../core/findings/baseline.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
 import { escapeCiCommands } from '../core/format/escape.ts'
-import { pluralize } from '../core/format/text-format.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
-import { dirName, type SourceFile } from '../core/source/source-file.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { internalErrorRuleId } from '../core/workspace/internal-error-findings.ts'
 import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
+import { readBaseline, updateBaseline } from './baseline-file.ts'
 import { type CheckRequest, matchesRuleSelector, meetsSeverityThreshold, parseCheckRequest } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
-import { defaultBaselinePath } from './command-table.ts'
 import { getCoverageStatus } from './coverage.ts'
-import { applySafeFixes, type FixResult } from './fix-files.ts'
+import { applySafeFixes, type FixResult, summarizeFixes } from './fix-files.ts'
 import type { CliHost } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
 import { printFixesAsUnifiedDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
-import { UsageError } from './usage.ts'
-import { writeReport } from './write-report.ts'
+import { listInputFileIds, requireSafeOutput, writeReport } from './write-report.ts'
 
 export async function runCheckCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const request = parseCheckRequest(argv)
   const workspace = await loadCheckWorkspace(request, host)
+  const baselineId = request.baseline === undefined ? undefined : host.getFileId('', request.baseline)
+  requireSafeOutput(
+    request.outputFile,
+    () => [...listInputFileIds(workspace, host), ...(baselineId ? [baselineId] : [])],
+    host,
+  )
   const isSelected = createFindingFilter(request, workspace)
   const fixResult: FixResult = request.fix
     ? applySafeFixes(workspace, isSelected, host, !request.diff)
@@ -40,6 +43,8 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   const text = request.diff
     ? escapeCiCommands(printFixesAsUnifiedDiff(fixResult.changes, formatPath))
     : printFindings(findings, run)
+  if (request.fix && (request.diff ? text === '' : request.format !== 'pretty') && !request.quiet)
+    host.writeStderr(`${summarizeFixes(fixResult.fixCount, findings).join('\n')}\n`)
   const failedWrites = fixResult.failedWrites + (writeReport(text, request.outputFile, host) ? 1 : 0)
   const emptyError = checkForEmptyRun(run)
   if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)
@@ -115,37 +120,6 @@ function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean
   return sortByDisplayPath([...baselineResult.shown.filter(isSelected), ...unusedEntries], formatPath)
 }
 
-/** Writes the baseline file. Findings that are not selected stay as they are in the existing baseline. */
-function updateBaseline(
-  findings: readonly Finding[],
-  isSelected: (finding: Finding) => boolean,
-  { request, workspace, host }: CheckRun,
-): void {
-  const path = request.baseline ?? findConfiguredBaseline(workspace) ?? defaultBaselinePath
-  const root = request.baseline === undefined ? workspace.root : ''
-  const rejection = request.baseline === undefined ? validateBaselinePath(path, workspace, host) : undefined
-  if (rejection !== undefined) throw new UsageError(`Cannot write the baseline ${path}: ${rejection}`)
-  const existing = host.readFile(root, path)
-  const newFindings = existing.ok ? applyBaseline(findings, existing.value).shown : findings
-  const recorded = findings.filter(finding => isSelected(finding) || !newFindings.includes(finding))
-  const writeError = host.writeFile(root, path, serializeBaseline(recorded))
-  if (writeError) throw new UsageError(`Cannot write the baseline ${path}: ${writeError.reason}`)
-  host.writeStderr(`Recorded ${pluralize(recorded.length, 'finding')} in ${path}.\n`)
-}
-
-/**
- * Returns the reason why the baseline must not be written, if any. A path from the repository may point outside it, so
- * it is validated. A path from the command line is trusted.
- */
-function validateBaselinePath(path: string, { root, snapshot }: LoadedWorkspace, host: CliHost): string | undefined {
-  const problems = snapshot.configs.all.flatMap(config => config.problems)
-  const baselineError = problems.find(problem => 'setting' in problem && problem.setting === 'baseline')
-  const reference = listConfiguredBaselines(snapshot).find(file => file.path === path)
-  return baselineError && 'detail' in baselineError
-    ? baselineError.detail
-    : host.validateConfiguredPath(root, reference ? dirName(reference.span.file.path) : '', path)
-}
-
 /** Returns an error message if there is nothing to check, because such a CI job would always pass. */
 function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
@@ -169,25 +143,6 @@ function reportInternalErrors(findings: readonly Finding[], { snapshot, workspac
         `The fixes of these rules crashed: ${failedFixes.join(', ')}\n`,
     )
   return failedRules.length + failedFixes.length > 0
-}
-
-const listConfiguredBaselines = ({ configs }: Snapshot) =>
-  configs.all.flatMap(({ files }) => files.filter(({ purpose }) => purpose === 'baseline'))
-
-function findConfiguredBaseline({ snapshot }: LoadedWorkspace): string | undefined {
-  const baselines = listConfiguredBaselines(snapshot)
-  return baselines.length === 1 ? baselines[0]!.path : undefined
-}
-
-function readBaseline(path: string, host: CliHost): SourceFile {
-  const result = host.readFile('', path)
-  if (!result.ok)
-    throw new UsageError(
-      `Cannot read the baseline ${path}: ${result.error.reason}. Use --update-baseline to create it.`,
-    )
-  const problem = validateBaseline(result.value.text)
-  if (problem) throw new UsageError(`The baseline ${path} ${problem}`)
-  return result.value
 }
 
 /** Sorts findings by their displayed paths. */

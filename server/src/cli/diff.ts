@@ -16,12 +16,18 @@ import { printGithub } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
 import { createTerminalLayout, replaceControlCharacters } from './terminal-text.ts'
 import { UsageError } from './usage.ts'
-import { writeReport } from './write-report.ts'
+import { listInputFileIds, requireSafeOutput, writeReport } from './write-report.ts'
 
 export async function runDiffCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('diff', argv)
   const { base, format, 'fail-on': failOn } = values
-  const { report, formatPath, missing, incomplete } = compareDirectoryWithBase(base, positionals[0], values, host)
+  const { report, formatPath, missing, incomplete, listInputIds } = compareDirectoryWithBase(
+    base,
+    positionals[0],
+    values,
+    host,
+  )
+  requireSafeOutput(values['output-file'], listInputIds, host)
   // Empty output means no pull request comment, so the summary goes to standard error, which programs do not read.
   const isSilent = isEmptyChangeReport(report) && (format === 'pretty' || format === 'markdown')
   if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
@@ -51,6 +57,7 @@ export function compareDirectoryWithBase(
     report: buildChangeReport(before.snapshot, after.snapshot, host.today()),
     formatPath: (path: string) => hosts.after.formatPath(after.root, path),
     missing: hosts.missing,
+    listInputIds: () => [...listInputFileIds(before, hosts.before), ...listInputFileIds(after, hosts.after)],
     incomplete: before.incomplete || after.incomplete,
   }
 }

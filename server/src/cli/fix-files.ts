@@ -1,7 +1,11 @@
 /** Implements `--fix`: applies the safe fixes of the selected findings, and edits only files in the given paths. */
+import { groupBy } from '../core/collections/group-by.ts'
 import { collectSafeFixEdits } from '../core/editor/quick-fix.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
-import { type SourceFile, withText } from '../core/source/source-file.ts'
+import { escapeControlCharacters } from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import type { Fix } from '../core/rules/rule.ts'
+import { getLinkTarget, type SourceFile, withText } from '../core/source/source-file.ts'
 import { applyEdits } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { CliHost } from './host.ts'
@@ -14,11 +18,18 @@ export interface FixedFileChange {
 }
 
 export interface FixResult {
+  /** The state of the files on disk afterwards, or the state that a dry run would produce. */
   readonly snapshot: Snapshot
-  /** The number of findings that were resolved. */
+  /** The number of fixes that were written. */
   readonly fixCount: number
   /** The number of files that could not be written. These errors have already been printed. */
   readonly failedWrites: number
+  readonly changes: readonly FixedFileChange[]
+}
+
+/** The result of fixing files in memory. */
+interface FixAttempt {
+  readonly fixes: readonly Fix[]
   readonly changes: readonly FixedFileChange[]
 }
 
@@ -26,8 +37,8 @@ export interface FixResult {
 const maxPasses = 20
 
 /**
- * Applies safe fixes in repeated passes, because one fix may reveal another. If `write` is false, only computes the
- * changes.
+ * Applies the safe fixes. A fix that edits several files is applied to none of them if one cannot be written. If
+ * `write` is false, only computes the changes.
  */
 export function applySafeFixes(
   workspace: LoadedWorkspace,
@@ -35,51 +46,122 @@ export function applySafeFixes(
   host: CliHost,
   write: boolean,
 ): FixResult {
-  let { snapshot } = workspace
-  let fixCount = 0
-  const originals = new Map(workspace.files.map(file => [file.path, file]))
-  const changed = new Map<string, SourceFile>()
+  const failures = new Map<string, string>()
+  const canEdit = ({ path }: SourceFile) => workspace.isRequested(path) && !failures.has(path)
+  let attempt = fixInMemory(workspace, isSelected, canEdit)
+  for (;;) {
+    const obstacles = findObstacles(attempt.changes, workspace, write ? host : undefined)
+    if (obstacles.length === 0) break
+    for (const [path, reason] of obstacles) failures.set(path, reason)
+    workspace.updateFiles(attempt.changes.map(({ before }) => before))
+    attempt = fixInMemory(workspace, isSelected, canEdit)
+  }
+  if (write) for (const [path, reason] of writeChanges(attempt.changes, workspace, host)) failures.set(path, reason)
+  for (const [path, reason] of failures)
+    host.writeStderr(
+      `foretell: Cannot fix ${escapeControlCharacters(host.formatPath(workspace.root, path))}: ${reason}\n`,
+    )
+  const unwritten = attempt.changes.filter(({ before }) => failures.has(before.path))
+  return {
+    snapshot:
+      unwritten.length > 0
+        ? workspace.updateFiles(unwritten.map(({ before }) => before))
+        : workspace.workspace.snapshot(),
+    fixCount: attempt.fixes.filter(({ edits }) => edits.every(({ span }) => !failures.has(span.file.path))).length,
+    failedWrites: failures.size,
+    changes: attempt.changes.filter(change => !unwritten.includes(change)),
+  }
+}
+
+/** Applies safe fixes in repeated passes, because one fix may reveal another. */
+function fixInMemory(
+  workspace: LoadedWorkspace,
+  isSelected: (finding: Finding) => boolean,
+  canEdit: (file: SourceFile) => boolean,
+): FixAttempt {
+  const fixes: Fix[] = []
+  const files = new Map(workspace.files.map(file => [file.path, file]))
+  let snapshot = workspace.workspace.snapshot()
   for (let pass = 0; pass < maxPasses; pass++) {
-    const rewritten = computeFixedFiles(snapshot.findings.filter(isSelected), workspace)
+    const passFixes = selectSafeFixes(
+      snapshot.findings.filter(isSelected),
+      file => files.has(file.path) && canEdit(file),
+    )
+    const edits = passFixes.flatMap(fix => fix.edits)
+    const rewritten = [...groupBy(edits, ({ span }) => span.file.path)]
+      .map(([path, fileEdits]) => withText(files.get(path)!, applyEdits(files.get(path)!, fileEdits)))
+      .filter(({ path, text }) => text !== files.get(path)!.text)
     if (rewritten.length === 0) break
-    const countBefore = countOccurrences(snapshot)
-    for (const file of rewritten) changed.set(file.path, file)
+    for (const fix of passFixes) fixes.push(fix)
+    for (const file of rewritten) files.set(file.path, file)
     snapshot = workspace.updateFiles(rewritten)
-    fixCount += Math.max(1, countBefore - countOccurrences(snapshot))
   }
-  const changes = [...changed.values()].flatMap(after => {
-    const before = originals.get(after.path)
-    return before && before.text !== after.text ? [{ before, after }] : []
+  const changes = workspace.files.map(before => ({ before, after: files.get(before.path)! }))
+  return { fixes, changes: changes.filter(({ before, after }) => before.text !== after.text) }
+}
+
+/** Returns safe fixes that do not overlap, at most one for each occurrence of a finding. */
+function selectSafeFixes(findings: readonly Finding[], canEdit: (file: SourceFile) => boolean): readonly Fix[] {
+  const candidates = findings.flatMap(expandOccurrences).flatMap(finding => {
+    const fix = finding.fixes().find(({ safe, edits }) => safe && edits.every(({ span }) => canEdit(span.file)))
+    return fix ? { ...finding, fixes: () => [fix] } : []
   })
-  return { snapshot, fixCount, failedWrites: write ? writeChanges(changes, workspace, host) : 0, changes }
+  const accepted = new Set(collectSafeFixEdits(candidates))
+  return [...new Set(candidates.flatMap(({ fixes }) => fixes()))].filter(({ edits }) =>
+    edits.some(edit => accepted.has(edit)),
+  )
 }
 
-const countOccurrences = ({ findings }: Snapshot) =>
-  findings.reduce((sum, { occurrences }) => sum + occurrences.length, 0)
+type PathAndReason = readonly [path: string, reason: string]
 
-function computeFixedFiles(findings: readonly Finding[], { isRequested }: LoadedWorkspace): readonly SourceFile[] {
-  // A file with invalid UTF-8 is not rewritten, because the invalid bytes would be lost.
-  const canEdit = ({ path, text }: SourceFile) => isRequested(path) && !text.includes('\ufffd')
-  const fixable = findings.flatMap(expandOccurrences).map(finding => ({
-    ...finding,
-    fixes: () => finding.fixes().filter(({ edits }) => edits.every(({ span }) => canEdit(span.file))),
-  }))
-  const edits = collectSafeFixEdits(fixable)
-  const files = [...new Set(edits.map(edit => edit.span.file))]
-  return files.map(file => withText(file, applyEdits(file, edits))).filter((file, i) => file.text !== files[i]!.text)
-}
-
-/**
- * Writes the changed files, and continues after printing an error. Returns the number of files that could not be
- * written.
- */
-function writeChanges(changes: readonly FixedFileChange[], { root }: LoadedWorkspace, host: CliHost): number {
-  let failedWrites = 0
-  for (const { before, after } of changes) {
-    const writeError = host.writeFile(root, after.path, after.text, before.text)
-    if (!writeError) continue
-    failedWrites++
-    host.writeStderr(`foretell: Cannot fix ${host.formatPath(root, after.path)}: ${writeError.reason}\n`)
+/** Lists the changed files that must not be written. Without a host, the state of the disk is not considered. */
+function findObstacles(
+  changes: readonly FixedFileChange[],
+  { root, workspace }: LoadedWorkspace,
+  host: CliHost | undefined,
+): readonly PathAndReason[] {
+  const snapshot = workspace.snapshot()
+  const omitted = new Set(snapshot.omitted.skipped.map(({ file }) => file))
+  const checkedFiles = [...snapshot.parsed.values()].map(({ file }) => file).filter(({ path }) => !omitted.has(path))
+  const filesByTarget = groupBy(checkedFiles, getLinkTarget)
+  const findObstacle = ({ before, after }: FixedFileChange): string | undefined => {
+    if (before.text.includes('\ufffd')) return 'it has bytes that are not valid UTF-8, which would be lost'
+    const other = filesByTarget.get(getLinkTarget(before))?.find(({ text }) => text !== after.text)
+    if (other)
+      return `a symbolic link makes it the same file as ${escapeControlCharacters(other.path)}, where the fix does not apply`
+    return host?.validateEditable(root, before.path)
   }
-  return failedWrites
+  return changes.flatMap(change => {
+    const reason = findObstacle(change)
+    return reason === undefined ? [] : [[change.before.path, reason] as const]
+  })
+}
+
+/** Writes each real file once, however many links lead to it. Returns the paths that could not be written. */
+function writeChanges(
+  changes: readonly FixedFileChange[],
+  { root }: LoadedWorkspace,
+  host: CliHost,
+): readonly PathAndReason[] {
+  return [...groupBy(changes, ({ before }) => getLinkTarget(before)).values()].flatMap(sameFile => {
+    const { before, after } = sameFile[0]!
+    const error = host.writeFile(root, after.path, after.text, before.text)
+    return error ? sameFile.map(change => [change.before.path, error.reason] as const) : []
+  })
+}
+
+/** Says what `--fix` applied, and which of the remaining findings have a fix that it did not apply. */
+export function summarizeFixes(fixCount: number, remaining: readonly Finding[]): readonly string[] {
+  const fixable = remaining.map(finding => finding.fixes()).filter(fixes => fixes.length > 0)
+  const unwritten = fixable.filter(fixes => fixes.some(({ safe }) => safe)).length
+  const unsafe = fixable.length - unwritten
+  return [
+    `${pluralize(fixCount, 'fix', 'fixes')} applied.`,
+    ...(unwritten > 0 ? [`The automatic fix for ${pluralize(unwritten, 'finding')} could not be applied.`] : []),
+    ...(unsafe > 0
+      ? [
+          `The fix for ${pluralize(unsafe, 'finding')} needs your review. Apply it in an editor, or edit the file yourself.`,
+        ]
+      : []),
+  ]
 }

@@ -9,16 +9,14 @@ import type { SourceFile } from '../core/source/source-file.ts'
 export interface FileAccessError {
   readonly path: string
   readonly reason: string
-  /** The file could be opened, but is too large to be a configuration file. */
-  readonly isTooLarge?: boolean
 }
 
 export interface ReadPathsResult {
   /** Paths are relative to the requested root and use `/`. */
   readonly files: readonly SourceFile[]
-  /** Paths that could not be opened. */
+  /** Paths that could not be read. Files that the walk found are also in `files`, with a `readError`. */
   readonly openErrors: readonly FileAccessError[]
-  /** Files that were left out because they are too large to be configuration, or their name is not valid text. */
+  /** Files that were left out because their name is not valid text. */
   readonly unreadable: readonly FileAccessError[]
   /**
    * Files and directories that the walk found but did not read, because git ignores them or foretell.yaml excludes
@@ -49,10 +47,16 @@ export interface CliHost {
   readFile(root: string, path: string): Result<SourceFile, FileAccessError>
   /**
    * Returns the reason why a path named in foretell.yaml must not be read or written, or undefined if it is allowed. An
-   * allowed path is inside `directory` (relative to `root`), passes through no symbolic link, and is a regular file if
-   * it exists.
+   * allowed path is inside `directory` (relative to `root`), also after following symbolic links, and is a regular
+   * file if it exists.
    */
   validateConfiguredPath(root: string, directory: string, path: string): string | undefined
+  /** Returns the root of the repository that contains `directory`, if there is one. Both are relative to `root`. */
+  findRepositoryRoot(root: string, directory: string): string | undefined
+  /** Returns a value that is equal for all paths of one file, including links. Undefined if the file does not exist. */
+  getFileId(root: string, path: string): string | undefined
+  /** Returns the reason why an existing file cannot be edited without side effects, or undefined if it can. */
+  validateEditable(root: string, path: string): string | undefined
   /** Writes a file atomically. If `expectedText` is given, writes only if the file still contains that text. */
   writeFile(root: string, path: string, text: string, expectedText?: string): FileAccessError | undefined
   /**

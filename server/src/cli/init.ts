@@ -15,7 +15,7 @@ export async function runInitCommand(argv: readonly string[], host: CliHost): Pr
     return 0
   }
   const directory = positionals[0] ?? ''
-  if (host.readFile(directory, 'foretell.yaml').ok)
+  if (host.getFileId(directory, 'foretell.yaml') !== undefined)
     throw new UsageError('foretell.yaml already exists. Run without --write to print a new one.')
   const writeError = host.writeFile(directory, 'foretell.yaml', text)
   if (writeError) throw new UsageError(`Cannot write ${writeError.path}: ${writeError.reason}`)

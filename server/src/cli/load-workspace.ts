@@ -1,11 +1,17 @@
 /** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
-import { err } from '../core/control-flow/result.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
-import { baseName, dirName, hasSameContents, isInFolder, type SourceFile } from '../core/source/source-file.ts'
+import {
+  baseName,
+  dirName,
+  getLinkTarget,
+  hasSameContents,
+  isInFolder,
+  type SourceFile,
+} from '../core/source/source-file.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
 import { listDeploymentErrorFindings } from '../core/workspace/internal-error-findings.ts'
 import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
@@ -14,6 +20,7 @@ import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/w
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { parseCassandraVersionOption } from './arguments.ts'
 import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
+import { readReferencedFile } from './referenced-files.ts'
 import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
 export interface WorkspaceLoadOptions {
@@ -62,7 +69,12 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
     path => config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory),
   )
   const scope = requestedPaths.map(path => host.toRootRelativePath(root, path))
-  const isRequested = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
+  const isInScope = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
+  // The findings of a shared file are reported at the symbolic links to it.
+  const requestedLinks = new Set(
+    readResult.files.flatMap(file => (file.link && isInScope(getLinkTarget(file)) ? file.path : [])),
+  )
+  const isRequested = (path: string) => isInScope(path) || requestedLinks.has(path)
   const incomplete = reportReadErrors(readResult, request, isRequested, host)
   const foundFiles = collectFiles(readResult, resolved, request, host)
   const files = isolated ? foundFiles : [...foundFiles, ...readNamedFiles(foundFiles, paths, root, host)]
@@ -131,8 +143,8 @@ function resolveConfig(request: WorkspaceLoadOptions, paths: readonly string[], 
   const root = nearest && /^\.\.(?:\/\.\.)*$/.test(nearest.root) ? nearest.root : ''
   const path =
     nearest && host.toRootRelativePath(root, nearest.root === '' ? nearest.name : `${nearest.root}/${nearest.name}`)
-  const result = path === undefined ? undefined : host.readFile(root, path)
-  const discoveredFile = result?.ok ? result.value : undefined
+  const discoveredFile =
+    path === undefined ? undefined : readReferencedFile({ purpose: 'config', path }, path, root, host)
   const effectiveFile = explicitFile ?? discoveredFile
   return {
     root,
@@ -228,11 +240,7 @@ function readReferencedFiles(
   const references = loadProjectConfig(configFile).files.filter(
     ({ purpose }) => purpose !== 'baseline' || !skipBaseline,
   )
-  return references.map(({ path }) => {
-    const rejection = host.validateConfiguredPath(root, dirName(configFile.path), path)
-    const result = rejection === undefined ? host.readFile(root, path) : err({ path, reason: rejection })
-    return result.ok ? result.value : { path, text: '', readError: result.error.reason }
-  })
+  return references.map(reference => readReferencedFile(reference, configFile.path, root, host))
 }
 
 function readConfigFile(path: string, host: CliHost): SourceFile {

@@ -50,7 +50,14 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
       return printMarkdownFindings(findings, summary, formatPath)
     case 'pretty': {
       const terminal = request.outputFile === undefined ? host.terminal : { colors: false, columns: 100 }
-      return printPrettyReport({ findings, ...summary, fixCount, ...terminal, quiet: request.quiet, formatPath })
+      return printPrettyReport({
+        findings,
+        ...summary,
+        fixCount: request.fix ? fixCount : undefined,
+        ...terminal,
+        quiet: request.quiet,
+        formatPath,
+      })
     }
   }
 }

@@ -13,6 +13,7 @@ import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
 import { printCoverage } from './coverage.ts'
+import { summarizeFixes } from './fix-files.ts'
 import { type CheckSummary, describeCheckScope, describeEmptyCheck } from './print-json.ts'
 import { printSourceExcerpt } from './source-excerpt.ts'
 import {
@@ -26,8 +27,8 @@ import {
 
 export interface PrettyReport extends CheckSummary {
   readonly findings: readonly Finding[]
-  /** The number of fixes that were applied before this report. */
-  readonly fixCount: number
+  /** The number of fixes that were applied before this report. Undefined without `--fix`. */
+  readonly fixCount?: number | undefined
   readonly columns: number
   readonly colors: boolean
   /** Prints the findings without the summary. */
@@ -153,9 +154,9 @@ function printSummary(report: PrettyReport, paint: TerminalPainter): string[] {
     lines.push(
       (coverage.complete ? paint.green : paint.yellow)(formatAllClear({ kind: 'no-findings', scope }, coverage)),
     )
-  if (report.fixCount > 0) lines.push(`${pluralize(report.fixCount, 'fix', 'fixes')} applied.`)
   const fixable = report.findings.filter(finding => finding.fixes().some(fix => fix.safe)).length
-  if (fixable > 0)
+  if (report.fixCount !== undefined) lines.push(...summarizeFixes(report.fixCount, report.findings))
+  else if (fixable > 0)
     lines.push(paint.faint(`Run \`foretell check --fix\` to fix ${pluralize(fixable, 'finding')} automatically.`))
   if (totals.length > 0) lines.push(paint.faint('Run `foretell explain RULE` to read about a rule.'))
   return lines

@@ -26,21 +26,25 @@ import { loadWorkspace } from './load-workspace.ts'
 import { changeReportToJson } from './print-changes-json.ts'
 import { buildCheckReport, type CheckReport } from './print-json.ts'
 import { requireOk, UsageError } from './usage.ts'
+import { listInputFileIds, requireSafeOutput } from './write-report.ts'
 
 /** The number of failure targets per cluster for which the page has precomputed results. */
 const maxFailureTargets = 60
 
 export async function runReportCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('report', argv)
-  const { snapshot, incomplete, root } = loadWorkspace(
-    { paths: positionals, cassandra: values.cassandra, config: values.config },
-    host,
-  )
+  const workspace = loadWorkspace({ paths: positionals, cassandra: values.cassandra, config: values.config }, host)
+  const { snapshot, incomplete, root } = workspace
   const check = buildCheckReport(snapshot.findings, summarizeCheckScope(snapshot), host.version, path =>
     host.formatPath(root, path),
   )
   const comparison =
     values.base === undefined ? undefined : compareDirectoryWithBase(values.base, positionals[0], values, host)
+  requireSafeOutput(
+    values.output,
+    () => [...listInputFileIds(workspace, host), ...(comparison?.listInputIds() ?? [])],
+    host,
+  )
   const assertions = buildAssertionReport(snapshot)
   const simulations = precomputeSimulations(snapshot, maxFailureTargets)
   const maps = buildClusterMaps(snapshot)

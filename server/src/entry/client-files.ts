@@ -2,7 +2,9 @@
  * File access through the LSP client, for the browser and for virtual workspaces, where only the editor can read files.
  */
 import type { Connection } from 'vscode-languageserver'
+import { describeLimit, type InputLimit, inputLimits } from '../core/source/limits.ts'
 import { fileNotFoundError } from '../core/source/source-file.ts'
+import { isLikelyConfigPath } from '../core/syntax/file-kind.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
 import { configFilesGlob, excludedFoldersGlob, schemaCandidatesGlob } from '../lsp/file-globs.ts'
 import type { FileText, LanguageServerHost } from '../lsp/host.ts'
@@ -27,6 +29,15 @@ export function createClientFileAccess(
       return []
     }
   }
+  /** For each list that was cut, the first file beyond the limit. It is listed, and reading it reports the limit. */
+  const limitErrors = new Map<string, string>()
+  // Each file costs a request to the editor, and often a download.
+  const applyLimit = (uris: readonly string[], limit: InputLimit): readonly string[] => {
+    for (const uri of uris) limitErrors.delete(uri)
+    const reason = `the workspace has ${describeLimit(limit)}, so this file and the remaining ones were skipped`
+    if (uris.length > limit.max) limitErrors.set(uris[limit.max]!, reason)
+    return uris.slice(0, limit.max + 1)
+  }
   return {
     async listFiles(folder, scope = folder) {
       // Two requests, so that source files cannot push configuration files over the client's limit.
@@ -35,12 +46,24 @@ export function createClientFileAccess(
         list(scope, schemaCandidatesGlob),
       ])
       return [
-        ...new Set([...(scope === folder ? [] : [scope]), ...configuration, ...chooseCandidates(candidates, folder)]),
+        ...new Set([
+          ...(scope === folder ? [] : [scope]),
+          ...applyLimit(configuration, inputLimits.editorConfigFiles),
+          ...applyLimit(sortCandidates(candidates, folder), inputLimits.editorSourceFiles),
+        ]),
       ]
     },
-    readFile: uri => read(uri, false),
-    // A path that foretell.yaml references is below its folder, whichever client is used.
-    readReferencedFile: async uri => (await read(uri, true)) ?? { text: '', readError: fileNotFoundError },
+    async readFile(uri, folder) {
+      const readError = limitErrors.get(uri)
+      if (readError !== undefined) return { text: '', readError }
+      const contents = await read(uri, false)
+      return contents?.readError === undefined || isLikelyConfigPath(uri.slice(folder.length)) ? contents : undefined
+    },
+    async readReferencedFile(uri) {
+      // A client cannot tell where the repository ends.
+      if (uri.includes('/../')) return { text: '', readError: 'it is outside the workspace' }
+      return (await read(uri, true)) ?? { text: '', readError: fileNotFoundError }
+    },
   }
 }
 
@@ -50,11 +73,9 @@ function parseReadFileResponse(response: unknown): FileText | undefined {
   return typeof (response as Partial<FileText> | null)?.text === 'string' ? (response as FileText) : undefined
 }
 
-/** Each file costs a request to the editor, and often a download. */
-const maxCandidates = 1000
 const likelySchemaPathPattern = /cassandra|scylla|cql|schema|keyspace|migrat|database|\bdb\b/i
 
-function chooseCandidates(uris: readonly string[], folder: string): readonly string[] {
+function sortCandidates(uris: readonly string[], folder: string): readonly string[] {
   const isLikely = (uri: string) => likelySchemaPathPattern.test(uri.slice(folder.length))
-  return [...uris.filter(isLikely), ...uris.filter(uri => !isLikely(uri))].slice(0, maxCandidates)
+  return [...uris.filter(isLikely), ...uris.filter(uri => !isLikely(uri))]
 }

@@ -73,6 +73,16 @@ export function readBytes(path: string): Buffer {
   }
 }
 
+/** Reads the first bytes of a file. */
+export function readFileStart(path: string): Buffer {
+  const descriptor = openSync(path, 'r')
+  try {
+    return readChunk(descriptor)
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
 /** Most files fit in this buffer. Querying their sizes first would double the cost. */
 const readBuffer = Buffer.allocUnsafe(1 << 16)
 

@@ -5,18 +5,17 @@ import { basename, dirname, join, resolve } from 'node:path'
 import type { CliHost } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { err, ok } from '../core/control-flow/result.ts'
-import {
-  findForetellFileAbove,
-  isFolder,
-  readFilesAtPaths,
-  readSourceFile,
-  relativePath,
-  resolveWorkspaceRoot,
-  validateProjectConfigPath,
-} from './disk-files.ts'
-import { replaceDiskFile } from './replace-file.ts'
+import { readFilesAtPaths, readSourceFile, relativePath } from './disk-files.ts'
+import { getFileId, replaceDiskFile, validateEditable } from './replace-file.ts'
 import { createGitComparisonHosts } from './revision-host.ts'
 import { today } from './today.ts'
+import {
+  findForetellFileAbove,
+  findRepositoryRoot,
+  isFolder,
+  resolveWorkspaceRoot,
+  validateProjectConfigPath,
+} from './workspace-boundary.ts'
 
 /**
  * The parts of a host that belong to the process rather than the file system: its standard streams and the servers that
@@ -49,6 +48,12 @@ export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHo
     writeFile: (root, path, text, expectedText) => {
       const reason = replaceDiskFile(resolve(workingFolder, root, path), text, expectedText)
       return reason === undefined ? undefined : { path, reason }
+    },
+    getFileId: (root, path) => getFileId(resolve(workingFolder, root, path)),
+    validateEditable: (root, path) => validateEditable(resolve(workingFolder, root, path)),
+    findRepositoryRoot: (root, directory) => {
+      const repository = findRepositoryRoot(resolve(workingFolder, root, directory))
+      return repository === undefined ? undefined : relativePath(resolve(workingFolder, root), repository)
     },
     validateConfiguredPath: (root, baseFolder, path) =>
       validateProjectConfigPath(resolve(workingFolder, root, baseFolder), resolve(workingFolder, root, path)),

@@ -3,23 +3,25 @@
  * to its parent process.
  */
 
-import { existsSync, lstatSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { type Connection, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
 import { lazy } from '../core/cache/memoize.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
 import { dropCancelledRequests } from '../lsp/cancellation.ts'
-import type { FileText, LanguageServerHost, RevisionFiles } from '../lsp/host.ts'
+import type { LanguageServerHost, RevisionFiles } from '../lsp/host.ts'
 import { serveLsp } from '../lsp/serve.ts'
 import { createClientFileAccess } from './client-files.ts'
-import { describeFileError, listFiles, validateProjectConfigPath } from './disk-files.ts'
+import { listFiles, readWorkspaceFile } from './disk-files.ts'
+import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { validateLspFraming } from './framed-input.ts'
 import { readFilesAtRevision } from './revision-host.ts'
 import { today } from './today.ts'
+import { findRepositoryRoot, isBelow, validateProjectConfigPath } from './workspace-boundary.ts'
 
 const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
   async listFiles(folder, scope = folder) {
@@ -29,24 +31,24 @@ const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readR
       return []
     }
   },
-  async readFile(uri) {
-    const file = readRegularFile(uri)
-    return file.readError === undefined ? file : undefined
+  async readFile(uri, folder) {
+    try {
+      return readWorkspaceFile(resolve(fileURLToPath(folder)), resolve(fileURLToPath(uri)))
+    } catch {
+      return undefined
+    }
   },
   async readReferencedFile(uri, folder) {
-    const error = validateProjectConfigPath(fileURLToPath(folder), fileURLToPath(uri))
-    return error === undefined ? readRegularFile(uri) : { text: '', readError: error }
+    try {
+      const [root, path] = [resolve(fileURLToPath(folder)), resolve(fileURLToPath(uri))]
+      // Only a baseline can be named outside the folder.
+      const boundary = isBelow(path, root) ? root : (findRepositoryRoot(root) ?? root)
+      const readError = validateProjectConfigPath(boundary, path)
+      return readError === undefined ? decodeFileText(readBytes(path)) : { text: '', readError }
+    } catch (error) {
+      return { text: '', readError: describeFileError(error) }
+    }
   },
-}
-
-function readRegularFile(uri: string): FileText {
-  try {
-    const path = fileURLToPath(uri)
-    if (!lstatSync(path).isFile()) return { text: '', readError: 'it is not a regular file' }
-    return decodeFileText(readBytes(path))
-  } catch (error) {
-    return { text: '', readError: describeFileError(error) }
-  }
 }
 
 /** The temporary folder for the pages that the editor opens. Only the current user can read it. */
@@ -96,7 +98,7 @@ serveLsp(connect(), (connection, client) => {
   return {
     isRelevantPath: shouldReadFile,
     listFiles: (folder, scope) => getFileAccess(folder).listFiles(folder, scope),
-    readFile: uri => getFileAccess(uri).readFile(uri),
+    readFile: (uri, folder) => getFileAccess(uri).readFile(uri, folder),
     readReferencedFile: (uri, folder) => getFileAccess(uri).readReferencedFile(uri, folder),
     schedule: (milliseconds, run) => {
       const timer = setTimeout(run, milliseconds)

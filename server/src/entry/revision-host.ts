@@ -10,16 +10,10 @@ import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { fileNotFoundError, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { isIrrelevantFile, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
-import {
-  createIgnoreMatcher,
-  isSkippedByWalk,
-  listFiles,
-  readSourceFile,
-  relativePath,
-  validateProjectConfigPath,
-} from './disk-files.ts'
+import { createIgnoreMatcher, isSkippedByWalk, listFiles, readSourceFile, relativePath } from './disk-files.ts'
 import { type GitRevision, openGitRevision } from './git-revision.ts'
 import { fileMentionsCqlSchema } from './schema-scan.ts'
+import { validateProjectConfigPath } from './workspace-boundary.ts'
 
 type FileResult = Result<SourceFile, FileAccessError>
 
@@ -176,7 +170,8 @@ function readIgnoredFiles(
 ): ReadonlyMap<string, SourceFile> {
   const paths = listFiles(folder).flatMap(absolute => {
     const path = relativePath(root, absolute)
-    return !objects.has(path) && findIgnoredPart(path) !== undefined ? [{ path, absolute }] : []
+    const isIgnored = !objects.has(path) && findIgnoredPart(path) !== undefined
+    return isIgnored && validateProjectConfigPath(folder, absolute) === undefined ? [{ path, absolute }] : []
   })
   return new Map(
     paths.flatMap(({ path, absolute }) => {

@@ -4,8 +4,8 @@ import { resolve } from 'node:path'
 import type { CliHost, FileAccessError } from '../cli/host.ts'
 import { runCommandLine } from '../cli/main.ts'
 import { err } from '../core/control-flow/result.ts'
-import { validateInsideFolder } from './disk-files.ts'
 import { createNodeJsCliHost } from './node-host.ts'
+import { validateInsideFolder } from './workspace-boundary.ts'
 
 /**
  * Returns a function that runs a CLI command and captures its output. The command can read only below `root`, which

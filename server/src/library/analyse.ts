@@ -17,6 +17,7 @@ import {
   type ResilienceReport,
   type ResilienceRequest,
 } from '../core/reports/resilience-report.ts'
+import { removeByteOrderMark } from '../core/source/file-encoding.ts'
 import { summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'
@@ -71,7 +72,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
     today: options.today ?? today(),
     ...(version ? { versionOverride: version } : {}),
   })
-  workspace.apply({ set: [...files] })
+  workspace.apply({ set: [...files].map(removeByteOrderMark) })
   const snapshot = workspace.snapshot()
   const { clusters, findings } = snapshot
   return {

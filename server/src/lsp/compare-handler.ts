@@ -65,7 +65,7 @@ async function readFolderCopy(
   const files: SourceFile[] = []
   for (const uri of await host.listFiles(folder)) {
     const path = uriToPath(copyRoots, uri)
-    const text = path !== undefined && host.isRelevantPath(path) && (await host.readFile(uri))
+    const text = path !== undefined && host.isRelevantPath(path) && (await host.readFile(uri, folder))
     if (text) files.push({ path, ...text })
   }
   return files.length > 0 ? ok(files) : err('That folder contains no Cassandra or WireGuard configuration.')

@@ -15,17 +15,18 @@ export interface LanguageServerHost {
   isRelevantPath(path: string): boolean
   /**
    * Lists the URIs of the files below a folder whose names may be relevant, in any order. `scope` limits the list to
-   * one file or subfolder. Never rejects: an unreadable folder has no files.
+   * one file or subfolder. Never rejects. A folder whose files are not all listed is itself listed, with a trailing
+   * slash, and `readFile` then gives the reason.
    */
   listFiles(folder: string, scope?: string): Promise<readonly string[]>
   /**
-   * Reads a file. Resolves to undefined if the file is missing, unreadable or too large to be a configuration file.
-   * Never rejects.
+   * Reads a listed file of the workspace `folder`. Resolves to undefined if the file is missing. The result has a
+   * `readError` if the file cannot be read, or is a symbolic link that leaves the folder. Never rejects.
    */
-  readFile(uri: string): Promise<FileText | undefined>
+  readFile(uri: string, folder: string): Promise<FileText | undefined>
   /**
-   * Reads a file that foretell.yaml references. It must be a regular file below `folder` that is not reached through a
-   * symbolic link. Otherwise the result has a `readError`. Never rejects.
+   * Reads a file that foretell.yaml references. It must be a regular file below `folder` or, for a path with `..`, in
+   * the same repository. Otherwise the result has a `readError`. Never rejects.
    */
   readReferencedFile(uri: string, folder: string): Promise<FileText>
   /**

@@ -30,6 +30,7 @@ import {
 import {
   clearDiskFiles,
   closeDocument,
+  listLinkUris,
   openDocument,
   removeFolderFromWorkspace,
   setDiskFile,
@@ -127,6 +128,7 @@ export async function handleDiskChanges(
     for (const { uri, isDeleted } of changes) {
       const path = uriToPath(session.roots, uri)
       if (path === undefined) continue
+      urisToRead.push(...listLinkUris(files, path))
       // Forget the file. It is read again if it still exists and is relevant.
       setDiskFile(files, path, uri, undefined)
       if (isDeleted) removeFolderFromWorkspace(files, path)
@@ -316,7 +318,7 @@ async function readFiles(
 ): Promise<void> {
   const queue = uris.filter(uri => {
     const path = uriToPath(session.roots, uri)
-    return path !== undefined && shouldLoad(session, path)
+    return path !== undefined && (shouldLoad(session, path) || uri.endsWith('/'))
   })
   let nextIndex = 0
   const worker = async () => {
@@ -339,7 +341,7 @@ async function readFromHost(
   uri: string,
 ): Promise<FileText | undefined> {
   const path = uriToPath(roots, uri)
-  if (path === undefined || !referencedPaths.has(path)) return host.readFile(uri)
+  if (path === undefined || !referencedPaths.has(path)) return host.readFile(uri, findRootUri(roots, uri)!)
   const contents = await host.readReferencedFile(uri, findRootUri(roots, uri)!)
   return contents.readError !== undefined && optionalPaths.has(path) ? undefined : contents
 }

@@ -5,7 +5,7 @@
  * edits are checked only once.
  */
 import { createFileInterner, type FileInterner } from '../core/source/file-interner.ts'
-import { hasSameContents, type SourceFile, withText } from '../core/source/source-file.ts'
+import { getLinkTarget, hasSameContents, isInFolder, type SourceFile, withText } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 
 export interface LspWorkspaceFiles {
@@ -64,6 +64,12 @@ export function removeFolderFromWorkspace({ disk, dirtyPaths }: LspWorkspaceFile
     disk.delete(path)
     dirtyPaths.add(path)
   }
+}
+
+/** Lists the URIs of the symbolic links that lead to a path. Editors report no change for them when the target changes. */
+export function listLinkUris({ disk, uris }: LspWorkspaceFiles, path: string): readonly string[] {
+  const links = [...disk.values()].filter(file => file.link && isInFolder(getLinkTarget(file), path))
+  return links.flatMap(file => uris.get(file.path) ?? [])
 }
 
 export function clearDiskFiles({ disk, dirtyPaths }: LspWorkspaceFiles): void {

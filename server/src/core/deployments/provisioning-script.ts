@@ -2,7 +2,9 @@
  * Parser for shell scripts that provision a cassandra.yaml. It finds the substitutions, copies and mounts that happen
  * before the file reaches the nodes.
  */
+
 import { memoize } from '../cache/memoize.ts'
+import { inputLimits } from '../source/limits.ts'
 import { mapWholeFile } from '../source/mapped-text.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from '../syntax/shell/shell-commands.ts'
@@ -23,11 +25,9 @@ export interface ProvisioningScript {
   readonly sharedPaths: readonly string[]
 }
 
-const maxScriptLength = 200_000
-
 /** Returns undefined for a file that is not a shell script or does not name a cassandra.yaml. */
 export const parseProvisioningScript = memoize((file: SourceFile): ProvisioningScript | undefined => {
-  if (!/\.(?:sh|bash)$/i.test(file.path) || file.text.length > maxScriptLength) return undefined
+  if (!/\.(?:sh|bash)$/i.test(file.path) || file.text.length > inputLimits.scriptLength.max) return undefined
   if (!/cassandra/i.test(file.text) || !/\.ya?ml/.test(file.text)) return undefined
   const commands = parseShellCommands(mapWholeFile(file)).map(({ words, inputFile }) => [
     ...words.map(word => word.text),

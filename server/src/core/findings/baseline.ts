@@ -3,13 +3,14 @@
  * build.
  *
  * Each entry is a finding id, so it stays valid when lines move, messages change or nodes are added. The file is JSON
- * with sorted ids: `{"version": 2, "findings": ["id", …]}`.
+ * with sorted ids: `{"version": 2, "findings": ["id", …]}`. Version 1 is still read (`legacy-baseline.ts`).
  */
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import { matchesStarPattern } from '../strings/wildcards.ts'
 import type { Finding } from './finding.ts'
+import { applyLegacyEntries, type LegacyBaselineEntry, parseLegacyEntries } from './legacy-baseline.ts'
 
 const baselineVersion = 2
 
@@ -20,10 +21,20 @@ export function serializeBaseline(findings: readonly Pick<Finding, 'id'>[]): str
   return `{\n  "version": ${baselineVersion},\n  "findings": [${lines.join(',')}${lines.length === 0 ? '' : '\n  '}]\n}\n`
 }
 
-/** Returns the reason why a text is not a valid baseline, or undefined if it is valid. */
+/** Returns the reason why a text is not a valid baseline, worded to follow a colon, or undefined if it is valid. */
 export function validateBaseline(text: string): string | undefined {
   const parsed = parseBaseline(text)
   return parsed.ok ? undefined : parsed.error
+}
+
+/** Checks whether a text is empty, a baseline, or a baseline that an edit or a merge has damaged. */
+export function isBaselineLike(text: string): boolean {
+  return text.trim() === '' || parseBaseline(text).ok || /"version": ?[12],\s{0,20}"findings": ?\[/.test(text)
+}
+
+export function isLegacyBaseline(text: string): boolean {
+  const parsed = parseBaseline(text)
+  return parsed.ok && 'entries' in parsed.value
 }
 
 /** A baseline entry that no longer matches any finding. */
@@ -36,13 +47,17 @@ export interface UnusedBaselineEntry {
  * Returns the findings that the baseline does not list, and the entries that match no finding. An invalid baseline
  * hides nothing.
  */
-export function applyBaseline<F extends Pick<Finding, 'id'>>(
-  findings: readonly F[],
+export function applyBaseline(
+  findings: readonly Finding[],
   baseline: SourceFile,
-): { readonly shown: readonly F[]; readonly unused: readonly UnusedBaselineEntry[] } {
+): { readonly shown: readonly Finding[]; readonly unused: readonly UnusedBaselineEntry[] } {
   const parsed = parseBaseline(baseline.text)
   if (!parsed.ok) return { shown: findings, unused: [] }
-  const ids = parsed.value
+  if ('entries' in parsed.value) {
+    const { shown, unused } = applyLegacyEntries(findings, parsed.value.entries)
+    return { shown, unused: unused.map(entry => ({ rule: entry.rule, span: locateEntry(baseline, entry) })) }
+  }
+  const { ids } = parsed.value
   const listedIds = new Set(ids)
   const usedIds = new Set(findings.map(({ id }) => id))
   // A `*` stands for the part in which the names of several nodes differ (see entity-names.ts). A finding that covered
@@ -59,24 +74,26 @@ export function applyBaseline<F extends Pick<Finding, 'id'>>(
   return { shown, unused }
 }
 
-function parseBaseline(text: string): Result<readonly string[]> {
+function parseBaseline(
+  text: string,
+): Result<{ readonly ids: readonly string[] } | { readonly entries: readonly LegacyBaselineEntry[] }> {
   let json: unknown
   try {
     json = JSON.parse(text)
   } catch {
-    return err('is not valid JSON')
+    return err('it is not valid JSON')
   }
   const { version: stated, findings } = (json ?? {}) as { version?: unknown; findings?: unknown }
-  if (stated === 1)
-    return err('has an old format that identified findings by their messages. Create it again with --update-baseline')
-  if (stated !== baselineVersion || !Array.isArray(findings))
-    return err(`is not a baseline file (format version ${baselineVersion})`)
-  return ok(findings.filter(id => typeof id === 'string'))
+  if (!Array.isArray(findings) || (stated !== 1 && stated !== baselineVersion))
+    return err(`it is not a baseline of format version 1 or ${baselineVersion}`)
+  return ok(
+    stated === 1 ? { entries: parseLegacyEntries(findings) } : { ids: findings.filter(id => typeof id === 'string') },
+  )
 }
 
-/** Returns the span of an entry as `serializeBaseline` writes it, or else the start of the file. */
-function locateEntry(baseline: SourceFile, id: string): Span {
-  const literal = JSON.stringify(id)
+/** Returns the span of an entry as Foretell writes it, or else the start of the file. */
+function locateEntry(baseline: SourceFile, entry: string | LegacyBaselineEntry): Span {
+  const literal = JSON.stringify(entry)
   const start = baseline.text.indexOf(literal)
   if (start < 0) return createSpan(baseline, 0, Math.min(1, baseline.text.length))
   return createSpan(baseline, start, start + literal.length)

@@ -9,6 +9,7 @@ import { getSuppressionComments, type SuppressionComment } from '../model/projec
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
 import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'
+import invalidDate from '../rules/suppressions/invalid-date.ts'
 import needless, { reportAmbiguousSuppression, reportUnusedSuppression } from '../rules/suppressions/needless.ts'
 import unknownRule, { reportUnknownRule, reportWildcardErrorSuppression } from '../rules/suppressions/unknown-rule.ts'
 import withoutReason from '../rules/suppressions/without-reason.ts'
@@ -60,11 +61,11 @@ interface Suppression {
   readonly reason: string
   covers(finding: RawFinding): boolean
   /** The full names that its `entity` matches, if there is more than one. */
-  readonly ambiguousNames?: readonly string[]
+  readonly ambiguity?: { readonly names: readonly string[]; readonly coversAll: boolean }
 }
 
 const ruleGroups = new Set(allRules.map(rule => rule.id.slice(0, rule.id.indexOf('/'))))
-const suppressionRuleIds = new Set([expired.id, needless.id, unknownRule.id, withoutReason.id])
+const suppressionRuleIds = new Set([expired.id, invalidDate.id, needless.id, unknownRule.id, withoutReason.id])
 
 /**
  * Splits findings into shown and suppressed ones, and adds findings for problems with the suppressions themselves. Each
@@ -135,10 +136,9 @@ function applySuppression(
     ])
     return noFindings
   }
-  if (suppression.ambiguousNames) {
-    violations.push([needless, reportAmbiguousSuppression(span, suppression.ambiguousNames)])
-    return noFindings
-  }
+  const { ambiguity } = suppression
+  if (ambiguity) violations.push([needless, reportAmbiguousSuppression(span, ambiguity.names, ambiguity.coversAll)])
+  if (ambiguity?.coversAll === false) return noFindings
   const hidden = shown.filter(
     finding => !suppressionRuleIds.has(finding.rule) && matchesRule(rule, finding.rule) && suppression.covers(finding),
   )
@@ -148,7 +148,7 @@ function applySuppression(
   }
   const error = isPattern(rule) ? hidden.find(finding => finding.severity === 'error') : undefined
   if (error) violations.push([unknownRule, reportWildcardErrorSuppression(span, rule, error.rule)])
-  else if (hidden.length === 0 && !matchesChangeRule(rule) && !(isolated && !runsInIsolation(rule)))
+  else if (hidden.length === 0 && !ambiguity && !matchesChangeRule(rule) && !(isolated && !runsInIsolation(rule)))
     violations.push([needless, reportUnusedSuppression(span, rule, suppression.removal)])
   return new Set(error ? hidden.filter(finding => finding.severity !== 'error') : hidden)
 }
@@ -187,7 +187,8 @@ function fromComment(comment: SuppressionComment): Suppression {
 
 /**
  * Converts an entry of foretell.yaml. Its `entity` is either a full name such as `node:prod/db1`, or the last segment
- * of a name if only one entity has that segment.
+ * of a name. A segment covers entities of different kinds, such as a cluster and its keyspace of the same name. It
+ * covers nothing if it matches several of one kind, such as the nodes `db1` of two clusters.
  */
 function fromConfigEntry(
   { rule, until, span, entity, reason = '' }: SuppressionConfig,
@@ -196,11 +197,12 @@ function fromConfigEntry(
 ): Suppression {
   const base = { rule, until, span, idSpan: undefined, removal: undefined, isInSource: false, reason }
   if (entity === undefined) return { ...base, covers: () => true }
-  const fullNames = [...(nameIndex.get(entity) ?? [entity])]
+  const names = [...(nameIndex.get(entity) ?? [entity])].sort()
+  const coversAll = new Set(names.map(name => name.split(':', 1)[0])).size === names.length
   return {
     ...base,
-    covers: finding => listEntityNames(finding).includes(fullNames[0]!),
-    ...(fullNames.length > 1 ? { ambiguousNames: fullNames.sort() } : {}),
+    covers: finding => listEntityNames(finding).some(name => names.includes(name)),
+    ...(names.length > 1 ? { ambiguity: { names, coversAll } } : {}),
   }
 }
 

@@ -36,11 +36,15 @@ export interface OmittedFiles {
   readonly skipped: readonly OmittedFile[]
 }
 
-/** Lists the files that a model omits. `excluded` holds the files that foretell.yaml excludes. */
+/**
+ * Lists the files that a model omits. `excluded` holds the files that foretell.yaml excludes, and `duplicates` the paths
+ * that repeat another one through a symbolic link, with the reasons.
+ */
 export function listOmittedFiles(
   model: Model,
   files: readonly ParsedFile[],
   excluded: readonly ParsedFile[],
+  duplicates: ReadonlyMap<string, string>,
 ): OmittedFiles {
   const { templates: uncounted, deployments, unusedFiles } = model
   const notNodes = uncounted.flatMap(({ name, role, yaml }) =>
@@ -55,7 +59,7 @@ export function listOmittedFiles(
   )
   const listedPaths = new Set([...notNodes.map(({ file }) => file), ...usedPaths])
   const templates = files.flatMap(file =>
-    'template' in file && file.template && !file.encryption && !listedPaths.has(file.file.path)
+    'template' in file && file.template && !file.encryption && !file.file.readError && !listedPaths.has(file.file.path)
       ? { file: file.file.path, why: explainTemplate(file.file.path) }
       : [],
   )
@@ -79,10 +83,13 @@ export function listOmittedFiles(
   )
   const skipped = [
     ...listOmittedSchemas(model, files),
+    ...[...duplicates].map(([file, why]) => ({ file, why })),
     ...excluded.map(({ file }) => ({ file: file.path, why: 'foretell.yaml excludes it' })),
     ...files.flatMap(({ kind, file }) => {
       const reason =
-        kind === 'unrecognised' && !listedPaths.has(file.path) ? explainUnrecognized(file.path, file.text) : undefined
+        kind === 'unrecognised' && file.readError === undefined && !listedPaths.has(file.path)
+          ? explainUnrecognized(file.path, file.text)
+          : undefined
       return reason === undefined ? [] : { file: file.path, why: reason }
     }),
   ]

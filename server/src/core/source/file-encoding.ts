@@ -36,3 +36,8 @@ function startsWithWideAscii(bytes: Uint8Array, lowByte: 0 | 1): boolean {
 export function getFileEncoding(file: SourceFile): FileEncoding | undefined {
   return file.encoding ?? (file.text.startsWith('\ufeff') ? 'utf-8-bom' : undefined)
 }
+
+/** Converts a text that still begins with a byte order mark to the form that a host would have decoded it to. */
+export function removeByteOrderMark(file: SourceFile): SourceFile {
+  return file.text.startsWith('\ufeff') ? { ...file, text: file.text.slice(1), encoding: 'utf-8-bom' } : file
+}

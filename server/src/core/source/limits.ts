@@ -12,6 +12,13 @@ export interface InputLimit {
 
 export const inputLimits = {
   fileSize: { max: 128, counted: 'MiB in one file' },
+  linkedEntries: { max: 200_000, counted: 'files and folders behind symbolic links' },
+  scriptLength: { max: 1_000_000, counted: 'characters in one shell script or Dockerfile' },
+  cqlTokens: { max: 1_000_000, counted: 'tokens in one CQL statement' },
+  schemaSearchLength: { max: 2 ** 20, counted: 'characters to search for a schema in a source, .sql or .txt file' },
+  embeddedStatements: { max: 1000, counted: 'keyspace statements in one source file or text file' },
+  editorSourceFiles: { max: 1000, counted: 'source files to search for schemas in a browser or virtual workspace' },
+  editorConfigFiles: { max: 20_000, counted: 'configuration files in a browser or virtual workspace' },
   findingsPerRule: { max: 2000, counted: 'findings of one rule for one file, node or cluster' },
 
   // Deployments of any kind
@@ -33,13 +40,17 @@ export const inputLimits = {
   // Ansible
 } as const satisfies Record<string, InputLimit>
 
+/** Returns a phrase such as "more than 10,000 declared nodes". */
+export const describeLimit = ({ max, counted }: InputLimit): string =>
+  `more than ${max.toLocaleString('en-US')} ${counted}`
+
 /** Stops the reader of a deployment. The run ends with a message that names the limit, and with exit status 2. */
 export class LimitExceededError extends Error {
   readonly limit: InputLimit
   /** The input that exceeded the limit. */
   readonly span: Span
   constructor(limit: InputLimit, span: Span) {
-    super(`more than ${limit.max.toLocaleString('en-US')} ${limit.counted}`)
+    super(describeLimit(limit))
     this.limit = limit
     this.span = span
   }

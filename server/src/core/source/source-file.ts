@@ -13,6 +13,20 @@ export interface SourceFile {
   readonly invalidUtf8Offset?: number
   /** How the file was saved, unless it is plain UTF-8. The text is always decoded, without the byte order mark. */
   readonly encoding?: FileEncoding
+  /** Set if the path passes through a symbolic link. */
+  readonly link?: FileLink
+}
+
+export interface FileLink {
+  /** The path of the real file, relative to the folder of this one. */
+  readonly target: string
+  /** The number of path segments below the link, which is 0 if the file itself is the link. */
+  readonly depth: number
+}
+
+/** Returns the workspace path of the real file behind a symbolic link, or the file's own path if it is not linked. */
+export function getLinkTarget({ path, link }: SourceFile): string {
+  return link ? joinPath(dirName(path), link.target) : path
 }
 
 /** UTF-8 with a byte order mark, or UTF-16 in either byte order with or without one. */
@@ -24,13 +38,14 @@ export function hasSameContents(a: SourceFile, b: SourceFile): boolean {
     a.text === b.text &&
     a.readError === b.readError &&
     a.invalidUtf8Offset === b.invalidUtf8Offset &&
-    a.encoding === b.encoding
+    a.encoding === b.encoding &&
+    a.link?.target === b.link?.target
   )
 }
 
-/** Returns a file as it will be once it is saved with another text. It keeps its encoding. */
-export function withText({ path, encoding }: SourceFile, text: string): SourceFile {
-  return encoding ? { path, text, encoding } : { path, text }
+/** Returns a file as it will be once it is saved with another text. It keeps its encoding and its link. */
+export function withText({ path, encoding, link }: SourceFile, text: string): SourceFile {
+  return { path, text, ...(encoding ? { encoding } : {}), ...(link ? { link } : {}) }
 }
 
 /** The `readError` of a file that does not exist. */

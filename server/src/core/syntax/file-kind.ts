@@ -72,6 +72,7 @@ export function isSchemaCandidate(path: string): boolean {
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
+  if (file.readError !== undefined) return false
   if (isSchemaCandidate(path)) return !mentionsCqlSchema(path, file.text)
   if (detectUnreadForm(file)) return false
   if (isUnreadFormCandidate(path)) return true
@@ -102,41 +103,63 @@ export function isWellKnownConfigName(path: string): boolean {
   )
 }
 
+const likelyDeploymentPathPattern = /(?:^|\/)(?:group_vars\/|host_vars\/|(?:docker-)?compose[\w.-]*\.ya?ml$)/i
+
+/** Returns whether the path alone suggests that a file affects a cluster or a mesh. For files that cannot be read. */
+export function isLikelyConfigPath(path: string): boolean {
+  const kind = detectFileKindByName(path)
+  if (isWellKnownConfigName(path) || kind === 'cql') return true
+  if (kind === 'wireguard') return isFileKindCertainFromName(stripTemplateSuffix(path))
+  return mayDeclareNodes(path) && (likelyDeploymentPathPattern.test(path) || /cassandra|wireguard/i.test(path))
+}
+
+/** Returns whether the name alone suggests that a folder holds configuration. For folders that cannot be read. */
+export function isLikelyConfigFolder(path: string): boolean {
+  const name = baseName(path)
+  return (
+    /^(?:group_vars|host_vars)$/.test(name) ||
+    (/cassandra|wireguard/i.test(name) && !name.includes('.')) ||
+    (/^conf(?:ig)?$/.test(name) && /cassandra/i.test(path))
+  )
+}
+
 /** Parses a file with the parser for its kind. Never fails. */
 export function parseFile(file: SourceFile, blockCache?: YamlBlockCache): ParsedFile {
   const encryption = detectFileEncryption(file.text)
-  return encryption ? parseEncrypted(file, encryption) : parsePlainText(file, blockCache)
+  if (encryption) return parseUnavailable(file, { encryption })
+  return file.readError === undefined ? parsePlainText(file, blockCache) : parseUnavailable(file, {})
 }
 
 /**
- * Treats an encrypted file as an empty file of the kind that its name suggests, in which any setting may be present.
+ * Treats an encrypted or unreadable file as an empty file of the kind that its name suggests, in which any setting may
+ * be present.
  */
-function parseEncrypted(file: SourceFile, encryption: FileEncryption): ParsedFile {
+function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileEncryption }): ParsedFile {
   const kind = detectFileKindByName(file.path)
   const emptyFile = { path: file.path, text: '' }
-  const isNameUnambiguous = isFileKindCertainFromName(stripTemplateSuffix(file.path))
+  const isNameUnambiguous = kind === 'foretell-yaml' || isFileKindCertainFromName(stripTemplateSuffix(file.path))
   switch (isNameUnambiguous ? kind : undefined) {
     case 'cassandra-yaml':
-      return { ...parseCassandraYaml(emptyFile), file, keysMayBeElsewhere: true, encryption }
+      return { ...parseCassandraYaml(emptyFile), file, keysMayBeElsewhere: true, ...cause }
     case 'rackdc':
     case 'topology':
       return {
         ...parseSnitchProperties(emptyFile, kind as 'rackdc' | 'topology'),
         file,
         keysMayBeElsewhere: true,
-        encryption,
+        ...cause,
       }
     case 'wireguard': {
       const parsed = parseWireGuard(emptyFile)
       const iface = { ...parsed.interface, addressesUnknown: true }
-      return { ...parsed, file, interface: iface, linesMayBeElsewhere: true, encryption }
+      return { ...parsed, file, interface: iface, linesMayBeElsewhere: true, ...cause }
     }
     case 'jvm-options':
-      return { ...parseJvmOptions(emptyFile), file, template: true, encryption }
+      return { ...parseJvmOptions(emptyFile), file, template: true, ...cause }
     case 'cassandra-env':
-      return { ...parseEnvironmentScript(emptyFile), file, template: true, encryption }
+      return { ...parseEnvironmentScript(emptyFile), file, template: true, ...cause }
     case 'cql':
-      return { ...parseCql(emptyFile), file, encryption }
+      return { ...parseCql(emptyFile), file, ...cause }
     case 'foretell-yaml':
       return parseForetellYaml(file)
     default:

@@ -4,7 +4,9 @@
  * Only the names of the settings they mention are collected. For those settings, the value in cassandra.yaml is not the
  * one that Cassandra receives.
  */
+
 import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalog.ts'
+import { inputLimits } from '../source/limits.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
 
 export interface ParsedImageScript {
@@ -23,9 +25,6 @@ export function mayBeImageScript(name: string): boolean {
   return /^(?:dockerfile|containerfile)(?:[.-][\w.-]+)?$|\.dockerfile$|\.(?:sh|bash)$/i.test(name)
 }
 
-/** Scripts are small, so only this prefix of a larger file is read. */
-const maxScanLength = 200_000
-
 /** The settings that the entry point of the official image writes at every start. */
 const officialImageSettings = `rpc_address listen_address broadcast_address broadcast_rpc_address seed_provider
   cluster_name endpoint_snitch num_tokens start_rpc`.split(/\s+/)
@@ -35,7 +34,7 @@ const officialImagePattern =
 /** Parses a Dockerfile or script. Returns undefined if the file is unrelated to cassandra.yaml. */
 export function parseImageScript(file: SourceFile): ParsedImageScript | undefined {
   const isDockerfile = /dockerfile|containerfile/i.test(baseName(file.path))
-  const text = file.text.slice(0, maxScanLength).replace(/^[ \t]*#.*$/gm, '')
+  const text = file.text.slice(0, inputLimits.scriptLength.max).replace(/^[ \t]*#.*$/gm, '')
   if (!/cassandra/i.test(text)) return undefined
   const settings = new Set(findSettingsWrittenByScript(text))
   if (isDockerfile && officialImagePattern.test(text) && !/^[ \t]*ENTRYPOINT\b/im.test(text))

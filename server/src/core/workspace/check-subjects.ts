@@ -18,6 +18,7 @@ import type { Node } from '../model/node/node.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
+import { inputLimits } from '../source/limits.ts'
 import type { Span } from '../source/span.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { createRuleErrorFinding, getSubjectSpan } from './internal-error-findings.ts'
@@ -121,9 +122,6 @@ export const runClusterRules = memoizeGenerator(function* (cluster: Cluster): Ta
 
 const noFindings: readonly RawFinding[] = []
 
-/** The limit for one rule and one subject. Users do not read more, and a malicious file could produce millions. */
-const maxFindingsPerRule = 2000
-
 function checkSubject<S extends RuleScope>(
   scope: S,
   subject: RuleSubjects[S],
@@ -161,6 +159,23 @@ function runCheck<S extends RuleScope>(
   )
 }
 
+/** A malicious file could produce millions of findings, so even counting them stops. */
+const maxCountedFindings = 100_000
+
+/** Stands in for the findings beyond the limit. It has the span of the first finding, so that it is shown early. */
+function reportOmitted({ effect, certainty }: Violation, count: number, span: Span): Violation {
+  const { max } = inputLimits.findingsPerRule
+  const total = `${count === maxCountedFindings ? 'at least ' : ''}${(max + count).toLocaleString('en-US')}`
+  return {
+    span,
+    ...(effect ? { effect } : {}),
+    ...(certainty ? { certainty } : {}),
+    message:
+      `This rule found ${total} problems here, but Foretell reports only the first ${max.toLocaleString('en-US')}. ` +
+      'Fix those, then run Foretell again to see the rest.',
+  }
+}
+
 /** Collects the findings of one rule. An exception becomes a finding, so that the other rules still run. */
 function collectFindings(
   rule: AnyRule,
@@ -171,11 +186,17 @@ function collectFindings(
   // Allocated lazily, because most rules report nothing for most subjects.
   let findings: RawFinding[] | undefined
   try {
+    let omitted: Violation | undefined
+    let omittedCount = 0
     for (const violation of run()) {
       findings ??= []
-      if (findings.length === maxFindingsPerRule) break
-      findings.push(createFinding(rule, violation, entities))
+      if (findings.length < inputLimits.findingsPerRule.max) findings.push(createFinding(rule, violation, entities))
+      else {
+        omitted ??= violation
+        if (++omittedCount === maxCountedFindings) break
+      }
     }
+    if (omitted) findings!.push(createFinding(rule, reportOmitted(omitted, omittedCount, findings![0]!.span), entities))
   } catch (error) {
     findings ??= []
     findings.push(createRuleErrorFinding(rule, error, getErrorSpan(), entities))

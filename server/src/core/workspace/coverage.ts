@@ -15,6 +15,7 @@ import { isVendored } from '../syntax/source-code/source-role.ts'
 import { detectUnreadForm } from '../syntax/unread-forms.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { validateCqlSyntax } from '../validation/cql/grammar/validate-syntax.ts'
+import { listLimitGaps } from './limit-gaps.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 export function computeCoverage(model: Model, files: readonly ParsedFile[], options: WorkspaceOptions): Coverage {
@@ -30,6 +31,7 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...files.filter(({ file }) => !baselines.has(file.path)).flatMap(listFileGaps),
     ...model.renderedFiles.flatMap(listFileGaps),
     ...files.filter(isDeployable).flatMap(listUnreadForms),
+    ...files.filter(isDeployable).flatMap(listLimitGaps),
     ...model.deployments.flatMap(listDeploymentGaps),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, files.filter(isDeployable))),
   ])
@@ -84,6 +86,6 @@ function listUnrenderedTemplates({ deployments }: Model, files: readonly ParsedF
   const reason = 'It is a template, and the hosts and values for it were not found. Only its fixed values were checked.'
   return files
     .filter(parsed => 'template' in parsed && parsed.template && !parsed.encryption && !rendered.has(parsed.file.path))
-    .filter(({ kind }) => kind !== 'cql')
+    .filter(({ kind, file }) => kind !== 'cql' && file.readError === undefined)
     .map(({ file }) => ({ file: file.path, reason }))
 }

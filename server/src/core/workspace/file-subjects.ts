@@ -2,6 +2,7 @@
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import { validateBaseline } from '../findings/baseline.ts'
 import { type Model, serializeVersion } from '../model/build-model.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
@@ -23,8 +24,7 @@ export function createFileSubjects(
   const schemaVersions = new Map<string, CassandraVersion>()
   for (const keyspace of model.keyspaces)
     if (keyspace.cluster) schemaVersions.set(keyspace.statement.file.path, keyspace.version)
-  const readErrors = new Map<string, string>()
-  for (const { file } of files) if (file.readError !== undefined) readErrors.set(file.path, file.readError)
+  const readErrors = collectReadErrors(model, files)
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -47,6 +47,18 @@ export function createFileSubjects(
 export function replaceSubjectFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
   if (subject.parsed === parsed) return subject
   return subject.unreadableFiles?.length ? undefined : { ...subject, parsed }
+}
+
+/** Returns the reasons why files cannot be used, by path. A baseline that cannot be parsed is as good as unreadable. */
+function collectReadErrors({ configs }: Model, files: readonly ParsedFile[]): ReadonlyMap<string, string> {
+  const references = configs.all.flatMap(config => config.files)
+  const baselines = new Set(references.filter(({ purpose }) => purpose === 'baseline').map(({ path }) => path))
+  const readErrors = new Map<string, string>()
+  for (const { file } of files) {
+    const reason = file.readError ?? (baselines.has(file.path) ? validateBaseline(file.text) : undefined)
+    if (reason !== undefined) readErrors.set(file.path, reason)
+  }
+  return readErrors
 }
 
 const noFiles: readonly UnreadableFile[] = []

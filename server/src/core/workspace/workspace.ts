@@ -35,6 +35,7 @@ import { computeCoverage } from './coverage.ts'
 import { ignoreForeignJvmOptions } from './foreign-jvm-options.ts'
 import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
+import { findLinkedDuplicates } from './linked-duplicates.ts'
 import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -193,7 +194,9 @@ function takeSnapshot(
   const config = options.configFile && parseForetellYaml(options.configFile)
   const configs = buildConfigIndex(parsed, config, options)
   const included = dropExcludedFiles(parsed, configs, options)
-  const workspaceFiles = options.isolated ? included : applyFileContext(included)
+  const duplicates = findLinkedDuplicates(options.isolated ? [] : included.map(({ file }) => file))
+  const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
+  const workspaceFiles = options.isolated ? included : applyFileContext(subtract(included, duplicateFiles))
   const checkedFiles = config ? [...workspaceFiles, config] : workspaceFiles
   const model: Model = options.isolated
     ? buildIsolatedModel(checkedFiles, configs.getConfig(''), createVersionOverride(options))
@@ -201,7 +204,8 @@ function takeSnapshot(
   let checked: CheckedModel | undefined
   const getFindingsByPath = lazy(() => groupFindingsByPath(getChecked().findings))
   const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
-  const filesByPath = indexByPath(workspaceFiles)
+  // A duplicate is not checked, but it keeps its editor features.
+  const filesByPath = indexByPath([...workspaceFiles, ...duplicateFiles])
   function* check(): Task<CheckedModel> {
     if (checked) return checked
     checked = yield* checkModel(model, checkedFiles, options, caches.subjects)
@@ -213,7 +217,7 @@ function takeSnapshot(
   // Findings are computed lazily: rules take most of the time, and a caller that only simulates a failure never reads
   // them.
   const getChecked = () => checked ?? runToCompletion(check())
-  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(parsed, included)))
+  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(parsed, included), duplicates))
   const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   return {

@@ -3,6 +3,7 @@
  * with or without a semicolon, so that nothing that follows it is parsed or shown.
  */
 
+import { inputLimits } from '../../source/limits.ts'
 import {
   concatMappedText,
   createComputedMappedText,
@@ -17,7 +18,7 @@ import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 const maxStatementLength = 4000
 /** `CREATE KEYSPACE IF NOT EXISTS name WITH`, where the name may consist of several tokens. */
 const maxHeaderTokens = 14
-export const maxStatementsPerFile = 200
+export const maxStatementsPerFile = inputLimits.embeddedStatements.max
 
 /**
  * Returns undefined unless the text at `start` sets the replication of a keyspace. A replication map that is

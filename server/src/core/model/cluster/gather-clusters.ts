@@ -56,9 +56,10 @@ function mergeByDeployment(grouping: NodeClusteringState, unresolvedSeeds: Reado
   })
 }
 
-/** Adds each node whose cassandra.yaml is encrypted to the nearest readable nodes, if those form one cluster. */
+/** Adds each node whose cassandra.yaml cannot be read to the nearest readable nodes, if those form one cluster. */
 function mergeEncrypted({ nodes, groups }: NodeClusteringState): void {
-  const encrypted = nodes.filter(({ yaml }) => yaml?.encryption)
+  const isUnreadable = ({ yaml }: Node) => yaml?.encryption !== undefined || yaml?.file.readError !== undefined
+  const encrypted = nodes.filter(isUnreadable)
   if (encrypted.length === 0) return
   const listFolders = (node: Node) => {
     const segments = getNodeCassandraYamlPath(node).split('/')
@@ -67,7 +68,7 @@ function mergeEncrypted({ nodes, groups }: NodeClusteringState): void {
   const readableBelow = new Map<string, Node[]>()
   for (const group of groups.list()) {
     const seen = new Set<string>()
-    for (const node of group.filter(({ yaml }) => yaml && !yaml.encryption))
+    for (const node of group.filter(member => member.yaml && !isUnreadable(member)))
       for (const folder of listFolders(node)) {
         if (!seen.has(folder)) addToGroup(readableBelow, folder, node)
         seen.add(folder)

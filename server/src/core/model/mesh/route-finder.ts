@@ -8,8 +8,8 @@ import { canTunnelComeUp } from './mesh-routes.ts'
 import type { NetworkNoteCollector } from './network-notes.ts'
 import { findBlockedStoragePort, isInterfaceRejected } from './node-faults.ts'
 
-/** More hops than any real mesh has. */
-const maxHops = 8
+/** The default TTL of Linux. A packet is dropped after this many hops. */
+const maxHops = 64
 
 export interface MeshRoutingContext {
   readonly mesh: Mesh

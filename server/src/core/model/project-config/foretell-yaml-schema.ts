@@ -38,6 +38,8 @@ const projectPath = text.check(
     'a relative path inside the folder of this file, without ".."',
   ),
 )
+/** A relative path that may leave the folder. The host checks that it stays inside the repository. */
+const repositoryPath = text.check(z.regex(/^(?![/\\]|[A-Za-z]:).+$/, 'a relative path inside the repository'))
 /** A list of path patterns that may use the given names in braces. */
 const patterns = (...names: string[]) =>
   z.array(
@@ -358,7 +360,7 @@ export const foretellYamlSchema = z.strictObject(
     suppress: z.optional(
       z.array(suppression, 'a list of suppressions').check(describe('Known findings to hide, by rule and entity.')),
     ),
-    baseline: z.optional(projectPath.check(describe('The baseline file, which lists known findings to hide.'))),
+    baseline: z.optional(repositoryPath.check(describe('The baseline file, which lists known findings to hide.'))),
   },
   'a mapping',
 )

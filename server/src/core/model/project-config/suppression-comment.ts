@@ -6,6 +6,12 @@ import { memoize } from '../../cache/memoize.ts'
 import { getLineStarts, getLineText } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
+import { type ExpiryDate, parseExpiryDate } from './expiry-date.ts'
+
+export interface DateProblem {
+  readonly kind: Exclude<ExpiryDate['kind'], 'valid'> | 'misplaced'
+  readonly text: string
+}
 
 export interface SuppressionComment {
   readonly file: SourceFile
@@ -14,6 +20,8 @@ export interface SuppressionComment {
   readonly wholeFile: boolean
   /** The last day on which the suppression applies, as `YYYY-MM-DD`. */
   readonly until: string | undefined
+  /** Set if the comment has something like a date that cannot be used as `until`. */
+  readonly dateProblem?: DateProblem
   readonly reason: string
   /**
    * The zero-based line that the comment applies to. Undefined if it applies to the whole file, or if nothing follows
@@ -58,23 +66,42 @@ function parseComment(file: SourceFile, lineNumber: number, lineSpan: Span): Sup
   const afterDirective = text.slice(directive[0].length)
   const rule = /^[ \t]+(\S+)/.exec(afterDirective)
   const rest = afterDirective.slice(rule?.[0].length ?? 0)
-  const until = /^[ \t]+until[ \t]+(\d{4}-\d{2}-\d{2})(?![^ \t])/.exec(rest)
   const ruleEnd = lineSpan.start + directive[0].length + (rule?.[0].length ?? 0)
   const span = createSpan(file, lineSpan.start + directive[1]!.length, lineSpan.start + text.trimEnd().length)
   return {
     file,
     rule: rule?.[1] ?? '',
     wholeFile: directive[2] !== undefined,
-    until: until?.[1],
-    reason: rest
-      .slice(until?.[0].length ?? 0)
-      .replace(/^[ \t:]+/, '')
-      .trim(),
+    ...parseDateAndReason(rest),
     targetLine: directive[2] === undefined ? findNextCodeLine(file, lineNumber) : undefined,
     span,
     ruleSpan: rule ? createSpan(file, ruleEnd - rule[1]!.length, ruleEnd) : span,
     lineSpan,
   }
+}
+
+const expiryKeywordPattern = /\b(?:until|till?|expires?(?: on)?)[ \t\u00a0:="'<]{1,20}/gi
+
+/** Parses the text after the rule id. */
+function parseDateAndReason(text: string): Pick<SuppressionComment, 'until' | 'dateProblem' | 'reason'> {
+  const reason = text.replace(/^[ \t:]+/, '').trim()
+  for (const keyword of text.matchAll(expiryKeywordPattern)) {
+    const rest = text.slice(keyword.index + keyword[0].length)
+    const date = parseExpiryDate(rest)
+    if (!date) continue
+    // Within the reason, a date may describe something else, so it is reported instead of being applied.
+    if (/\w/.test(text.slice(0, keyword.index)))
+      return { until: undefined, dateProblem: { kind: 'misplaced', text: keyword[0] + date.text }, reason }
+    if (date.kind !== 'valid') return { until: /^\d{4}-\d\d-\d\d$/.exec(date.text)?.[0], dateProblem: date, reason }
+    return {
+      until: date.date,
+      reason: rest
+        .slice(date.text.length)
+        .replace(/^[ \t:,;.)\]"'>]+/, '')
+        .trim(),
+    }
+  }
+  return { until: undefined, reason }
 }
 
 /** Finds the next line that is neither empty nor a comment. */

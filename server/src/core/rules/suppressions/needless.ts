@@ -48,11 +48,13 @@ rack=r1
 })
 
 /** Reports a suppression whose entity name matches several entities. */
-export function reportAmbiguousSuppression(span: Span, names: readonly string[]): Violation {
+export function reportAmbiguousSuppression(span: Span, names: readonly string[], coversAll: boolean): Violation {
   return {
     span,
     message: joinSentences(
-      'This suppression has no effect because the name in its `entity` key is ambiguous.',
+      coversAll
+        ? 'This suppression may hide more than you intend, because the name in its `entity` key is ambiguous.'
+        : 'This suppression has no effect because the name in its `entity` key is ambiguous.',
       `It matches ${formatList(names, 4)}. Use one of these names.`,
     ),
   }

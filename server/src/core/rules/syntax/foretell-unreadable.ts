@@ -6,11 +6,12 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
+import type { UnreadableFile } from '../../model/file-subject.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import type { ProjectConfigProblem } from '../../model/project-config/project-config.ts'
 import { fileNotFoundError } from '../../source/source-file.ts'
-import { getSpanText } from '../../source/span.ts'
-import { defineRule } from '../rule.ts'
+import { createSpan, getSpanText } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { describeYamlProblem } from './yaml-problem-messages.ts'
 
 /** Finds the likely replacement for the text at the problem's span. */
@@ -19,10 +20,28 @@ function findSuggestion(problem: ProjectConfigProblem): string | undefined {
   return 'replacement' in problem ? problem.replacement : undefined
 }
 
+function describeUnreadableFile({ purpose, reason, span }: UnreadableFile): Pick<Violation, 'message' | 'effect'> {
+  if (purpose !== 'baseline')
+    return {
+      message: joinSentences(
+        msg`Cannot read the file ${getSpanText(span)}: ${reason}.`,
+        'Use the path of a file in the folder of this foretell.yaml, or in a subfolder.',
+      ),
+    }
+  return {
+    // A missing baseline is not an error, because the first `--update-baseline` creates it.
+    effect: reason === fileNotFoundError ? 'breaks-later' : 'breaks-promise',
+    message: joinSentences(
+      msg`Cannot read the baseline ${getSpanText(span)}: ${reason}.`,
+      'Known findings are not hidden. Correct the path or the file, or create it with `foretell check --update-baseline`.',
+    ),
+  }
+}
+
 export default defineRule({
   id: 'syntax/foretell-unreadable',
   scope: 'file',
-  effects: ['breaks-promise'],
+  effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'invalid content in foretell.yaml',
@@ -51,6 +70,14 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUMS }
 #                           ^^^^^^^^^^^^^ 💡 error[syntax/foretell-unreadable]: a consistency level
 `,
+  moreInvalid: [
+    `
+#- foretell.yaml
+baseline: known.json
+#         ^^^^^^^^^^ warning[syntax/foretell-unreadable]: Cannot read the baseline
+#- known.json (missing)
+`,
+  ],
   valid: `
 #- foretell.yaml
 cassandra: "5.0"
@@ -65,18 +92,20 @@ network:
 `,
   *check({ parsed, unreadableFiles = [] }) {
     if (parsed.kind !== 'foretell-yaml') return
-    for (const { purpose, reason, span } of unreadableFiles) {
-      // The first `--update-baseline` creates the baseline file.
-      if (purpose === 'baseline' && reason === fileNotFoundError) continue
+    if (parsed.file.readError !== undefined)
       yield {
-        span,
+        span: createSpan(parsed.file, 0, 0),
         message: joinSentences(
-          msg`Cannot read the file ${getSpanText(span)}: ${reason}.`,
-          'Use the path of a file in the folder of this foretell.yaml, or in a subfolder.',
+          msg`Cannot read this foretell.yaml: ${parsed.file.readError}.`,
+          'Its settings and assertions are not applied. Replace it with a readable file inside the workspace.',
         ),
-        entities: [settingEntity(parsed, purpose === 'tokens' ? 'nodes.tokens' : purpose)],
       }
-    }
+    for (const file of unreadableFiles)
+      yield {
+        span: file.span,
+        ...describeUnreadableFile(file),
+        entities: [settingEntity(parsed, file.purpose === 'tokens' ? 'nodes.tokens' : file.purpose)],
+      }
     for (const problem of getProjectConfig(parsed).problems) {
       if (problem.kind === 'merge-conflict') continue
       const suggestion = findSuggestion(problem)

@@ -7,6 +7,7 @@
 
 import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
+import { inputLimits } from '../../source/limits.ts'
 
 export type CqlTokenKind =
   /** A letter followed by letters, digits and `_`. */
@@ -54,7 +55,7 @@ export interface CqlLexerState {
 }
 
 /** No real statement has more tokens. The remaining text becomes one token of kind `refused`. */
-const maxTokens = 1_000_000
+const maxTokens = inputLimits.cqlTokens.max
 
 /**
  * Returns all tokens between two offsets, without whitespace and comments. Runs in linear time and never fails: invalid

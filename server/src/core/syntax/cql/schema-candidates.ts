@@ -2,10 +2,11 @@
  * Files that may hold a schema although their names do not say so: `.sql`, `.txt` and source code. A repository can
  * have a hundred thousand of them, so the tests here are cheap and come before any parsing.
  */
+import { inputLimits } from '../../source/limits.ts'
 import { detectProgrammingLanguage } from '../source-code/languages.ts'
 
 /** Only this much of a candidate is searched. A schema is at the start of a dump, and no source file is longer. */
-export const maxSchemaSearchLength = 2 ** 20
+export const maxSchemaSearchLength = inputLimits.schemaSearchLength.max
 
 export function isSqlOrText(path: string): boolean {
   const extension = path.slice(-4).toLowerCase()
@@ -28,6 +29,10 @@ export function hasCqlTableOption(text: string): boolean {
 
 export function mentionsKeyspaceStatement(text: string): boolean {
   return keyspaceStatementPattern.test(text)
+}
+
+export function countKeyspaceStatements(text: string): number {
+  return text.split(keyspaceStatementPattern).length - 1
 }
 
 /** Returns whether a candidate is worth parsing. */

@@ -12,19 +12,15 @@ const keyPatternsByHeader: ReadonlyMap<string, RegExp> = new Map([
   ['[peer]', peerKeyPattern],
 ])
 
-/** Only this prefix of a file is searched. */
-const maxScanLength = 200_000
-
 /**
- * Returns whether a file is a WireGuard configuration. `path` may have a template suffix. Accepts any text and examines
- * only its start.
+ * Returns whether a file is a WireGuard configuration. `path` may have a template suffix. Accepts any text.
  */
 export function looksLikeWireGuard(path: string, text: string): boolean {
   const name = baseName(stripTemplateSuffix(path))
   if (wireGuardNamePattern.test(name)) return true
   if (!/\.conf$/i.test(name) && !/\.conf[.-](?:example|sample|dist|template)$/i.test(name)) return false
   let keyPattern: RegExp | undefined
-  for (const line of text.slice(0, maxScanLength).split('\n')) {
+  for (const line of text.split('\n')) {
     if (/^\s*\[/.test(line)) {
       const header = line.split('#', 1)[0]!.replace(/\s/g, '').toLowerCase()
       keyPattern = keyPatternsByHeader.get(header)

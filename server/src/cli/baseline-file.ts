@@ -1,0 +1,75 @@
+/** Reads the baseline of `--baseline`, and writes the one of `--update-baseline`. */
+import {
+  applyBaseline,
+  isBaselineLike,
+  isLegacyBaseline,
+  serializeBaseline,
+  validateBaseline,
+} from '../core/findings/baseline.ts'
+import type { Finding } from '../core/findings/finding.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { dirName, fileNotFoundError, type SourceFile } from '../core/source/source-file.ts'
+import type { CheckRun } from './check-run.ts'
+import { defaultBaselinePath } from './command-table.ts'
+import type { CliHost } from './host.ts'
+import type { LoadedWorkspace } from './load-workspace.ts'
+import { validateReferencedPath } from './referenced-files.ts'
+import { UsageError } from './usage.ts'
+import { listInputFileIds, validateOutputPath } from './write-report.ts'
+
+export function readBaseline(path: string, host: CliHost): SourceFile {
+  const result = host.readFile('', path)
+  if (!result.ok)
+    throw new UsageError(
+      `Cannot read the baseline ${path}: ${result.error.reason}. Use --update-baseline to create it.`,
+    )
+  const problem = validateBaseline(result.value.text)
+  if (problem) throw new UsageError(`Cannot read the baseline ${path}: ${problem}.`)
+  return result.value
+}
+
+/** Writes the baseline file. Findings that are not selected stay as they are in the existing baseline. */
+export function updateBaseline(
+  findings: readonly Finding[],
+  isSelected: (finding: Finding) => boolean,
+  { request, workspace, host }: CheckRun,
+): void {
+  const path = request.baseline ?? findConfiguredBaseline(workspace) ?? defaultBaselinePath
+  const root = request.baseline === undefined ? workspace.root : ''
+  const throwIfRejected = (reason: string | undefined): void => {
+    if (reason !== undefined) throw new UsageError(`Cannot write the baseline ${path}: ${reason}.`)
+  }
+  // A path from the repository may point outside it. A path from the command line is trusted.
+  if (request.baseline === undefined) throwIfRejected(validateConfiguredBaseline(path, workspace, host))
+  throwIfRejected(validateOutputPath(host.formatPath(root, path), listInputFileIds(workspace, host), host))
+  const result = host.readFile(root, path)
+  if (!result.ok && result.error.reason !== fileNotFoundError) throwIfRejected(result.error.reason)
+  const existing = result.ok ? result.value : undefined
+  if (existing && !isBaselineLike(existing.text))
+    throwIfRejected('the file exists and is not a baseline. Choose another path')
+  const newFindings = new Set(existing ? applyBaseline(findings, existing).shown : findings)
+  const recorded = findings.filter(finding => isSelected(finding) || !newFindings.has(finding))
+  throwIfRejected(host.writeFile(root, path, serializeBaseline(recorded))?.reason)
+  host.writeStderr(`Recorded ${pluralize(recorded.length, 'finding')} in ${path}.\n`)
+  if (existing && isLegacyBaseline(existing.text)) {
+    const added = pluralize(recorded.filter(finding => newFindings.has(finding)).length, 'finding')
+    host.writeStderr(`Converted the baseline from format version 1, and added ${added} that it did not list.\n`)
+  }
+}
+
+function validateConfiguredBaseline(path: string, workspace: LoadedWorkspace, host: CliHost): string | undefined {
+  const problems = workspace.snapshot.configs.all.flatMap(config => config.problems)
+  const problem = problems.find(candidate => 'setting' in candidate && candidate.setting === 'baseline')
+  if (problem && 'detail' in problem) return problem.detail
+  const reference = listConfiguredBaselines(workspace).find(file => file.path === path)
+  const directory = reference ? dirName(reference.span.file.path) : ''
+  return validateReferencedPath({ purpose: 'baseline', path }, directory, workspace.root, host)
+}
+
+const listConfiguredBaselines = ({ snapshot }: LoadedWorkspace) =>
+  snapshot.configs.all.flatMap(({ files }) => files.filter(({ purpose }) => purpose === 'baseline'))
+
+function findConfiguredBaseline(workspace: LoadedWorkspace): string | undefined {
+  const baselines = listConfiguredBaselines(workspace)
+  return baselines.length === 1 ? baselines[0]!.path : undefined
+}

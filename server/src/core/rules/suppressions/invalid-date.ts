@@ -1,0 +1,65 @@
+/** Reports a suppression whose expiration date cannot be read, so that it does not become permanent unnoticed. */
+
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { parseExpiryDate } from '../../model/project-config/expiry-date.ts'
+import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
+import { type DateProblem, getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { defineRule } from '../rule.ts'
+
+const problemDescriptions: Readonly<Record<DateProblem['kind'], string>> = {
+  ambiguous: 'could have the day or the month first',
+  impossible: 'does not exist',
+  incomplete: 'is not a full date',
+  misplaced: 'is read as part of the reason',
+}
+
+export default defineRule({
+  id: 'suppressions/invalid-date',
+  scope: 'file',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'suppression with an invalid date',
+  description: joinSentences(
+    'Reports an `until` date of a suppression that is ambiguous, incomplete, not in the calendar or in the wrong place.',
+    'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
+  ),
+  rationale: 'Foretell cannot tell when the suppression ends, so it may hide its findings longer than was intended.',
+  remedy: 'Use the form `until 2027-01-31`. In a comment, put it directly after the rule id.',
+  sources: ['Foretell: suppressions'],
+  invalid: `
+#- db1/cassandra-rackdc.properties
+# foretell: ignore syntax/properties-trailing-comment until 01/02/2027 the node is rebuilt then
+#^^^^^^^^^^^^^^^^^... warning[suppressions/invalid-date]: the day or the month first
+dc=dc1 # the first
+rack=r1
+`,
+  valid: `
+#- today: 2027-01-15
+#- db1/cassandra-rackdc.properties
+# foretell: ignore syntax/properties-trailing-comment until 2027-02-01 the node is rebuilt then
+dc=dc1 # the first
+rack=r1
+`,
+  *check({ parsed }) {
+    if (parsed.kind === 'unrecognised') return
+    for (const { dateProblem, span } of getSuppressionComments(parsed.file))
+      if (dateProblem)
+        yield {
+          span,
+          message: joinSentences(describeProblem(dateProblem), 'Put `until YYYY-MM-DD` directly after the rule id.'),
+          entities: [fileEntity(parsed.file)],
+        }
+    if (parsed.kind !== 'foretell-yaml') return
+    for (const { until, span } of getProjectConfig(parsed).suppress) {
+      const date = until === undefined ? undefined : parseExpiryDate(until)
+      if (date && date.kind !== 'valid')
+        yield { span, message: joinSentences(describeProblem(date), 'Set `until` to a date in the form `YYYY-MM-DD`.') }
+    }
+  },
+})
+
+function describeProblem({ kind, text }: DateProblem): string {
+  return msg`This suppression will not expire as intended, because \`${text}\` ${problemDescriptions[kind]}.`
+}

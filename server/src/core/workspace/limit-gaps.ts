@@ -1,0 +1,32 @@
+/** Lists the parts of files that the readers skip because of a limit, for the limits that do not end the run. */
+import { describeLimit, type InputLimit, inputLimits } from '../source/limits.ts'
+import type { NotAnalyzed } from '../source/not-analyzed.ts'
+import type { Span } from '../source/span.ts'
+import { tokenizeCql } from '../syntax/cql/lexer.ts'
+import { countKeyspaceStatements, isSqlOrText, mentionsKeyspaceStatement } from '../syntax/cql/schema-candidates.ts'
+import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+
+export function listLimitGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
+  const limit = findExceededLimit(parsed)
+  if (!limit) return []
+  return [{ file: parsed.file.path, reason: `Only a part of it was read, because it has ${describeLimit(limit)}.` }]
+}
+
+function hasTooManyTokens({ file, start, end }: Span): boolean {
+  const { max } = inputLimits.cqlTokens
+  return end - start > max && tokenizeCql(file.text, start, end).length > max
+}
+
+function findExceededLimit(parsed: ParsedFile): InputLimit | undefined {
+  if (parsed.kind === 'cql')
+    return parsed.statements.some(({ span }) => hasTooManyTokens(span)) ? inputLimits.cqlTokens : undefined
+  const { kind, file } = parsed
+  const { scriptLength, embeddedStatements, schemaSearchLength } = inputLimits
+  if (detectFileKindByName(file.path) === 'image-script')
+    return file.text.length > scriptLength.max && /cassandra/i.test(file.text) ? scriptLength : undefined
+  if (kind !== 'unrecognised' || !isSchemaCandidate(file.path)) return undefined
+  if (countKeyspaceStatements(file.text) > embeddedStatements.max) return embeddedStatements
+  const hasLateStatement = isSqlOrText(file.path) && mentionsKeyspaceStatement(file.text.slice(schemaSearchLength.max))
+  return hasLateStatement ? schemaSearchLength : undefined
+}

@@ -1,0 +1,175 @@
+/**
+ * Walks a folder on disk and selects the files whose names may be relevant. All paths are absolute.
+ *
+ * The walk skips the folders that git ignores, and ignored files with generic names that any program may use. It
+ * follows the symbolic links that stay inside the workspace, and yields their files under the name of the link.
+ */
+import { type Dirent, readdirSync, realpathSync } from 'node:fs'
+import { dirname, relative, sep } from 'node:path'
+import { describeLimit, inputLimits } from '../core/source/limits.ts'
+import { compareStrings } from '../core/strings/compare-strings.ts'
+import {
+  isLikelyConfigFolder,
+  isLikelyConfigPath,
+  isSchemaCandidate,
+  isWellKnownConfigName,
+  shouldReadFile,
+} from '../core/syntax/file-kind.ts'
+import { describeFileError } from './file-errors.ts'
+import { decodeFileText, readBytes } from './file-text.ts'
+import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
+import { fileMentionsCqlSchema } from './schema-scan.ts'
+import { findRepositoryRoot, getEntryKind, isBelow, resolveLink, toForwardSlashes } from './workspace-boundary.ts'
+
+export const skippedFolderNames: ReadonlySet<string> = new Set(['.git', 'node_modules'])
+
+export interface WalkOptions {
+  /** The folder that symbolic links must stay in. */
+  readonly workspace: string
+  /** Limits the walk to one file or folder. */
+  readonly scope?: string
+  readonly isExcluded?: (path: string) => boolean
+}
+
+export type WalkResult =
+  | { readonly kind: 'file'; readonly path: string; readonly isLinked: boolean }
+  /**
+   * `skipped` is ignored or excluded, `broken-link` dangles or leaves the workspace, `bad-name` cannot be opened by its
+   * name, and `error` is a folder that could not be searched.
+   */
+  | { readonly kind: 'skipped' | 'broken-link' | 'bad-name' | 'error'; readonly path: string; readonly reason: string }
+
+interface Walk extends WalkOptions {
+  /** Links can make a small tree arbitrarily large, so the entries below them are counted. */
+  linkedEntryCount: number
+}
+
+interface Folder {
+  readonly path: string
+  readonly ignoreFiles: readonly IgnoreFile[]
+  /** The real paths of the folders that hold the links on the way to this folder. */
+  readonly linkParents: readonly string[]
+}
+
+interface Entry {
+  readonly name: string
+  readonly path: string
+  readonly isFolder: boolean
+  /** The real path, if the entry is a symbolic link that can be followed. */
+  readonly target?: string
+  readonly linkError?: string
+}
+
+/** Yields the results in path order. */
+export function walkFolder(path: string, options: WalkOptions): Generator<WalkResult> {
+  const folder = { path, ignoreFiles: readParentIgnoreFiles(path), linkParents: [] }
+  return visitFolder(folder, { ...options, linkedEntryCount: 0 })
+}
+
+function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
+  let dirents: readonly Dirent[]
+  try {
+    dirents = readdirSync(parent.path, { withFileTypes: true }).sort((a, b) => compareStrings(a.name, b.name))
+  } catch (error) {
+    return yield { kind: 'error', path: parent.path, reason: describeFileError(error) }
+  }
+  if (parent.linkParents.length > 0) {
+    const { max } = inputLimits.linkedEntries
+    if (walk.linkedEntryCount > max) return
+    walk.linkedEntryCount += dirents.length
+    const reason = `the workspace has ${describeLimit(inputLimits.linkedEntries)}`
+    if (walk.linkedEntryCount > max) return yield { kind: 'error', path: parent.path, reason }
+  }
+  const hasIgnoreFile = dirents.some(({ name }) => name === '.gitignore')
+  const folder = hasIgnoreFile ? { ...parent, ignoreFiles: addIgnoreFile(parent.ignoreFiles, parent.path) } : parent
+  for (const dirent of dirents) {
+    const path = joinName(folder.path, dirent.name)
+    if (walk.scope !== undefined && !isBelow(walk.scope, path) && !isBelow(path, walk.scope)) continue
+    const entry = dirent.isSymbolicLink() ? inspectLink(dirent, path, dirents, walk) : inspectEntry(dirent, path)
+    if (entry) yield* visitEntry(entry, folder, walk)
+  }
+}
+
+function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkResult> {
+  const { name, path, isFolder, target, linkError } = entry
+  const isGitIgnored = () =>
+    (isFolder || !isWellKnownConfigName(name)) && isIgnored(toForwardSlashes(path), isFolder, folder.ignoreFiles)
+  // Linux allows any bytes in a name, but such a file cannot be opened by its decoded name.
+  if (name.includes('\ufffd') && getEntryKind(path) === undefined)
+    yield { kind: 'bad-name', path, reason: 'its name is not valid UTF-8' }
+  else if (walk.isExcluded?.(path)) yield { kind: 'skipped', path, reason: 'excluded by foretell.yaml' }
+  else if (isGitIgnored()) yield { kind: 'skipped', path, reason: 'ignored by .gitignore' }
+  else if (linkError !== undefined) yield { kind: 'broken-link', path, reason: linkError }
+  else if (!isFolder) yield { kind: 'file', path, isLinked: target !== undefined || folder.linkParents.length > 0 }
+  else if (target === undefined) yield* visitFolder({ ...folder, path }, walk)
+  else {
+    const linkParents = [...folder.linkParents, realpathSync.native(folder.path)]
+    const isLoop = linkParents.some(linkParent => isBelow(linkParent, target))
+    if (!isLoop) yield* visitFolder({ ...folder, path, linkParents }, walk)
+  }
+}
+
+/** Returns undefined for an irrelevant entry. */
+function inspectEntry(dirent: Dirent, path: string): Entry | undefined {
+  const { name } = dirent
+  if (dirent.isDirectory()) return skippedFolderNames.has(name) ? undefined : { name, path, isFolder: true }
+  return dirent.isFile() && isWorthReading(name, path) ? { name, path, isFolder: false } : undefined
+}
+
+/** Returns undefined for an irrelevant link. Only its name can make a link relevant that must not be followed. */
+function inspectLink({ name }: Dirent, path: string, siblings: readonly Dirent[], walk: Walk): Entry | undefined {
+  if (skippedFolderNames.has(name)) return undefined
+  const target = resolveLink(walk.workspace, path)
+  if (target.ok) {
+    const kind = getEntryKind(target.value)
+    const isRelevant = kind === 'folder' || (kind === 'file' && isWorthReading(name, path))
+    return isRelevant ? { name, path, isFolder: kind === 'folder', target: target.value } : undefined
+  }
+  const workspacePath = toForwardSlashes(relative(walk.workspace, path))
+  if (isLikelyConfigPath(workspacePath)) return { name, path, isFolder: false, linkError: target.error }
+  const isRelevant = isLikelyConfigFolder(workspacePath) || isNamedLikeNodeFolder(name, dirname(path), siblings)
+  return isRelevant ? { name, path, isFolder: true, linkError: target.error } : undefined
+}
+
+/** Checks for a name such as `db3` next to a folder `db1` that holds the files of a node. */
+function isNamedLikeNodeFolder(name: string, parent: string, siblings: readonly Dirent[]): boolean {
+  const removeDigits = (text: string) => text.replace(/\d/g, '')
+  const peer = siblings.find(sibling => sibling.isDirectory() && removeDigits(sibling.name) === removeDigits(name))
+  try {
+    const names = peer ? readdirSync(joinName(parent, peer.name)) : []
+    return names.some(child => isWellKnownConfigName(child) || child === 'conf' || isLikelyConfigFolder(child))
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Source files are searched before .gitignore is applied. Searching is the cheaper test, and an ignored file is then
+ * reported only if it mentions a schema.
+ */
+function isWorthReading(name: string, path: string): boolean {
+  return isSchemaCandidate(name) ? fileMentionsCqlSchema(path) : shouldReadFile(toForwardSlashes(path))
+}
+
+/** Like `join`, for a resolved folder and a single name, which need no normalization. */
+const joinName = (folder: string, name: string) => (folder.endsWith(sep) ? folder + name : folder + sep + name)
+
+/** Appends the .gitignore file of a folder, if it has one. Like git, this ignores a symbolic link of that name. */
+export function addIgnoreFile(ignoreFiles: readonly IgnoreFile[], folder: string): readonly IgnoreFile[] {
+  const path = joinName(folder, '.gitignore')
+  try {
+    if (getEntryKind(path) !== 'file') return ignoreFiles
+    return [...ignoreFiles, parseIgnoreFile(toForwardSlashes(folder), decodeFileText(readBytes(path)).text)]
+  } catch {
+    return ignoreFiles
+  }
+}
+
+/** Reads the .gitignore files between the repository root and a folder in it, outermost first. */
+function readParentIgnoreFiles(folder: string): readonly IgnoreFile[] {
+  const root = findRepositoryRoot(folder)
+  const parents: string[] = []
+  for (let current = folder; root !== undefined && current !== root; current = dirname(current))
+    parents.unshift(dirname(current))
+  return parents.reduce(addIgnoreFile, [])
+}

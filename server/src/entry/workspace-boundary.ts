@@ -1,0 +1,123 @@
+/**
+ * Finds the root of a workspace on disk, and checks that a path stays inside it. A workspace may be untrusted, so
+ * neither a path in one of its files nor a symbolic link may lead out of it. All paths are absolute.
+ */
+import { lstatSync, realpathSync, statSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
+import type { FileLink } from '../core/source/source-file.ts'
+import { danglingLinkError, describeFileError, outsideLinkError } from './file-errors.ts'
+
+export const toForwardSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))
+
+export const isBelow = (path: string, folder: string): boolean =>
+  path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep)
+
+export function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory()
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Returns the real path that a symbolic link leads to, or the reason why the link must not be followed. A `.git` folder
+ * counts as outside, because it can hold credentials.
+ */
+export function resolveLink(workspace: string, link: string): Result<string> {
+  try {
+    const target = realpathSync.native(link)
+    const realWorkspace = realpathSync.native(workspace)
+    return isBelow(target, realWorkspace) && !isInGitFolder(realWorkspace, target) ? ok(target) : err(outsideLinkError)
+  } catch (error) {
+    return err((error as { code?: string }).code === 'ENOENT' ? danglingLinkError : describeFileError(error))
+  }
+}
+
+const isInGitFolder = (workspace: string, path: string): boolean =>
+  relative(workspace, path).toLowerCase().split(sep).includes('.git')
+
+/** Lists the symbolic links that a path below a folder passes through, outermost first. */
+function listLinks(folder: string, path: string): readonly string[] {
+  const links: string[] = []
+  for (let current = path; current !== folder; current = dirname(current))
+    if (lstatSync(current, { throwIfNoEntry: false })?.isSymbolicLink()) links.unshift(current)
+  return links
+}
+
+/** Describes how a file is reached through symbolic links. Returns undefined if its path contains none. */
+export function describeLink(workspace: string, path: string): FileLink | undefined {
+  const [link] = isBelow(path, workspace) ? listLinks(workspace, path) : []
+  if (link === undefined) return undefined
+  const folder = join(realpathSync.native(workspace), relative(workspace, dirname(path)))
+  return {
+    target: toForwardSlashes(relative(folder, realpathSync.native(path))),
+    depth: link === path ? 0 : relative(link, path).split(sep).length,
+  }
+}
+
+/** Returns the reason why a path is outside a folder, by its name or through a symbolic link. It need not exist. */
+export function validateInsideFolder(folder: string, path: string): string | undefined {
+  if (!isBelow(path, folder) || isInGitFolder(folder, path)) return 'it is outside the workspace'
+  try {
+    return listLinks(folder, path)
+      .map(link => resolveLink(folder, link))
+      .find(result => !result.ok)?.error
+  } catch (error) {
+    return describeFileError(error)
+  }
+}
+
+/** Returns the reason why a path that a file of the workspace names must not be used, or undefined if it is allowed. */
+export function validateProjectConfigPath(folder: string, path: string): string | undefined {
+  const error = validateInsideFolder(folder, path)
+  if (error !== undefined || path === folder) return error
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === false ? 'it is not a regular file' : undefined
+}
+
+/** Returns the workspace that a path is checked in, as specified by `CliHost`. */
+export function resolveWorkspaceRoot(workingFolder: string, path: string): string {
+  const absolute = resolve(workingFolder, path)
+  const configPath = findForetellFileAbove(workingFolder, path)
+  if (configPath !== undefined) return dirname(configPath)
+  if (isBelow(absolute, workingFolder)) return workingFolder
+  return isFolder(absolute) ? absolute : dirname(absolute)
+}
+
+/**
+ * Finds the nearest foretell.yaml in the folders above a path. The search stops at the repository root or, outside a
+ * repository, at the file system root. The result may be a symbolic link, so validate it before reading it.
+ */
+export function findForetellFileAbove(base: string, path: string): string | undefined {
+  let folder = resolve(base, path)
+  // A file that exists only on standard input is checked as if it were at its path.
+  if (!isFolder(folder)) folder = dirname(folder)
+  const limit = findRepositoryRoot(folder)
+  for (;;) {
+    const candidate = join(folder, 'foretell.yaml')
+    const kind = getEntryKind(candidate)
+    if (kind === 'file' || kind === 'link') return candidate
+    if (folder === limit || dirname(folder) === folder) return undefined
+    folder = dirname(folder)
+  }
+}
+
+export function findRepositoryRoot(folder: string): string | undefined {
+  for (let current = folder; ; current = dirname(current)) {
+    if (getEntryKind(join(current, '.git')) !== undefined) return current
+    if (dirname(current) === current) return undefined
+  }
+}
+
+/** Returns what is at a path, without following a symbolic link. Returns undefined if nothing can be found there. */
+export function getEntryKind(path: string): 'file' | 'folder' | 'link' | 'other' | undefined {
+  try {
+    const stats = lstatSync(path)
+    if (stats.isSymbolicLink()) return 'link'
+    if (stats.isDirectory()) return 'folder'
+    return stats.isFile() ? 'file' : 'other'
+  } catch {
+    return undefined
+  }
+}
