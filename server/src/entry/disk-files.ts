@@ -89,6 +89,7 @@ function collectFolder(
   collected: CollectedFiles,
 ): void {
   const { files, openErrors, unreadable, skipped } = collected
+  const problemLists = { error: openErrors, 'bad-name': unreadable, skipped }
   const workspace = validateInsideFolder(base, folder) === undefined ? base : folder
   const prefix = folder === base ? '' : `${relativePath(base, folder)}/`
   const nameOffset = folder.length + (folder.endsWith(sep) ? 0 : 1)
@@ -96,15 +97,19 @@ function collectFolder(
   for (const result of walkFolder(folder, { workspace, isExcluded: absolute => exclude(toBasePath(absolute)) })) {
     const path = result.path === folder ? relativePath(base, folder) || '.' : toBasePath(result.path)
     if (files.has(path)) continue
-    if (result.kind === 'file') {
-      const contents = readFoundFile(result.path, path, result.isLinked ? workspace : undefined)
-      if (contents?.readError !== undefined) openErrors.push({ path, reason: contents.readError })
-      const file = contents && { path, ...contents }
-      // Drop a file as soon as it is found to declare nothing: a folder can have many thousands of such files.
-      if (file && !isIrrelevantFile(file)) files.set(path, file)
-    } else if (result.kind === 'broken-link') files.set(path, { path, text: '', readError: result.reason })
-    else ({ error: openErrors, 'bad-name': unreadable, skipped })[result.kind].push({ path, reason: result.reason })
+    if (result.kind === 'file')
+      addFoundFile(path, readFoundFile(result.path, path, result.isLinked ? workspace : undefined), collected)
+    else if (result.kind === 'broken-link') files.set(path, { path, text: '', readError: result.reason })
+    else problemLists[result.kind].push({ path, reason: result.reason })
   }
+}
+
+function addFoundFile(path: string, contents: FileText | undefined, { files, openErrors }: CollectedFiles): void {
+  if (!contents) return
+  if (contents.readError !== undefined) openErrors.push({ path, reason: contents.readError })
+  const file = { path, ...contents }
+  // Drop a file as soon as it is found to declare nothing: a folder can have many thousands of such files.
+  if (!isIrrelevantFile(file)) files.set(path, file)
 }
 
 /**
