@@ -7,7 +7,8 @@ const createPatch = (before: string, after: string) =>
   printFixesAsUnifiedDiff([{ before: { path, text: before }, after: { path, text: after } }], filePath => filePath)
 
 test('context lines stop before a secret', () => {
-  const text = 'a: 1\nkeystore_password: hunter2hunter2\nb: 1\nold: 1\nc: 1\ntruststore_password: hunter3hunter3\n'
+  const text =
+    'num_tokens: 1\nkeystore_password: hunter2hunter2\nb: 1\nold: 1\nc: 1\ntruststore_password: hunter3hunter3\n'
   expect(createPatch(text, text.replace('old: 1', 'new: 1'))).toBe(
     '--- a/cassandra.yaml\n+++ b/cassandra.yaml\n@@ -3,3 +3,3 @@\n b: 1\n-old: 1\n+new: 1\n c: 1\n',
   )

@@ -13,7 +13,7 @@ test('carets stay within the visible line', () => {
       const start = offset % text.length
       const end = Math.min(text.length, start + 1 + (length % text.length))
       const rows = printSourceExcerpt(
-        { file: { path: 'a', text }, start, end },
+        { span: { file: { path: 'a', text }, start, end } },
         80,
         createPainter(false),
         marks => marks,

@@ -5,6 +5,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { baseName } from '../../server/src/core/source/source-file.ts'
+import { exampleHostConfig } from '../example-mesh.ts'
+import { healthyCluster } from '../fixture.ts'
 import { createTempFolder } from './temp-folder.ts'
 
 const yaml = 'cluster_name: prod\nnum_tokens: 16\nnum_tokns: 16\n# caf\u00e9\n'
@@ -42,4 +45,39 @@ test('--fix preserves the encoding', async () => {
   const fixedText = readFileSync(join(folder.path, 'cassandra.yaml')).toString('utf16le')
   expect(fixedText).toContain('\ufeffcluster_name: prod')
   expect(fixedText).not.toContain('foretell')
+})
+
+const toBom = (text: string) => Buffer.from(`\ufeff${text}`)
+const toUtf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')
+const toBareUtf16 = (text: string) => Buffer.from(text, 'utf16le').swap16()
+const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
+const plainFiles: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(healthyCluster(1, 1)),
+  'dc1/db1/wg0.conf': exampleHostConfig(1, 2),
+  'dc1/db1/jvm-server.options': '-Djavax.net.ssl.keyStorePassword=hunter2hunter2\n',
+  'dc1/db1/jvm11-server.options': '# Options\n-Xss256k\n',
+  'dc1/db1/cassandra-env.sh': 'JMX_PORT="7199"\n',
+  'schema.cql': schema,
+  'more.sql': schema.replace('shop', 'more'),
+}
+
+test.each([
+  ['a byte order mark', toBom, ['cassandra-env.sh', 'cassandra-rackdc.properties', 'jvm-server.options', 'wg0.conf']],
+  [
+    'UTF-16',
+    toUtf16,
+    ['cassandra-env.sh', 'cassandra-rackdc.properties', 'jvm-server.options', 'jvm11-server.options', 'wg0.conf'],
+  ],
+  ['UTF-16 without a mark', toBareUtf16, Object.keys(plainFiles).map(baseName)],
+])('%s adds one finding to each file whose program rejects it, and changes nothing else', async (_, encode, names) => {
+  const plain = await createTempFolder(plainFiles).foretell(...checkArgv)
+  const folder = createTempFolder(
+    Object.fromEntries(Object.entries(plainFiles).map(([path, text]) => [path, encode(text)])),
+  )
+  const lines = (await folder.foretell(...checkArgv)).output.split('\n')
+  expect(lines.filter(line => !line.includes('syntax/unsupported-encoding'))).toEqual(plain.output.split('\n'))
+  const { output } = await folder.foretell('check', '--format', 'json', '--select', 'syntax/unsupported-encoding')
+  const reported = [...output.matchAll(/"file": "(.+)"/g)].map(match => baseName(match[1]!))
+  expect(reported.sort()).toEqual([...names].sort())
+  expect((await folder.foretell('check')).output).not.toContain('hunter2')
 })

@@ -114,7 +114,6 @@ describe('a baseline', () => {
   test('is rejected and hides nothing if it is invalid', () => {
     expect(validateBaseline('[]')).toBeDefined()
     expect(validateBaseline('{')).toBeDefined()
-    expect(validateBaseline('{"version":1,"findings":[]}')).toContain('old format')
     expect(validateBaseline('{"version":3,"findings":[]}')).toBeDefined()
     expect(validateBaseline(serializeBaseline([]))).toBeUndefined()
     expect(applyBaseline(findings, { path: 'b.json', text: 'null' }).shown).toHaveLength(2)

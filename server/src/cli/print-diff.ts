@@ -1,11 +1,16 @@
 /**
  * Prints fixes as a unified diff for `patch` and `git apply`.
  *
- * A patch cannot redact its lines, so the context stops before a line with a secret, and a change to such a line is
- * reported without its text. The `diff` package's own formatter cannot vary the context, so hunks are built here.
+ * A patch cannot redact its lines, so the context stops before a line that may hold a secret, and a change to a line
+ * with a secret is reported without its text. The `diff` package's own formatter cannot vary the context, so hunks are
+ * built here.
  */
+
+import { escapeControlCharacters } from '../core/format/escape.ts'
 import { findLineReplacements, type LineDiffHunk, splitLinesWithBreaks } from '../core/source/line-diff.ts'
-import { containsSecret } from '../core/source/redact-secrets.ts'
+import { containsSecret, redactLineInContext } from '../core/source/redact-secrets.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import { mayHoldUnrecognizedSecret } from '../core/workspace/quoted-lines.ts'
 import type { FixedFileChange } from './fix-files.ts'
 
 const contextLines = 3
@@ -16,26 +21,37 @@ export function printFixesAsUnifiedDiff(
 ): string {
   return changes
     .map(({ before, after }) => {
-      const path = formatPath(after.path)
-      return `--- a/${path}\n+++ b/${path}\n${buildHunks(splitLinesWithBreaks(before.text), splitLinesWithBreaks(after.text)).join('')}`
+      const path = escapeControlCharacters(formatPath(after.path))
+      return `--- a/${path}\n+++ b/${path}\n${buildHunks(before, splitLinesWithBreaks(after.text)).join('')}`
     })
     .join('')
 }
 
-function buildHunks(before: readonly string[], after: readonly string[]): string[] {
+function buildHunks(file: SourceFile, after: readonly string[]): string[] {
+  const before = splitLinesWithBreaks(file.text)
+  const hasSecret = (line: number) =>
+    redactLineInContext(index => before[index]?.trimEnd() ?? '', line) !== before[line]!.trimEnd()
+  /** Counts the lines that may serve as context, from one line in one direction. */
+  const countContext = (first: number, step: 1 | -1, max: number): number => {
+    const isSafe = (line: number) => line in before && !hasSecret(line) && !mayHoldUnrecognizedSecret(file, line)
+    let count = 0
+    while (count < max && isSafe(first + count * step)) count++
+    return count
+  }
   const groups: LineDiffHunk[][] = []
   for (const replacement of findLineReplacements(before, after)) {
     const lastGroup = groups.at(-1)
-    const between = lastGroup ? before.slice(lastGroup.at(-1)!.to, replacement.from) : []
-    if (lastGroup && between.length <= 2 * contextLines && !between.some(containsSecret)) lastGroup.push(replacement)
+    const gapStart = lastGroup?.at(-1)?.to ?? 0
+    if (lastGroup && countContext(gapStart, 1, 2 * contextLines) >= replacement.from - gapStart)
+      lastGroup.push(replacement)
     else groups.push([replacement])
   }
   return groups.map(group => {
     const changed = group.flatMap(({ from, to, start, end }) => [...before.slice(from, to), ...after.slice(start, end)])
     if (changed.some(containsSecret))
       return `# line ${group[0]!.from + 1}: a change of a line with a secret is not shown\n`
-    const hunkStart = group[0]!.from - countSafeLines(before.slice(0, group[0]!.from).slice(-contextLines).reverse())
-    const hunkEnd = group.at(-1)!.to + countSafeLines(before.slice(group.at(-1)!.to).slice(0, contextLines))
+    const hunkStart = group[0]!.from - countContext(group[0]!.from - 1, -1, contextLines)
+    const hunkEnd = group.at(-1)!.to + countContext(group.at(-1)!.to, 1, contextLines)
     const lines: string[] = []
     let cursor = hunkStart
     for (const { from, to, start, end } of group) {
@@ -51,12 +67,6 @@ function buildHunks(before: readonly string[], after: readonly string[]): string
     const body = lines.map(line => (line.endsWith('\n') ? line : `${line}\n\\ No newline at end of file\n`))
     return `@@ -${oldRange} +${newRange} @@\n${body.join('')}`
   })
-}
-
-/** Counts the lines, starting at the change, that come before the first line with a secret. */
-function countSafeLines(lines: readonly string[]): number {
-  const secretIndex = lines.findIndex(containsSecret)
-  return secretIndex < 0 ? lines.length : secretIndex
 }
 
 const formatHunkRange = (start: number, length: number) => `${length === 0 ? start : start + 1},${length}`

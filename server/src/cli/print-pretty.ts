@@ -81,7 +81,8 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
     `${color(paint.bold(finding.severity))} ${paint.bold(finding.rule)}  ${paint.faint(formatLocation(finding.span, report))}`,
   ]
   lines.push(...wordWrap(replaceControlCharacters(finding.message), width - 2).map(line => `  ${line}`))
-  if (finding.span.file.text.trim() !== '') lines.push('', ...printSourceExcerpt(finding.span, width, paint, color))
+  const subject = { span: finding.span, isSyntaxError: /^syntax\/(?!cql-).*-unreadable$/.test(finding.rule) }
+  if (finding.span.file.text.trim() !== '') lines.push('', ...printSourceExcerpt(subject, width, paint, color))
   const notes = printNotes(finding, explain, report, layout)
   return notes.length === 0 ? lines : [...lines, '', ...notes]
 }

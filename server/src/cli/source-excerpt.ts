@@ -1,18 +1,19 @@
 /** Code frames for the terminal: a source line with carets under a span, cropped to fit and with secrets redacted. */
 
 import { getLineStarts, getLineText, offsetToPosition } from '../core/source/line-index.ts'
-import { redactLine, redactLineInContext } from '../core/source/redact-secrets.ts'
+import { redactLine } from '../core/source/redact-secrets.ts'
 import type { Span } from '../core/source/span.ts'
+import { type LineRange, mayHoldUnrecognizedSecret, redactQuotedLine } from '../core/workspace/quoted-lines.ts'
 import { getTextWidth, replaceControlCharacters, type TerminalPainter } from './terminal-text.ts'
 
 const maxLineLength = 20_000
 
 /**
  * Prints the line of a span with carets under it, after the previous line if that helps. The returned lines have no
- * line breaks.
+ * line breaks. After a syntax error, nothing is known about the values in the line, so `isSyntaxError` hides more.
  */
 export function printSourceExcerpt(
-  span: Span,
+  { span, isSyntaxError = false }: { readonly span: Span; readonly isSyntaxError?: boolean },
   width: number,
   paint: TerminalPainter,
   highlight: (text: string) => string,
@@ -22,25 +23,25 @@ export function printSourceExcerpt(
   const gutterWidth = Math.max(4, String(line + 1).length + 2)
   const maxWidth = Math.max(20, width - gutterWidth - 3)
   const end = Math.max(column + 1, Math.min(span.end - getLineStarts(span.file)[line]!, text.length))
-  const getRedactedLine = (lineIndex: number) =>
-    getLineText(span.file, lineIndex).length > maxLineLength
-      ? undefined
-      : redactLineInContext(index => getLineText(span.file, index), lineIndex)
+  const subject = isSyntaxError ? undefined : { start: column, end }
   const { visibleText, caretOffset, caretWidth } = cropLine(
     text,
     { start: column, end },
     maxWidth,
-    getRedactedLine(line),
+    text.length > maxLineLength ? undefined : redactQuotedLine(span.file, line, subject),
   )
   const lines: string[] = []
   const previousLine = line > 0 ? getLineText(span.file, line - 1) : ''
-  if (previousLine.trim() !== '' && previousLine.length <= maxLineLength)
+  const isQuotable = previousLine.trim() !== '' && previousLine.length <= maxLineLength
+  if (isQuotable && !mayHoldUnrecognizedSecret(span.file, line - 1)) {
+    const redacted = redactQuotedLine(span.file, line - 1, { start: 0, end: previousLine.length })
     lines.push(
       addGutter(
         String(line),
-        paint.faint(cropLine(previousLine, { start: 0, end: 0 }, maxWidth, getRedactedLine(line - 1)).visibleText),
+        paint.faint(cropLine(previousLine, { start: 0, end: 0 }, maxWidth, redacted).visibleText),
       ),
     )
+  }
   lines.push(addGutter(String(line + 1), visibleText))
   lines.push(addGutter('', ' '.repeat(caretOffset) + highlight('^'.repeat(Math.max(1, caretWidth)))))
   return lines
@@ -48,12 +49,6 @@ export function printSourceExcerpt(
   function addGutter(number: string, content: string): string {
     return `${paint.faint(`${number.padStart(gutterWidth)} │`)} ${content}`.trimEnd()
   }
-}
-
-/** Offsets within a line. */
-interface LineRange {
-  readonly start: number
-  readonly end: number
 }
 
 /**

@@ -66,7 +66,7 @@ export function removeFolderFromWorkspace({ disk, dirtyPaths }: LspWorkspaceFile
   }
 }
 
-/** Lists the URIs of the symbolic links that lead to a path. Editors report no change for them when the target changes. */
+/** Lists the URIs of the symbolic links to a path. Editors report no change for a link when its target changes. */
 export function listLinkUris({ disk, uris }: LspWorkspaceFiles, path: string): readonly string[] {
   const links = [...disk.values()].filter(file => file.link && isInFolder(getLinkTarget(file), path))
   return links.flatMap(file => uris.get(file.path) ?? [])

@@ -37,8 +37,8 @@ export interface OmittedFiles {
 }
 
 /**
- * Lists the files that a model omits. `excluded` holds the files that foretell.yaml excludes, and `duplicates` the paths
- * that repeat another one through a symbolic link, with the reasons.
+ * Lists the files that a model omits. `excluded` holds the files that foretell.yaml excludes, and `duplicates` the
+ * paths that repeat another one through a symbolic link, with the reasons.
  */
 export function listOmittedFiles(
   model: Model,

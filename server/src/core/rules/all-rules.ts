@@ -199,6 +199,7 @@ import snitchTopologyEntry from './snitch/topology-entry.ts'
 import streamingInterDcLimitWithoutEffect from './streaming/inter-dc-limit-without-effect.ts'
 import streamingOutlivesItsWindow from './streaming/outlives-its-window.ts'
 import suppressionsExpired from './suppressions/expired.ts'
+import suppressionsInvalidDate from './suppressions/invalid-date.ts'
 import suppressionsNeedless from './suppressions/needless.ts'
 import suppressionsUnknownRule from './suppressions/unknown-rule.ts'
 import suppressionsWithoutReason from './suppressions/without-reason.ts'
@@ -209,6 +210,7 @@ import syntaxForetellUnreadable from './syntax/foretell-unreadable.ts'
 import syntaxMergeConflict from './syntax/merge-conflict.ts'
 import syntaxNumberReinterpreted from './syntax/number-reinterpreted.ts'
 import syntaxPropertiesTrailingComment from './syntax/properties-trailing-comment.ts'
+import syntaxUnsupportedEncoding from './syntax/unsupported-encoding.ts'
 import syntaxYamlUnreadable from './syntax/yaml-unreadable.ts'
 import timeoutsClockDependent from './timeouts/clock-dependent.ts'
 import timeoutsNeverCovers from './timeouts/never-covers.ts'
@@ -446,6 +448,7 @@ export const allRules: readonly AnyRule[] = [
   streamingInterDcLimitWithoutEffect,
   streamingOutlivesItsWindow,
   suppressionsExpired,
+  suppressionsInvalidDate,
   suppressionsNeedless,
   suppressionsUnknownRule,
   suppressionsWithoutReason,
@@ -456,6 +459,7 @@ export const allRules: readonly AnyRule[] = [
   syntaxMergeConflict,
   syntaxNumberReinterpreted,
   syntaxPropertiesTrailingComment,
+  syntaxUnsupportedEncoding,
   syntaxYamlUnreadable,
   timeoutsClockDependent,
   timeoutsNeverCovers,

@@ -21,11 +21,13 @@ const secretNameSources = [
   '(?:api|access|auth)[_-]?key',
   '(?<!initial_)token(?!s|_?range)',
   'authorization',
+  // By Ansible's convention, the variables of an encrypted file.
+  '(?<![a-z])vault_',
 ]
 const secretNameSource = secretNameSources.join('|')
 const secretNamePattern = new RegExp(secretNameSource, 'i')
 
-const quotedValuePattern = /'[^']*'?|"[^"]*"?/y
+const quotedValuePattern = /'(?:[^']|'')*'?|"[^"]*"?|\$\$.*/y
 const valuePattern = /'[^']*'?|"[^"]*"?|[^\s"']+/y
 
 /**
@@ -73,6 +75,13 @@ const secretPatterns: readonly SecretPattern[] = [
     secret: valuePattern,
     inMessages: true,
   },
+  // `-u me -p x`, as the arguments of any program.
+  {
+    prefix: /(?<![\w-])(?:-u|--user(?:name)?)[ =]/g,
+    separator: /\S{1,100} {1,20}-p[ =]{1,20}/y,
+    secret: valuePattern,
+    inMessages: true,
+  },
   // `curl -u me:x`. Two numbers are a user id and a group id, not credentials.
   {
     prefix: /\s(?:-u|--user)[ =]?["']?/g,
@@ -103,7 +112,9 @@ const maxLineLength = 2000
 export function redactLine(line: string): string {
   const isLong = line.length > maxLineLength && secretNamePattern.test(line)
   const valueStart = isLong ? line.search(/[=:]/) + 1 : line.length
-  return redactKeys(secretPatterns.reduce(redactMatches, line.slice(0, valueStart) + mask(line.slice(valueStart))))
+  return redactKeys(
+    secretPatterns.reduce(redactMatches, line.slice(0, valueStart) + maskSecret(line.slice(valueStart))),
+  )
 }
 
 /** Checks whether a line contains a secret. The line may include its line break. */
@@ -119,7 +130,7 @@ export function containsSecret(line: string): boolean {
 export function redactMessage(text: string): string {
   if (!possibleSecretPattern.test(text)) return text
   const redacted = secretPatterns.filter(({ inMessages }) => inMessages).reduce(redactMatches, text)
-  return redacted.replace(keyLikePattern, key => (isMostlyWords(key) ? key : mask(key)))
+  return redacted.replace(keyLikePattern, key => (isMostlyWords(key) ? key : maskSecret(key)))
 }
 
 /** A WireGuard key: 32 bytes in base64, as `wg` prints them. */
@@ -169,7 +180,7 @@ function redactMatches(text: string, { prefix, separator, secret }: SecretPatter
     const end = start === undefined ? undefined : findMatchEnd(secret, text, start)
     if (start === undefined || end === undefined) continue
     const match = text.slice(start, end)
-    redacted += text.slice(copiedUpTo, start) + (isNonSecretValue(match) ? match : mask(match))
+    redacted += text.slice(copiedUpTo, start) + (isNonSecretValue(match) ? match : maskSecret(match))
     copiedUpTo = end
     prefix.lastIndex = end
   }
@@ -209,17 +220,34 @@ export function redactLineInContext(getLine: (line: number) => string, line: num
   const text = getLine(line)
   const explicitKeyLine = /^\s{0,100}:\s/.test(text) && line > 0 ? getLine(line - 1).slice(0, 1000) : ''
   if (/^\s{0,100}\?\s/.test(explicitKeyLine) && secretNamePattern.test(explicitKeyLine))
-    return text.replace(/[^\s:].*/, mask)
+    return text.replace(/[^\s:].*/, maskSecret)
+  if (isSecretNamedNearby(getLine, line))
+    return redactLine(text.replace(/(?<=value: ).*|'(?:[^']|'')*'?|\$\$.*/, maskSecret))
   const indent = text.search(/\S/)
   if (indent > 0 && !isBlockKey(text.slice(0, 1000)))
     for (let above = line - 1; above >= Math.max(0, line - maxKeyDistance); above--) {
       const lineAbove = getLine(above).slice(0, 1000)
       const indentAbove = lineAbove.search(/\S/)
       if (indentAbove < 0 || indentAbove >= indent) continue
-      if (isBlockKey(lineAbove) && secretNamePattern.test(lineAbove)) return mask(text)
+      if (isBlockKey(lineAbove) && secretNamePattern.test(lineAbove)) return maskSecret(text)
       break
     }
   return redactLine(text)
+}
+
+/**
+ * Checks for the `value:` of a Kubernetes variable whose `name:` is that of a secret, and for a CQL string that follows
+ * `PASSWORD` on an earlier line.
+ */
+function isSecretNamedNearby(getLine: (line: number) => string, line: number): boolean {
+  const getTrimmed = (index: number) => (index < 0 ? '' : getLine(index).slice(0, 1000).trim())
+  const text = getTrimmed(line)
+  if (/^(?:- )?value: /.test(text)) {
+    const nameLine = getTrimmed(text.startsWith('-') ? line + 1 : line - 1)
+    return /^(?:- )?name: /.test(nameLine) && secretNamePattern.test(nameLine)
+  }
+  const textAbove = [3, 2, 1].map(distance => getTrimmed(line - distance)).join('')
+  return /^=? {0,20}['$]/.test(text) && /password {0,20}=?$/i.test(textAbove)
 }
 
 /** Checks whether the line holds a YAML key whose value is on the following lines. */
@@ -237,7 +265,7 @@ function isBlockKey(line: string): boolean {
 function redactKeys(line: string): string {
   const visibleLength = publicKeyLinePattern.test(line) ? 4 : 0
   return line.replace(keyLikePattern, key =>
-    isMostlyWords(key) ? key : key.slice(0, visibleLength) + mask(key.slice(visibleLength)),
+    isMostlyWords(key) ? key : key.slice(0, visibleLength) + maskSecret(key.slice(visibleLength)),
   )
 }
 
@@ -248,4 +276,4 @@ function isNonSecretValue(text: string): boolean {
   )
 }
 
-const mask = (value: string) => value.replace(/[^\s'",{}]/g, '•')
+export const maskSecret = (value: string): string => value.replace(/[^\s'",{}]/g, '•')

@@ -1,6 +1,6 @@
 /**
- * Reports a file that is saved in an encoding that its program does not read. The other rules check the decoded text, as
- * it will be once the file is saved correctly.
+ * Reports a file that is saved in an encoding that its program does not read. The other rules check the decoded
+ * text, as it will be once the file is saved correctly.
  */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -106,6 +106,7 @@ rack=r1
 [Interface]
 #^^^^^^^^^^ error[syntax/unsupported-encoding]: wg will reject it
 Address = 10.20.1.11/24
+PostUp = wg set %i private-key /etc/wireguard/wg0.key
 `,
     `
 #- db1/jvm-server.options (utf-8-bom)

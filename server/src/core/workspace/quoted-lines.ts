@@ -1,0 +1,84 @@
+/**
+ * Decides what may be quoted from the lines of a file, in excerpts and patches.
+ *
+ * Where a program defines the keys, a secret can be recognized by its key. In a file of variables, such as a Compose
+ * file, manifest, inventory or script, any value may be a secret. There, a value is quoted only if a finding is about
+ * it or its form shows that it is harmless.
+ */
+import { memoize } from '../cache/memoize.ts'
+import { getLineText } from '../source/line-index.ts'
+import { maskSecret, redactLineInContext } from '../source/redact-secrets.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
+import { looksLikeCassandraYaml } from '../syntax/yaml/cassandra-yaml-detection.ts'
+
+/** Offsets within a line. */
+export interface LineRange {
+  readonly start: number
+  readonly end: number
+}
+
+const classifyFile = memoize((file: SourceFile): 'fixed-keys' | 'jvm-options' | 'cql' | 'variables' => {
+  const kind = detectFileKindByName(file.path)
+  if (kind === 'cql' || isSchemaCandidate(file.path)) return 'cql'
+  if (kind === 'jvm-options') return kind
+  if (kind === 'cassandra-yaml') return looksLikeCassandraYaml(file) ? 'fixed-keys' : 'variables'
+  return kind === undefined || kind === 'image-script' || kind === 'cassandra-env' ? 'variables' : 'fixed-keys'
+})
+
+/** Booleans, small numbers with a unit, addresses, references to variables, and the names of Cassandra's classes. */
+const harmlessValuePattern =
+  /^["']?(?:true|false|yes|no|\d{1,5}[a-z]{0,3}|\d{1,3}(?:\.\d{1,3}){1,3}|\$\{?\w{1,80}\}?|[a-z]{1,40}(?:Snitch|Strategy)|[|>]-?)?["']?$/i
+
+function isHarmless(key: string, value: string): boolean {
+  return harmlessValuePattern.test(value) || (key === 'name' && /^["']?[A-Z][A-Z\d_]*["']?$/.test(value))
+}
+
+/**
+ * Redacts the secrets in a line, keeping its length. `subject` is the part that a finding is about. Without it, no
+ * value of a variable is shown.
+ */
+export function redactQuotedLine(file: SourceFile, line: number, subject?: LineRange): string {
+  const redacted = redactLineInContext(index => getLineText(file, index), line)
+  if (classifyFile(file) !== 'variables') return redacted
+  if (subject) return maskOtherValues(redacted, subject)
+  const valueStart = /^[\s-]*(?:["']?[\w.-]+["']?[:=])?/.exec(redacted)![0].length
+  return redacted.slice(0, valueStart) + maskSecret(redacted.slice(valueStart))
+}
+
+const keyPattern = /(?<![\w.-])([\w.-]{1,200})["']?(?:=|: {1,20})/g
+const valuePattern = /"[^"]*"?|'[^']*'?|[^\s"'{[][^\s"']*/y
+
+function maskOtherValues(text: string, subject: LineRange): string {
+  let masked = ''
+  for (const { 0: assignment, 1: key, index } of text.matchAll(keyPattern)) {
+    if (index < masked.length) continue
+    const start = index + assignment.length
+    valuePattern.lastIndex = start
+    const value = valuePattern.exec(text)?.[0] ?? ''
+    const isSubject = subject.start < start + value.length && index < subject.end
+    if (!isSubject && !isHarmless(key!, value.replace(/[,;}\]]{1,9}$/, '')))
+      masked += text.slice(masked.length, start) + maskSecret(value)
+  }
+  return masked + text.slice(masked.length)
+}
+
+const schemaOptionPattern =
+  /\b(?:replication|class|compaction|compression|caching|speculative_retry)\b|' ?: ?'?\d{1,3}\b/i
+
+/** Checks whether a line that no finding is about may hold a secret that `redactLineInContext` would not recognize. */
+export function mayHoldUnrecognizedSecret(file: SourceFile, line: number): boolean {
+  const text = getLineText(file, line).trim()
+  switch (classifyFile(file)) {
+    case 'fixed-keys':
+      return false
+    case 'cql':
+      return /'|\$\$/.test(text) && (!schemaOptionPattern.test(text) || /\b(?:insert|update|role|user)\s/i.test(text))
+    case 'jvm-options':
+      return !text.startsWith('-X') && text.includes('=') && !isHarmless('', text.slice(text.indexOf('=') + 1))
+    case 'variables': {
+      const [assignment = '', key = ''] = /^(?:- )?(?:export )?([\w.-]+)[:=]/.exec(text) ?? []
+      return text !== '' && (key === '' || !isHarmless(key, text.slice(assignment.length).trim()))
+    }
+  }
+}

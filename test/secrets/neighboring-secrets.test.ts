@@ -1,0 +1,44 @@
+/** Tests that a secret next to a finding is not quoted, even if nothing in its own line identifies it. */
+import { expect, test } from 'vitest'
+import { printFixesAsUnifiedDiff } from '../../server/src/cli/print-diff.ts'
+import { runCommand } from '../cli/run-command.ts'
+
+const secret = 'Tr0ubador9'
+const compose = (environment: string) => `services:\n  db:\n    image: cassandra:4.1\n    environment:${environment}\n`
+const keyspace = "CREATE KEYSPACE b WITH replication = {'class': 'Nowhere'};"
+const statefulSet = `apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  template:
+    spec:
+      containers:
+        - name: db
+          image: cassandra:4.1
+          env:
+            - name: ADMIN
+              value: ${secret}
+            - { name: CASSANDRA_NUM_TOKENS, value: many }
+`
+
+test.each([
+  ['compose.yaml', compose(`\n      - CQLSH_ARGS=-u admin -p ${secret}\n      - CASSANDRA_NUM_TOKENS=many`), 'many'],
+  ['compose.yaml', compose(`\n      ADMIN: ${secret}\n      CASSANDRA_NUM_TOKENS: many`), 'many'],
+  ['compose.yaml', compose(` { ADMIN: "a ${secret}", CASSANDRA_NUM_TOKENS: many, B: ${secret} }`), 'many'],
+  ['cassandra.yaml', statefulSet, 'CASSANDRA_NUM_TOKENS, value: many'],
+  ['schema.cql', `CREATE ROLE app WITH PASSWORD =\n  '${secret}';\n${keyspace}\n`, 'Nowhere'],
+  ['schema.cql', `CREATE ROLE app WITH PASSWORD\n  = 'a''${secret}'; ${keyspace}\n`, 'Nowhere'],
+  ['schema.cql', `CREATE ROLE app WITH PASSWORD\n  $$${secret}$$;\n${keyspace}\n`, 'Nowhere'],
+  ['schema.cql', `INSERT INTO b.logins (a, b) VALUES ('admin', '${secret}');\n${keyspace}\n`, 'Nowhere'],
+  ['jvm-server.options', `-Dagent.license=${secret}\nXss256k\n`, 'Xss256k'],
+])('%s, case %#', async (path, text, shown) => {
+  const { output } = await runCommand(['check'], [[path, text]], { columns: 160 })
+  expect(output).toMatch(new RegExp(`│.*${shown}`))
+  expect(output).not.toContain(secret)
+})
+
+test('the context of a patch stops before the value of a variable', () => {
+  const [path, text] = ['group_vars/all.yml', `admin: ${secret}\nport: 7000\nold: 1\n`]
+  const change = { before: { path, text }, after: { path, text: text.replace('old', 'new') } }
+  expect(printFixesAsUnifiedDiff([change], String)).toContain('@@ -2,2 +2,2 @@\n port: 7000\n-old: 1\n+new: 1\n')
+})
