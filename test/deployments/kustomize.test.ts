@@ -21,6 +21,10 @@ spec:
             - {name: CASSANDRA_CLUSTER_NAME, value: orders}
             - {name: CASSANDRA_DC, value: dc1}
             - {name: CASSANDRA_ENDPOINT_SNITCH, value: GossipingPropertyFileSnitch}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: db}
 `
 
 /** Describes each node as `scope: node version cluster datacenter`. */

@@ -34,7 +34,8 @@ export const inputLimits = {
 
   // Kubernetes
   kustomizeDepth: { max: 100, counted: 'levels of Kustomize overlays' },
-  kustomizeSteps: { max: 200_000, counted: 'bases and objects that one Kustomize overlay processes' },
+  kustomizeBases: { max: 2000, counted: 'bases and components in one Kustomize overlay' },
+  kustomizeObjects: { max: 200_000, counted: 'objects in one Kustomize overlay, summed over its levels' },
   operatorSettings: { max: 50_000, counted: 'values in the settings of an operator resource' },
 
   // Ansible

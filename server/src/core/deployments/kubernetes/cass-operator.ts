@@ -1,57 +1,98 @@
 /** Reads the CassandraDatacenter resources of cass-operator, and reproduces the validation of its webhook. */
+
 import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
+import { type SkippedInput, skipNodes, skipUnknownKeys } from '../skipped-input.ts'
 import { parseImplicitSettingsYaml } from './implicit-settings.ts'
+import { cassOperatorKeys, configSectionKeys } from './kubernetes-keys.ts'
 import { mergeYamlMappings } from './merge-mappings.ts'
 import type { KubernetesObject } from './objects.ts'
 import type { OperatorDatacenter } from './operator-datacenter.ts'
-import { readOperatorJvmOptionLines } from './option-lines.ts'
+import { type JvmOptionLine, jvmOptionFilesBySection, readOperatorJvmOptionLines } from './option-lines.ts'
 import {
   findManifestField,
   findManifestMapping,
   readKubernetesListField,
   readManifestBoolean,
-  readManifestCount,
   readManifestString,
 } from './resource-fields.ts'
+import {
+  listConfigOverrides,
+  listJvmVariables,
+  listUnknownDefaults,
+  listUntranslatedOptions,
+  listVariableFields,
+  readOperatorSize,
+} from './skipped-operator-input.ts'
 
 const newBuilderAnnotation = 'cassandra.datastax.com/use-new-config-builder'
 
-/** Reads a datacenter. Returns undefined if the resource does not specify its size and cluster name. */
-export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDatacenter | undefined {
+export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDatacenter {
   const { root, name, namespace, file } = object
   const spec = findManifestMapping(root, 'spec')
   const clusterName = readManifestString(spec, 'clusterName')
-  const size = readManifestCount(spec, 'size')
-  if (!clusterName || size === undefined || size === 'unknown') return undefined
+  const skipped = [
+    ...(object.skipped ?? []),
+    ...(clusterName ? [] : [skipNodes(name.span, '`clusterName` is not set')]),
+  ]
+  const size = readOperatorSize(spec, 'size', name.span, skipped)
   const config = findManifestMapping(spec, 'config')
-  const hasSecret = readManifestString(spec, 'configSecret') !== undefined
+  const secret = readManifestString(spec, 'configSecret')
+  const hasSecret = secret !== undefined
   const serverVersion = readManifestString(spec, 'serverVersion')
   const rejected = hasSecret || !serverVersion ? [] : findRejectedSections(config, serverVersion)
+  const podSpec = findManifestField(spec, 'podTemplateSpec', 'spec')
+  const overrides = listConfigOverrides(podSpec, readKubernetesListField(spec, 'storageConfig', 'additionalVolumes'))
+  const unknownDefaults = [
+    ...skipUnknownKeys(spec, cassOperatorKeys, 'a CassandraDatacenter'),
+    ...listUnknownDefaults(spec),
+  ]
+  const accepted = hasSecret ? undefined : removeRejected(config, rejected)
+  const options = readOperatorJvmOptionLines(accepted)
+  if (secret) skipped.push({ span: secret.span, reason: 'The settings are in a Secret, which Foretell does not read.' })
+  skipped.push(...overrides, ...unknownDefaults, ...listSkippedSections(accepted, options))
+  skipped.push(...listJvmVariables(podSpec), ...listVariableFields(spec))
   return {
     file,
     resource: { object, spec },
     objectName: name,
     namespace,
-    clusterName,
+    clusterName: clusterName ?? name,
     datacenterName: readManifestString(spec, 'datacenterName') ?? name,
     size,
     racks: readOperatorRackNames(spec),
     serverVersion,
     hasNewBuilder: readManifestString(root, 'metadata', 'annotations', newBuilderAnnotation)?.value === 'true',
     isStopped: readManifestBoolean(spec, 'stopped') === true,
-    settings: hasSecret ? undefined : addNodePortSettings(findManifestMapping(config, 'cassandra-yaml'), spec),
+    settings:
+      hasSecret || overrides.length > 0
+        ? undefined
+        : addNodePortSettings(findManifestMapping(config, 'cassandra-yaml'), spec),
     settingsField: 'spec.config.cassandra-yaml',
     incompleteKeys: findHalfTypedSettingKeys(findManifestField(config, 'cassandra-yaml')),
-    options: hasSecret ? [] : readOperatorJvmOptionLines(removeRejected(config, rejected)),
+    options,
     hasAdditionalSeeds: readKubernetesListField(spec, 'additionalSeeds').length > 0,
     isExposed: usesHostNetworkOrNodePort(spec),
     computedTokenPods: 0,
     faults: rejected,
+    skipped,
+    hasUnknownDefaults: unknownDefaults.length > 0,
   }
+}
+
+/** Lists the unknown sections of a `config`, and the JVM options that are not among `lines`. */
+export function listSkippedSections(
+  config: YamlMapping | undefined,
+  lines: readonly JvmOptionLine[],
+): readonly SkippedInput[] {
+  const sections = Object.keys(jvmOptionFilesBySection).map(section => findManifestField(config, section))
+  return [
+    ...skipUnknownKeys(config, configSectionKeys, '`config`'),
+    ...sections.flatMap(section => listUntranslatedOptions(section, lines)),
+  ]
 }
 
 /**

@@ -8,8 +8,12 @@ import { joinPath } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment, DeploymentFault } from '../deployment.ts'
-import { mapOrThrowAtNodeLimit } from '../node-limit.ts'
+import { throwIfTooManyNodes } from '../node-limit.ts'
+import { hasHiddenNodes, listNotAnalyzed, type SkippedInput, skipUnknownKeys } from '../skipped-input.ts'
+import { listSkippedSections } from './cass-operator.ts'
+import { printVerbatim } from './datacenter-files.ts'
 import { parseImplicitSettingsYaml, trackImplicitSettings } from './implicit-settings.ts'
+import { casskopDatacenterKeys, casskopKeys } from './kubernetes-keys.ts'
 import { isGoZeroValue, mergeYamlMappings } from './merge-mappings.ts'
 import type { KubernetesObject } from './objects.ts'
 import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
@@ -18,9 +22,9 @@ import {
   findManifestField,
   findManifestMapping,
   readKubernetesListField,
-  readManifestCount,
   readManifestString,
 } from './resource-fields.ts'
+import { listVariableFields, readOperatorSize } from './skipped-operator-input.ts'
 import { printYamlEntries } from './yaml-printer.ts'
 
 interface Rack {
@@ -39,10 +43,10 @@ interface Cluster {
   readonly namespace: string | undefined
   readonly spec: YamlMapping
   readonly racks: readonly Rack[]
+  readonly skipped: readonly SkippedInput[]
 }
 
 const maxSeedsPerDatacenter = 3
-const maxNodesPerRack = 500
 
 export function readCasskopDeployment(object: KubernetesObject): Deployment | undefined {
   const clusters = object.kind === 'MultiCasskop' ? readMultiCluster(object) : readCluster(object, object.root)
@@ -53,11 +57,11 @@ export function readCasskopDeployment(object: KubernetesObject): Deployment | un
   )
   const seeds = explicitSeeds.length > 0 ? explicitSeeds.map(({ value }) => value) : clusters.flatMap(listSeeds)
   const racks = clusters.flatMap(cluster => cluster.racks.map(rack => ({ cluster, rack })))
-  const nodes = mapOrThrowAtNodeLimit(
-    racks,
-    ({ cluster, rack }) => buildRackNodes(cluster, rack, seeds),
-    rackNodes => rackNodes,
-  ).flat()
+  const skipped = [...(object.skipped ?? []), ...clusters.flatMap(cluster => cluster.skipped)]
+  throwIfTooManyNodes(racks.map(({ rack }) => ({ value: rack.nodeCount, span: rack.rack.span })))
+  const nodes = hasHiddenNodes(skipped)
+    ? []
+    : racks.flatMap(({ cluster, rack }) => buildRackNodes(cluster, rack, seeds))
   return {
     kind: 'casskop',
     scope: `${object.file.path}:${object.namespace ?? ''}:${first.name.value}`,
@@ -65,6 +69,7 @@ export function readCasskopDeployment(object: KubernetesObject): Deployment | un
     nonNodes: [],
     schemas: [],
     usedPaths: new Set(),
+    notAnalyzed: listNotAnalyzed(skipped),
   }
 }
 
@@ -84,26 +89,30 @@ function readMultiCluster(object: KubernetesObject): readonly Cluster[] {
 
 function readCluster(object: KubernetesObject, root: YamlMapping): readonly Cluster[] {
   const spec = findManifestMapping(root, 'spec')
-  const name = readManifestString(root, 'metadata', 'name') ?? object.name
+  const isBase = root !== object.root
+  const name = (isBase && readManifestString(root, 'metadata', 'name')) || object.name
   if (!spec) return []
-  const namespace = readManifestString(root, 'metadata', 'namespace')?.value ?? object.namespace
-  return [
-    { path: joinPath(object.file.path, namespace ?? ''), name, namespace, spec, racks: readRacks(spec, name.span) },
-  ]
+  const namespace = (isBase && readManifestString(root, 'metadata', 'namespace')?.value) || object.namespace
+  const skipped = [...skipUnknownKeys(spec, casskopKeys, 'a CassandraCluster'), ...listVariableFields(spec)]
+  const racks = readRacks(spec, name.span, skipped)
+  skipped.push(...racks.flatMap(({ config }) => listSkippedSections(config, readOperatorJvmOptionLines(config))))
+  return [{ path: joinPath(object.file.path, namespace ?? ''), name, namespace, spec, racks, skipped }]
 }
 
-function readRacks(spec: YamlMapping, span: Span): readonly Rack[] {
+function readRacks(spec: YamlMapping, span: Span, skipped: SkippedInput[]): readonly Rack[] {
   const defaultName = (value: string) => ({ value, span })
   const datacenters: readonly (YamlNode | undefined)[] = readKubernetesListField(spec, 'topology', 'dc')
   return (datacenters.length > 0 ? datacenters : [undefined]).flatMap(datacenter => {
     const racks: readonly (YamlNode | undefined)[] = readKubernetesListField(datacenter, 'rack')
-    const nodesPerRack =
-      (racks.length > 0 && readManifestCount(datacenter, 'nodesPerRacks')) || readManifestCount(spec, 'nodesPerRacks')
-    if (nodesPerRack === 'unknown') return []
+    const owner = [racks.length > 0 ? datacenter : undefined, spec].find(node =>
+      findManifestField(node, 'nodesPerRacks'),
+    )
+    const nodeCount = owner ? readOperatorSize(owner, 'nodesPerRacks', span, skipped).value : 1
+    skipped.push(...skipUnknownKeys(datacenter, casskopDatacenterKeys, 'a datacenter'))
     return (racks.length > 0 ? racks : [undefined]).map(rack => ({
       datacenter: readManifestString(datacenter, 'name') ?? defaultName('dc1'),
       rack: readManifestString(rack, 'name') ?? defaultName('rack1'),
-      nodeCount: Math.min(nodesPerRack?.value ?? 1, maxNodesPerRack),
+      nodeCount,
       rackCount: Math.max(1, racks.length),
       config: overlay(
         overlay(findManifestMapping(spec, 'config'), findManifestMapping(datacenter, 'config')),
@@ -196,7 +205,7 @@ function renderCassandraYaml({ name, spec }: Cluster, { config }: Rack, seeds: r
     entries: settings.entries.filter(({ key }) => !operatorSettings.has(key.text)),
   })
   builder.appendComputed('cluster_name: ', name.span)
-  builder.appendVerbatim(name.span)
+  printVerbatim(builder, name)
   const provider = 'org.apache.cassandra.locator.SimpleSeedProvider'
   builder.appendDefault(
     `\nseed_provider:\n  - class_name: ${provider}\n    parameters:\n      - seeds: "${seeds.join()}"\n`,

@@ -48,7 +48,7 @@ export function renderOperatorCassandraYaml(datacenter: OperatorDatacenter): Ren
   // The older builder keeps an explicitly set snitch.
   const isReplaced = (name: string) =>
     isOverwrittenByConfigBuilder(name, settings) && (name !== 'endpoint_snitch' || startsFromImageConfig(datacenter))
-  if (!startsFromImageConfig(datacenter) || !datacenter.settings)
+  if (!startsFromImageConfig(datacenter) || !datacenter.settings || datacenter.hasUnknownDefaults)
     builder.appendDefault("{% include 'what the builder has' %}\n", origin)
   printYamlEntries(output, {
     ...settings,
@@ -83,6 +83,7 @@ function mergeWithDefaults(datacenter: OperatorDatacenter): YamlMapping {
   const defaults = getDefaultYamlFiles(series)
   // A secret may set anything.
   if (!settings) return parseImplicitSettingsYaml('')
+  if (datacenter.hasUnknownDefaults) return settings
   const base = parseImplicitSettingsYaml(
     startsFromImageConfig(datacenter) ? (defaults.latest ?? defaults.usual) : oldBuilderPorts,
   )
@@ -113,7 +114,9 @@ function printRpcAddress(output: RenderedFileBuilder, settings: YamlMapping): vo
 }
 
 /** Prints a value as written, including its quotes. */
-function printVerbatim(builder: RenderedFileBuilder, { value, span }: Located<string>): void {
-  if (getSpanText(span).includes('\n')) builder.appendComputed(JSON.stringify(value), span)
+export function printVerbatim(builder: RenderedFileBuilder, { value, span }: Located<string>): void {
+  // A kustomization may have changed the value.
+  if (![value, `"${value}"`, `'${value}'`].includes(getSpanText(span)))
+    builder.appendComputed(JSON.stringify(value), span)
   else builder.appendVerbatim(span)
 }

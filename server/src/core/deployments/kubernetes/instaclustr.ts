@@ -8,27 +8,33 @@ import { joinPath } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment } from '../deployment.ts'
+import { throwIfTooManyNodes } from '../node-limit.ts'
+import {
+  createSkippedDeployments,
+  hasHiddenNodes,
+  listNotAnalyzed,
+  skipNodes,
+  skipUnknownKeys,
+} from '../skipped-input.ts'
+import { instaclustrKeys } from './kubernetes-keys.ts'
 import type { KubernetesObject } from './objects.ts'
 import { renderRackdcFile } from './option-files.ts'
-import {
-  findManifestMapping,
-  readKubernetesListField,
-  readManifestCount,
-  readManifestString,
-} from './resource-fields.ts'
-
-const maxNodes = 1000
+import { findManifestMapping, readKubernetesListField, readManifestString } from './resource-fields.ts'
+import { readOperatorSize } from './skipped-operator-input.ts'
 
 export function readInstaclustrDeployment(object: KubernetesObject): Deployment | undefined {
   const { root, name, namespace } = object
   const spec = findManifestMapping(root, 'spec')
   const [cluster, datacenter] = [readManifestString(root, 'cluster'), readManifestString(root, 'datacenter')]
-  const nodeCount = readManifestCount(spec, 'nodes')
-  if (!cluster || !datacenter || nodeCount === undefined || nodeCount === 'unknown') return undefined
+  if (!cluster || !datacenter)
+    return createSkippedDeployments('instaclustr', [skipNodes(name.span, '`cluster` or `datacenter` is not set')])[0]
+  const skipped = [...(object.skipped ?? []), ...skipUnknownKeys(spec, instaclustrKeys, 'a CassandraDataCenter')]
+  const nodeCount = readOperatorSize(spec, 'nodes', name.span, skipped)
+  throwIfTooManyNodes([nodeCount])
   const rackNames = readKubernetesListField(spec, 'racks').flatMap(rack => readManifestString(rack, 'name') ?? [])
   const racks =
     rackNames.length > 0 ? rackNames.sort((a, b) => (a.value < b.value ? -1 : 1)) : [createDefaultRack(name)]
-  const size = Math.min(nodeCount.value, maxNodes)
+  const size = hasHiddenNodes(skipped) ? 0 : nodeCount.value
   return {
     kind: 'instaclustr',
     scope: `${namespace ?? ''}:${cluster.value}`,
@@ -39,6 +45,7 @@ export function readInstaclustrDeployment(object: KubernetesObject): Deployment 
     nonNodes: [],
     schemas: [],
     usedPaths: new Set(),
+    notAnalyzed: listNotAnalyzed(skipped),
   }
 }
 

@@ -2,11 +2,13 @@
  * Reads k8ssandra-operator clusters. The operator merges the cluster-wide and per-datacenter specifications, adds its
  * own defaults, and passes the result to cass-operator.
  */
+
 import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Located } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
+import { type SkippedInput, skipNodes, skipUnknownKeys } from '../skipped-input.ts'
 import {
   addNodePortSettings,
   findHalfTypedSettingKeys,
@@ -15,6 +17,7 @@ import {
 } from './cass-operator.ts'
 import { parseImplicitSettingsYaml } from './implicit-settings.ts'
 import { readK8ssandraJvmOptions } from './k8ssandra-options.ts'
+import { k8ssandraConfigKeys, k8ssandraDatacenterKeys, k8ssandraSpecKeys } from './kubernetes-keys.ts'
 import { isGoZeroValue, mergeYamlMappings } from './merge-mappings.ts'
 import { isDnsLabel } from './object-names.ts'
 import type { KubernetesObject } from './objects.ts'
@@ -28,8 +31,16 @@ import {
   readManifestCount,
   readManifestString,
 } from './resource-fields.ts'
+import {
+  listConfigOverrides,
+  listJvmVariables,
+  listUnknownDefaults,
+  listUntranslatedOptions,
+  listVariableFields,
+  readOperatorSize,
+} from './skipped-operator-input.ts'
 
-/** Reads the datacenters in order, omitting those whose size or name is unknown. */
+/** Reads the datacenters in order. */
 export function readK8ssandraDatacenters(object: KubernetesObject): readonly OperatorDatacenter[] {
   const cluster = findManifestMapping(object.root, 'spec', 'cassandra')
   const datacenters = readKubernetesListField(cluster, 'datacenters').flatMap(
@@ -41,15 +52,21 @@ export function readK8ssandraDatacenters(object: KubernetesObject): readonly Ope
 function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatacenter | undefined {
   const { root, name, namespace, file } = object
   const cluster = findManifestMapping(root, 'spec', 'cassandra')
-  const objectName = readManifestString(item, 'metadata', 'name')
-  const size = readManifestCount(item, 'size')
-  if (!cluster || item.kind !== 'mapping' || !objectName || size === undefined || size === 'unknown') return undefined
+  if (!cluster || item.kind !== 'mapping') return undefined
+  const ownName = readManifestString(item, 'metadata', 'name')
+  const objectName = ownName ?? name
+  const skipped = [...(object.skipped ?? []), ...(ownName ? [] : [skipNodes(item.span, 'The datacenter has no name')])]
+  const size = readOperatorSize(item, 'size', objectName.span, skipped)
   const merged = mergeYamlMappings(cluster, item, value => !isGoZeroValue(value))
   const serverVersion = readManifestString(merged, 'serverVersion')
   const series = serverVersion && parseCassandraVersion(serverVersion.value)?.series
-  const hasPerNodeConfig = readManifestString(item, 'perNodeConfigMapRef', 'name') !== undefined
+  const { overrides, unknownDefaults } = reviewDatacenter(root, merged)
+  const jvmOptions = findManifestMapping(merged, 'config', 'jvmOptions')
+  const options = readK8ssandraJvmOptions(jvmOptions, series)
+  skipped.push(...overrides, ...unknownDefaults, ...listUntranslatedOptions(jvmOptions, options))
+  skipped.push(...listJvmVariables(merged), ...listVariableFields(merged))
   const settings = addOperatorDefaults(
-    findManifestMapping(merged, 'config', 'cassandraYaml'),
+    addEncryptionStores(findManifestMapping(merged, 'config', 'cassandraYaml'), root),
     series,
     readManifestBoolean(root, 'spec', 'auth') !== false,
   )
@@ -65,10 +82,12 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
     serverVersion,
     hasNewBuilder: false,
     isStopped: readManifestBoolean(item, 'stopped') === true,
-    settings: hasPerNodeConfig ? undefined : addNodePortSettings(settings, merged),
+    settings: overrides.length > 0 ? undefined : addNodePortSettings(settings, merged),
     settingsField: 'spec.cassandra.config.cassandraYaml',
     incompleteKeys: findHalfTypedSettingKeys(findManifestField(merged, 'config', 'cassandraYaml')),
-    options: readK8ssandraJvmOptions(findManifestMapping(merged, 'config', 'jvmOptions'), series),
+    options,
+    skipped,
+    hasUnknownDefaults: unknownDefaults.length > 0,
     hasAdditionalSeeds: readKubernetesListField(cluster, 'additionalSeeds').length > 0,
     isExposed: usesHostNetworkOrNodePort(merged),
     computedTokenPods: 0,
@@ -82,6 +101,51 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
   }
 }
 
+function reviewDatacenter(
+  root: YamlMapping,
+  merged: YamlMapping,
+): { readonly overrides: readonly SkippedInput[]; readonly unknownDefaults: readonly SkippedInput[] } {
+  const perNodeConfig = readManifestString(merged, 'perNodeConfigMapRef', 'name')
+  const reason = 'Foretell does not read the ConfigMap with settings for single nodes, so the settings are unknown.'
+  const volumes = [
+    ...readKubernetesListField(merged, 'storageConfig', 'additionalVolumes'),
+    ...readKubernetesListField(merged, 'extraVolumes', 'pvcs'),
+  ]
+  return {
+    overrides: [
+      ...(perNodeConfig ? [{ span: perNodeConfig.span, reason }] : []),
+      ...listConfigOverrides(merged, volumes),
+    ],
+    unknownDefaults: [
+      ...skipUnknownKeys(findManifestField(root, 'spec'), k8ssandraSpecKeys, 'a K8ssandraCluster'),
+      ...skipUnknownKeys(merged, k8ssandraDatacenterKeys, 'a K8ssandraCluster'),
+      ...skipUnknownKeys(findManifestField(merged, 'config'), k8ssandraConfigKeys, '`config`'),
+      ...listUnknownDefaults(merged),
+    ],
+  }
+}
+
+/** Adds the stores and passwords that the operator takes from Secrets for each kind of encryption that is enabled. */
+function addEncryptionStores(settings: YamlMapping | undefined, root: YamlMapping): YamlMapping | undefined {
+  if (!settings || readManifestString(root, 'spec', 'secretsProvider')?.value === 'external') return settings
+  const internode = readManifestString(settings, 'server_encryption_options', 'internode_encryption')?.value ?? 'none'
+  const isEnabled = {
+    server: internode !== 'none',
+    client: readManifestBoolean(settings, 'client_encryption_options', 'enabled') === true,
+  }
+  const lines = (['server', 'client'] as const)
+    .filter(side => isEnabled[side] && findManifestField(root, 'spec', 'cassandra', `${side}EncryptionStores`))
+    .flatMap(side => [
+      `${side}_encryption_options:\n`,
+      ...['keystore', 'truststore'].map(
+        store => `  ${store}: /mnt/${side}-${store}/${store}\n  ${store}_password: \${password in the Secret}\n`,
+      ),
+    ])
+  return lines.length === 0
+    ? settings
+    : mergeYamlMappings(parseImplicitSettingsYaml(lines.join('')), settings, () => true)
+}
+
 /** Reports an invalid name for another object, which the resource only specifies. */
 function createRejectedName({ value, span }: Located<string>): DeploymentFault {
   return { kind: 'name-refused', span, name: value, allowed: 'label' }
@@ -91,20 +155,17 @@ function createRejectedName({ value, span }: Located<string>): DeploymentFault {
 function findIgnoredOverrides(
   clusterSettings: YamlMapping | undefined,
   overrides: YamlMapping | undefined,
-  depth = 0,
 ): readonly DeploymentFault[] {
-  if (!clusterSettings || !overrides || depth > maxDepth) return []
+  if (!clusterSettings || !overrides) return []
   return overrides.entries.flatMap(({ key, value }): readonly DeploymentFault[] => {
     const base = findManifestField(clusterSettings, key.text)
-    if (base?.kind === 'mapping' && value?.kind === 'mapping') return findIgnoredOverrides(base, value, depth + 1)
+    if (base?.kind === 'mapping' && value?.kind === 'mapping') return findIgnoredOverrides(base, value)
     if (base?.kind !== 'scalar' || value?.kind !== 'scalar' || isNullYamlNode(value)) return []
     if (!isGoZeroValue(value) || isGoZeroValue(base)) return []
     const clusterValue = { value: base.text, span: base.span }
     return [{ kind: 'override-ignored', span: value.span, setting: key.text, clusterValue }]
   })
 }
-
-const maxDepth = 10
 
 /** Merges racks by name. The cluster-wide racks stay first. */
 function mergeRacks(

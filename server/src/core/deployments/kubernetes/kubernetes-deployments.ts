@@ -8,21 +8,23 @@ import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import { createSkippedDeployments } from '../skipped-input.ts'
 import { readCasskopDeployment } from './casskop.ts'
 import { readInstaclustrDeployment } from './instaclustr.ts'
-import { applyKustomizations } from './kustomize/kustomizations.ts'
+import { buildKustomizations } from './kustomize/kustomizations.ts'
 import { readManifestDeployments } from './manifest-clusters.ts'
 import { extractCqlFromManifests } from './manifest-schemas.ts'
-import { findKubernetesObjectsByKind, type KubernetesManifest, listManifests } from './objects.ts'
+import {
+  databasePattern,
+  isKubernetesListKind,
+  type KubernetesManifest,
+  listManifests,
+  mentionsDatabase,
+  parseKubernetesManifest,
+} from './objects.ts'
 import { readOperatorDeployments } from './operator-clusters.ts'
-
-const operatorKinds = new Set([
-  'K8ssandraCluster',
-  'CassandraDatacenter',
-  'CassandraCluster',
-  'MultiCasskop',
-  'CassandraDataCenter',
-])
+import { databaseKindPattern, isSupportedResource, readUnsupportedResource } from './other-operators.ts'
+import { kubernetesWorkloadKinds } from './workloads.ts'
 
 interface ManifestScan {
   /** Documents that may declare nodes. */
@@ -32,9 +34,9 @@ interface ManifestScan {
 
 /** Scans a file for Cassandra manifests and CQL. Each file is scanned once, and most belong to other applications. */
 export const scanManifestFile = memoize((file: SourceFile): ManifestScan | undefined => {
-  if (!/cassandra|cqlsh|\.cql\b/i.test(file.text)) return undefined
+  if (!mentionsDatabase(file) && !/cqlsh|\.cql\b/i.test(file.text)) return undefined
   const documents = listManifests(file)
-  const manifests = documents.filter(({ part }) => /cassandra/i.test(file.text.slice(part.start, part.end)))
+  const manifests = documents.filter(({ part }) => databasePattern.test(file.text.slice(part.start, part.end)))
   return documents.length === 0 ? undefined : { manifests, schemas: extractCqlFromManifests(documents) }
 })
 
@@ -44,15 +46,27 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     const scan = scanManifestFile(file)
     if (scan) scans.push(scan)
   }
-  const manifests = scans.flatMap(scan => scan.manifests)
-  const objects = applyKustomizations(findKubernetesObjectsByKind(manifests, operatorKinds), sources)
-  const instaclustr = objects.filter(({ kind }) => kind === 'CassandraDataCenter')
-  const casskop = objects.filter(({ group }) => group.endsWith('db.orange.com'))
+  const kustomized = buildKustomizations(sources)
+  const mayDeclareNodes = (kind: string) => kubernetesWorkloadKinds.has(kind) || databaseKindPattern.test(kind)
+  const plainObjects = scans
+    .flatMap(scan => scan.manifests)
+    .filter(
+      ({ kind, file }) => (mayDeclareNodes(kind) || isKubernetesListKind(kind)) && !kustomized.usedPaths.has(file.path),
+    )
+    .flatMap(parseKubernetesManifest)
+  const objects = [...plainObjects, ...kustomized.objects]
+  const resources = objects.filter(({ kind }) => databaseKindPattern.test(kind))
+  const supported = resources.filter(isSupportedResource)
+  const instaclustr = supported.filter(({ kind }) => kind === 'CassandraDataCenter')
+  const casskop = supported.filter(({ group }) => group.endsWith('db.orange.com'))
+  const workloads = objects.filter(({ kind }) => kubernetesWorkloadKinds.has(kind))
   return [
-    ...readOperatorDeployments(objects, sources),
+    ...readOperatorDeployments(supported, sources),
     ...readDeploymentsWithinNodeLimit(instaclustr, readInstaclustrDeployment),
     ...readDeploymentsWithinNodeLimit(casskop, readCasskopDeployment),
-    ...readManifestDeployments(manifests, sources),
+    ...resources.filter(resource => !isSupportedResource(resource)).flatMap(readUnsupportedResource),
+    ...readManifestDeployments(workloads, kustomized, sources),
+    ...createSkippedDeployments('kubernetes', kustomized.skipped),
     ...scans.flatMap(({ schemas }) => (schemas.length > 0 ? [createSchemaDeployment(schemas)] : [])),
   ]
 }

@@ -4,14 +4,14 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { getSpanText } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
-import { mapOrThrowAtNodeLimit } from '../node-limit.ts'
+import { throwIfTooManyNodes } from '../node-limit.ts'
+import { hasHiddenNodes, listNotAnalyzed } from '../skipped-input.ts'
 import { resolveConfigMaps } from './config-maps.ts'
 import { detectKubernetesEnvironments } from './environments.ts'
-import { generateConfigMaps } from './kustomize/config-map-generator.ts'
-import { applyKustomizations } from './kustomize/kustomizations.ts'
+import type { KustomizeOutput } from './kustomize/kustomizations.ts'
 import { mergeScopesBySeeds } from './linked-environments.ts'
 import {
   findKubernetesObjectsByKind,
@@ -20,15 +20,11 @@ import {
   type KubernetesObject,
   listManifests,
 } from './objects.ts'
-import { createPodNameResolver, isInternalPod } from './pod-host-names.ts'
+import { createPodNameResolver, isInternalPod, isSameNamespace } from './pod-host-names.ts'
 import { findManifestMapping } from './resource-fields.ts'
-import {
-  type KubernetesWorkloadNode,
-  type KubernetesWorkloadPods,
-  kubernetesWorkloadKinds,
-  readWorkloadPods,
-} from './workloads.ts'
+import { type KubernetesWorkloadNode, type KubernetesWorkloadPods, readWorkloadPods } from './workloads.ts'
 
+const supportingKinds: ReadonlySet<string> = new Set(['ConfigMap', 'Secret', 'Service'])
 const serviceKinds: ReadonlySet<string> = new Set(['Service'])
 
 /**
@@ -36,68 +32,101 @@ const serviceKinds: ReadonlySet<string> = new Set(['Service'])
  * Cassandra.
  */
 const listSupportingManifests = memoize((file: SourceFile): readonly KubernetesManifest[] =>
-  listManifests(file).filter(({ kind }) => kind === 'ConfigMap' || kind === 'Service' || isKubernetesListKind(kind)),
+  listManifests(file).filter(({ kind }) => supportingKinds.has(kind) || isKubernetesListKind(kind)),
 )
 
 /** Lists the supporting documents of all files. The list keeps its identity until one of its files is edited. */
-function collectSupportingManifests({ byPath, cache }: DeploymentSources): readonly KubernetesManifest[] {
+function collectSupportingManifests(
+  { byPath, cache }: DeploymentSources,
+  { usedPaths }: KustomizeOutput,
+): readonly KubernetesManifest[] {
   const lists: (readonly KubernetesManifest[])[] = []
   for (const file of byPath.values()) {
     const supporting = listSupportingManifests(file)
-    if (supporting.length > 0) lists.push(supporting)
+    if (supporting.length > 0 && !usedPaths.has(file.path)) lists.push(supporting)
   }
   return cache.getOrCompute('manifests beside pods', lists, () => lists.flat())
 }
 
-/** Builds the deployments. `cassandraManifests` are the documents that mention Cassandra. */
+/** Builds the deployments. `objects` are the workloads that may run Cassandra. */
 export function readManifestDeployments(
-  cassandraManifests: readonly KubernetesManifest[],
+  objects: readonly KubernetesObject[],
+  kustomized: KustomizeOutput,
   sources: DeploymentSources,
 ): readonly Deployment[] {
-  const objects = applyKustomizations(findKubernetesObjectsByKind(cassandraManifests, kubernetesWorkloadKinds), sources)
   if (objects.length === 0) return []
-  const manifests = collectSupportingManifests(sources)
-  const generated = generateConfigMaps(sources)
-  const workloads = mapOrThrowAtNodeLimit(
-    objects,
-    object => ({ object, workload: getCachedWorkload(object, { manifests, generated }, sources) }),
-    ({ workload }) => workload.nodes.map(({ node }) => node),
+  const manifests = collectSupportingManifests(sources, kustomized)
+  const built = kustomized.objects.filter(({ kind }) => supportingKinds.has(kind))
+  const environments = groupByEnvironment(
+    objects.map(object => getCachedWorkload(object, { manifests, built }, sources)),
   )
-  const nodes = workloads.flatMap(({ workload }) => workload.nodes)
-  const findServices = () => findCandidateServices(nodes, manifests)
-  const services = sources.cache.getOrCompute('services for Cassandra', [...objects, manifests], findServices)
-  const getHostNames = createPodNameResolver(nodes, services)
-  const getExposure = (pod: KubernetesWorkloadNode): Exposure => ({
-    hostNames: getHostNames(pod),
-    ...(isInternalPod(pod, services) ? { clientScope: 'network' } : {}),
+  const counted = environments.flatMap(([, workloads]) => selectCountedWorkloads(workloads))
+  throwIfTooManyNodes(counted.map(({ count }) => count))
+  const podsByWorkload = new Map(counted.map(workload => [workload, workload.getPods()]))
+  const pods = [...podsByWorkload.values()].flat()
+  const findServices = () => findCandidateServices(pods, manifests)
+  const services = [
+    ...sources.cache.getOrCompute('services for Cassandra', [...counted, manifests], findServices),
+    ...built.filter(({ kind }) => kind === 'Service'),
+  ]
+  const getHostNames = createPodNameResolver(pods, services)
+  const namespaces = new Map<DeployedNode, string | undefined>()
+  const expose = (pod: KubernetesWorkloadNode, namesakes: readonly KubernetesWorkloadNode[]): DeployedNode => {
+    const { namespace } = pod.object
+    const isAmbiguous = namespace !== undefined && namesakes.some(({ object }) => object.namespace !== namespace)
+    const exposure: Exposure = {
+      name: isAmbiguous ? `${namespace}/${pod.node.name}` : pod.node.name,
+      hostNames: getHostNames(pod),
+      ...(isInternalPod(pod, services) ? { clientScope: 'network' } : {}),
+    }
+    const node = addExposure(pod, exposure, sources)
+    namespaces.set(node, namespace)
+    return node
+  }
+  const deployments = environments.map(([environment, workloads]): Deployment => {
+    const members = workloads.flatMap(workload => podsByWorkload.get(workload) ?? [])
+    const byName = groupBy(members, ({ node }) => node.name)
+    return {
+      kind: 'kubernetes',
+      scope: `kubernetes:${environment}`,
+      nodes: members.map(pod => expose(pod, byName.get(pod.node.name)!)),
+      nonNodes: workloads.flatMap(workload => workload.nonNodes),
+      schemas: [],
+      usedPaths: new Set(workloads.flatMap(workload => workload.usedPaths)),
+      notAnalyzed: listNotAnalyzed(workloads.flatMap(workload => workload.skipped)),
+    }
   })
-  const exposedNodes = new Map(nodes.map(pod => [pod, addExposure(pod, getExposure(pod), sources)]))
+  const isEmpty = ({ nodes, nonNodes, notAnalyzed = [] }: Deployment) =>
+    nodes.length + nonNodes.length + notAnalyzed.length === 0
+  return mergeScopesBySeeds(
+    deployments.filter(deployment => !isEmpty(deployment)),
+    node => namespaces.get(node),
+  )
+}
+
+function groupByEnvironment(
+  workloads: readonly KubernetesWorkloadPods[],
+): [string, readonly KubernetesWorkloadPods[]][] {
   const getEnvironment = detectKubernetesEnvironments(
-    workloads.map(({ object: { kind, name, file }, workload }) => ({
+    workloads.map(({ object: { kind, name, earlierIds, file }, isNode }) => ({
       // A Deployment and a StatefulSet that run Cassandra under one name are alternatives.
-      identity: `${workload.nodes.length > 0 ? 'Cassandra' : kind}/${getSpanText(name.span)}`,
+      identity: `${isNode ? 'Cassandra' : kind}/${earlierIds?.[0]?.name ?? name.value}`,
       path: file.path,
     })),
   )
-  const deployments = [...new Set(objects.map(({ file }) => getEnvironment(file.path)))].map(
-    (environment): Deployment => {
-      const matching = workloads.filter(({ object }) => getEnvironment(object.file.path) === environment)
-      const members = matching.map(({ workload }) => workload)
-      return {
-        kind: 'kubernetes',
-        scope: `kubernetes:${environment}`,
-        nodes: members.flatMap(workload => workload.nodes.map(pod => exposedNodes.get(pod)!)),
-        nonNodes: members.flatMap(workload => workload.nonNodes),
-        schemas: [],
-        usedPaths: new Set(members.flatMap(workload => workload.usedPaths)),
-        mayHaveOtherNodes: members.some(workload => workload.mayHaveMorePods),
-      }
-    },
-  )
-  return mergeScopesBySeeds(deployments.filter(({ nodes, nonNodes }) => nodes.length + nonNodes.length > 0))
+  return [...groupBy(workloads, ({ object }) => getEnvironment(object.file.path))]
 }
 
-type Exposure = Pick<DeployedNode, 'hostNames' | 'clientScope'>
+/** Leaves out the workloads that may form a cluster with one whose pods cannot be counted. */
+function selectCountedWorkloads(workloads: readonly KubernetesWorkloadPods[]): readonly KubernetesWorkloadPods[] {
+  const uncounted = workloads.filter(({ skipped }) => hasHiddenNodes(skipped))
+  return workloads.filter(
+    ({ object, isNode }) =>
+      isNode && !uncounted.some(other => isSameNamespace(other.object.namespace, object.namespace)),
+  )
+}
+
+type Exposure = Pick<DeployedNode, 'name' | 'hostNames' | 'clientScope'>
 
 function addExposure(
   { node, object }: KubernetesWorkloadNode,
@@ -105,10 +134,8 @@ function addExposure(
   { cache }: DeploymentSources,
 ): DeployedNode {
   const key = `pod:${object.file.path}:${object.namespace ?? ''}:${node.name}`
-  return cache.getOrCompute(key, [node, exposure.hostNames?.join(), exposure.clientScope], () => ({
-    ...node,
-    ...exposure,
-  }))
+  const inputs = [node, exposure.name, exposure.hostNames?.join(), exposure.clientScope]
+  return cache.getOrCompute(key, inputs, () => ({ ...node, ...exposure }))
 }
 
 /**
@@ -133,12 +160,12 @@ function getCachedWorkload(
   object: KubernetesObject,
   {
     manifests,
-    generated,
-  }: { readonly manifests: readonly KubernetesManifest[]; readonly generated: readonly KubernetesObject[] },
+    built,
+  }: { readonly manifests: readonly KubernetesManifest[]; readonly built: readonly KubernetesObject[] },
   { cache }: DeploymentSources,
 ): KubernetesWorkloadPods {
-  const key = `workload:${object.file.path}:${object.kind}/${object.name.value}`
-  const findMaps = () => resolveConfigMaps(object, manifests, generated)
-  const configMaps = cache.getOrCompute(`maps of ${key}`, [object, manifests, ...generated], findMaps)
+  const key = `workload:${object.file.path}:${object.namespace ?? ''}:${object.kind}/${object.name.value}`
+  const findMaps = () => resolveConfigMaps(object, manifests, built)
+  const configMaps = cache.getOrCompute(`maps of ${key}`, [object, manifests, ...built], findMaps)
   return cache.getOrCompute(key, [object, ...configMaps.values()], () => readWorkloadPods(object, configMaps))
 }

@@ -36,6 +36,7 @@ export function extractCqlFromManifests(manifests: readonly KubernetesManifest[]
  */
 function findCqlInData(object: KubernetesObject): readonly MappedText[] {
   return [...getConfigMapData(object)].flatMap(([name, { value }]) => {
+    if (!value) return []
     const isScript = /\.cql$/i.test(name) || (isSqlOrText(name) && isCqlScript(value.text))
     return isScript ? [value] : findCqlInShell(value)
   })

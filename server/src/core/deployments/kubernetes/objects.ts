@@ -8,6 +8,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
 import { parseKubernetesYaml, splitYamlDocuments, type YamlDocumentRange } from '../../syntax/yaml/tool-yaml.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import type { SkippedInput } from '../skipped-input.ts'
 import { readKubernetesListField, readManifestString } from './resource-fields.ts'
 
 export interface KubernetesObject {
@@ -17,8 +18,20 @@ export interface KubernetesObject {
   readonly name: Located<string>
   readonly namespace: string | undefined
   readonly root: YamlMapping
+  /** The manifest, or the outermost kustomization that builds the object. */
   readonly file: SourceFile
+  /** The paths of the kustomizations that the object has passed through, outermost first. */
+  readonly overlays?: readonly string[]
+  /** The names and namespaces that the object had before a kustomization changed them. */
+  readonly earlierIds?: readonly { readonly name: string; readonly namespace: string | undefined }[]
+  /** What Kustomize may do to the object, but was not applied. */
+  readonly skipped?: readonly SkippedInput[]
 }
+
+/** Matches the text of a manifest that may declare Cassandra or a related database. */
+export const databasePattern = /cassandra|k8ssandra|casskop|cass-management|scylla|datastax|elassandra/i
+
+export const mentionsDatabase = memoize((file: SourceFile): boolean => databasePattern.test(file.text))
 
 /** One document of a file, not yet parsed. */
 export interface KubernetesManifest {

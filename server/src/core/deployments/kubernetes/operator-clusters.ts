@@ -1,21 +1,15 @@
 /** Reads the clusters that Kubernetes operators create. Datacenters that share their seeds form one cluster. */
 
-import type { SourceFile } from '../../source/source-file.ts'
-import type {
-  DeployedNode,
-  Deployment,
-  DeploymentFault,
-  DeploymentSources,
-  NonCassandraService,
-} from '../deployment.ts'
-import { mapOrThrowAtNodeLimit, readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
+import { throwIfTooManyNodes } from '../node-limit.ts'
+import { createSkippedDeployments, hasHiddenNodes, listNotAnalyzed } from '../skipped-input.ts'
 import { readCassOperatorDatacenter } from './cass-operator.ts'
 import { buildOperatorDatacenterNodes, listSeedServiceNames } from './datacenter-nodes.ts'
 import { detectKubernetesEnvironments } from './environments.ts'
 import { readK8ssandraDatacenters } from './k8ssandra-operator.ts'
 import type { KubernetesObject } from './objects.ts'
 import { getOperatorClusterLabel, type OperatorDatacenter } from './operator-datacenter.ts'
-import { findManifestMapping, readKubernetesListField, readManifestString } from './resource-fields.ts'
+import { readKubernetesListField, readManifestString } from './resource-fields.ts'
 import { renderSystemKeyspaces } from './system-keyspaces.ts'
 
 interface OperatorCluster {
@@ -39,17 +33,19 @@ export function readOperatorDeployments(
       path: file.path,
     })),
   )
-  const otherServers = resources.filter(object => findOtherServerType(object) !== undefined)
-  const clusters = groupIntoClusters(
-    resources.filter(object => !otherServers.includes(object)),
-    getEnvironment,
-  )
+  const clusters = groupIntoClusters(resources, getEnvironment)
+  throwIfTooManyNodes(clusters.flatMap(({ datacenters }) => datacenters.map(({ size }) => size)))
   const namesByScope = findFirstNames(clusters)
+  const reason = 'The resource has no datacenters. If it is a patch, no kustomization applies it.'
+  const incomplete = resources.filter(
+    ({ kind, root }) =>
+      kind === 'K8ssandraCluster' && readKubernetesListField(root, 'spec', 'cassandra', 'datacenters').length === 0,
+  )
   return [
-    ...readDeploymentsWithinNodeLimit(clusters, cluster =>
-      createDeployment(cluster, namesByScope.get(cluster.scope), cache),
+    ...clusters.map(cluster => createDeployment(cluster, namesByScope.get(cluster.scope), cache)),
+    ...incomplete.flatMap(({ name, skipped = [] }) =>
+      createSkippedDeployments('k8ssandra', skipped.length > 0 ? skipped : [{ span: name.span, reason }]),
     ),
-    ...otherServers.map(createNonNodeDeployment),
   ]
 }
 
@@ -77,7 +73,6 @@ function groupIntoClusters(
       continue
     }
     const datacenter = readCassOperatorDatacenter(object)
-    if (!datacenter) continue
     const scope = getScope(datacenter)
     const key = `${scope}:${datacenter.clusterName.value}`
     const existing = byName.get(key)
@@ -108,18 +103,23 @@ function createDeployment(
   const seedNames = listSeedServiceNames(datacenters)
   const getNodes = (datacenter: OperatorDatacenter) => {
     const { file, objectName, clusterName } = datacenter
-    const key = `kubernetes:${file.path}:${objectName.value}:${clusterName.value}`
+    const key = `kubernetes:${file.path}:${datacenter.namespace ?? ''}:${objectName.value}:${clusterName.value}`
     const build = () => buildOperatorDatacenterNodes(datacenter, seedNames)
-    return cache.getOrCompute(key, [objectName.span, seedNames.join()], build)
+    return cache.getOrCompute(key, [datacenter.resource?.object, seedNames.join()], build)
   }
-  const nodes = mapOrThrowAtNodeLimit(datacenters, getNodes, built => built).flat()
+  const skipped = datacenters.flatMap(datacenter => datacenter.skipped)
+  const nodes = hasHiddenNodes(skipped) ? [] : datacenters.flatMap(getNodes)
   return {
     kind,
     scope: `${scope}:${datacenters[0]!.clusterName.value}`,
     nodes: addFaults(nodes, findNameCollisions(cluster, firstName)),
     nonNodes: [],
-    schemas: kind === 'k8ssandra' ? [renderSystemKeyspaces(datacenters, otherDatacenters, object.name.span)] : [],
+    schemas:
+      kind === 'k8ssandra' && nodes.length > 0
+        ? [renderSystemKeyspaces(datacenters, otherDatacenters, object.name.span)]
+        : [],
     usedPaths: new Set(),
+    notAnalyzed: listNotAnalyzed(skipped),
     otherDatacenters,
     mayHaveOtherNodes: datacenters.some(({ hasAdditionalSeeds }) => hasAdditionalSeeds),
   }
@@ -138,26 +138,4 @@ function findNameCollisions(
 function addFaults(nodes: readonly DeployedNode[], faults: readonly DeploymentFault[]): readonly DeployedNode[] {
   const [first, ...rest] = nodes
   return first && faults.length > 0 ? [{ ...first, faults: [...(first.faults ?? []), ...faults] }, ...rest] : nodes
-}
-
-/** Returns the server type unless it is Cassandra. DataStax servers have different settings and are not checked. */
-function findOtherServerType({ root }: KubernetesObject): string | undefined {
-  const server =
-    readManifestString(findManifestMapping(root, 'spec'), 'serverType') ??
-    readManifestString(findManifestMapping(root, 'spec', 'cassandra'), 'serverType')
-  return server && server.value !== 'cassandra' ? server.value : undefined
-}
-
-function createNonNodeDeployment(object: KubernetesObject): Deployment {
-  const { name, file } = object
-  const nonNode: NonCassandraService = {
-    name: name.value,
-    span: name.span,
-    reason: `runs ${findOtherServerType(object)?.toUpperCase()}`,
-  }
-  return { ...createEmptyDeployment(file), nonNodes: [nonNode] }
-}
-
-function createEmptyDeployment({ path }: SourceFile): Deployment {
-  return { kind: 'cass-operator', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set() }
 }

@@ -7,6 +7,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
+import type { SkippedInput } from '../skipped-input.ts'
 import { toDnsLabel, toDnsSubdomain } from './object-names.ts'
 import type { KubernetesObject } from './objects.ts'
 import type { JvmOptionLine } from './option-lines.ts'
@@ -35,7 +36,8 @@ export interface OperatorDatacenter {
   readonly hasNewBuilder: boolean
   readonly isStopped: boolean
   /**
-   * The cassandra.yaml settings, including those that another operator adds. Undefined if they are stored in a secret.
+   * The cassandra.yaml settings, including those that another operator adds. Undefined if they are stored elsewhere, or if a
+   * container may replace them.
    */
   readonly settings: YamlMapping | undefined
   /** The path of the resource field that holds the settings. */
@@ -50,6 +52,9 @@ export interface OperatorDatacenter {
   /** The number of pods whose tokens the operator computes. They are assigned to racks round-robin. */
   readonly computedTokenPods: number
   readonly faults: readonly DeploymentFault[]
+  readonly skipped: readonly SkippedInput[]
+  /** Something in `skipped` may change the settings that the resource does not set. */
+  readonly hasUnknownDefaults: boolean
 }
 
 export interface OperatorPod {
@@ -62,8 +67,6 @@ export interface OperatorPod {
 /** The operator's rack name for a resource without racks. */
 const defaultRackName = 'default'
 const targetSeedCount = 3
-/** No real datacenter is larger, and a typo must not create a million nodes. */
-const maxPods = 2000
 
 export function listOperatorRacks({ racks, objectName }: OperatorDatacenter): readonly Located<string>[] {
   return racks.length > 0 ? racks : [{ value: defaultRackName, span: objectName.span }]
@@ -74,7 +77,7 @@ export function listOperatorRacks({ racks, objectName }: OperatorDatacenter): re
  */
 export function listOperatorPods(datacenter: OperatorDatacenter): readonly OperatorPod[] {
   const racks = listOperatorRacks(datacenter)
-  const size = Math.min(datacenter.size.value, maxPods)
+  const size = datacenter.size.value
   const seedCount = size < targetSeedCount ? size : Math.max(targetSeedCount, racks.length)
   return racks.flatMap((rack, rackIndex) => {
     const statefulSet = `${getOperatorClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-${toDnsSubdomain(rack.value)}-sts`

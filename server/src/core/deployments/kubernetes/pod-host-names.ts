@@ -27,17 +27,21 @@ export function createPodNameResolver(
   const seeds = [...new Set(nodes.flatMap(({ node }) => listSeedHostNames(node)))]
   const listServiceNames = memoize(({ object, service, template }: KubernetesWorkloadNode): readonly string[] => {
     const names = services
-      .filter(candidate => isSameNamespace(candidate.namespace, object.namespace) && selects(candidate, template))
+      .filter(candidate => isBeside(candidate, object) && selects(candidate, template))
       .map(candidate => candidate.name.value)
     return [...new Set(service === undefined ? names : [service, ...names])]
   })
   return pod => {
     const { node, object } = pod
-    const shortNames = listServiceNames(pod).flatMap(name => [name, `${node.name}.${name}`])
+    const hostName =
+      object.kind === 'StatefulSet'
+        ? node.name
+        : (readManifestString(pod.template, 'spec', 'hostname')?.value ?? node.name)
+    const shortNames = listServiceNames(pod).flatMap(name => [name, `${hostName}.${name}`])
     const qualifiedNames = seeds.filter(name =>
       shortNames.some(shortName => isQualifiedForm(shortName, name, object.namespace)),
     )
-    return [...new Set([node.name, ...shortNames, ...qualifiedNames].map(name => name.toLowerCase()))]
+    return [...new Set([node.name, hostName, ...shortNames, ...qualifiedNames].map(name => name.toLowerCase()))]
   }
 }
 
@@ -55,8 +59,7 @@ export function isInternalPod(
   const published = services.filter(({ root }) =>
     /^(?:LoadBalancer|NodePort)$/.test(readManifestString(root, 'spec', 'type')?.value ?? ''),
   )
-  const exposesPod = (service: KubernetesObject) =>
-    isSameNamespace(service.namespace, object.namespace) && selects(service, template)
+  const exposesPod = (service: KubernetesObject) => isBeside(service, object) && selects(service, template)
   return !hasHostPort && !published.some(exposesPod)
 }
 
@@ -67,8 +70,13 @@ export function listSeedHostNames({ cassandraYaml }: DeployedNode): readonly str
   return names?.filter(name => name !== '') ?? []
 }
 
-function isSameNamespace(a: string | undefined, b: string | undefined): boolean {
+export function isSameNamespace(a: string | undefined, b: string | undefined): boolean {
   return a === undefined || b === undefined || a === b
+}
+
+/** Checks whether two objects are deployed together: in one namespace, and not by two different overlays. */
+function isBeside(a: KubernetesObject, b: KubernetesObject): boolean {
+  return isSameNamespace(a.namespace, b.namespace) && (!a.overlays || !b.overlays || a.file === b.file)
 }
 
 function selects(service: KubernetesObject, template: YamlNode): boolean {

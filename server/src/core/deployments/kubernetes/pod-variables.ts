@@ -14,8 +14,9 @@ import {
 import type { Span } from '../../source/span.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { ContainerVariable } from '../image/container.ts'
-import { type ConfigMap, type ConfigMaps, getConfigMapData } from './config-maps.ts'
+import { type ContainerVariable, runTimeValue } from '../image/container.ts'
+import type { SkippedInput } from '../skipped-input.ts'
+import { type ConfigMaps, findConfigMapData } from './config-maps.ts'
 import type { KubernetesObject } from './objects.ts'
 import {
   findManifestField,
@@ -33,24 +34,37 @@ export interface PodInstance {
 
 export interface PodVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>
-  readonly mayHaveMoreVariables: boolean
+  /** The items of `envFrom` that were not read. They may set any variable. */
+  readonly unreadSources: readonly SkippedInput[]
 }
 
 export function readPodVariables(container: YamlNode, pod: PodInstance, configMaps: ConfigMaps): PodVariables {
   const variables = new Map<string, ContainerVariable>()
-  let mayHaveMoreVariables = false
+  const unreadSources: SkippedInput[] = []
   for (const source of readKubernetesListField(container, 'envFrom')) {
-    const map = findConfigMap(findManifestField(source, 'configMapRef'), configMaps)
+    const secret = findManifestField(source, 'secretRef')
+    const [kind, reference] = secret
+      ? (['Secret', secret] as const)
+      : (['ConfigMap', findManifestField(source, 'configMapRef')] as const)
+    const map = findConfigMapData(configMaps, reference, kind)
     const prefix = readManifestString(source, 'prefix')?.value ?? ''
-    if (!map) mayHaveMoreVariables = true
-    for (const [name, { key, value }] of map ?? []) variables.set(prefix + name, { value, name: key })
+    const { span } = source
+    for (const [name, { key, value = createUnknownValue(name, span) }] of map ?? [])
+      variables.set(prefix + name, { value, name: secret ? span : key })
+    // With another prefix, the source cannot set a variable of a Cassandra image.
+    if (map || !('CASSANDRA_'.startsWith(prefix) || prefix.startsWith('CASSANDRA_'))) continue
+    const name = readManifestString(reference, 'name')?.value ?? ''
+    const reason = `The files do not show which variables ${kind} \`${name}\` sets, so the settings that variables control are unknown.`
+    unreadSources.push({ span, reason })
+    // The source may override any earlier variable.
+    variables.clear()
   }
   for (const item of readKubernetesListField(container, 'env')) {
     const name = readManifestString(item, 'name')
     const value = name && resolveVariable(item, pod, { configMaps, variables })
     if (value) variables.set(name.value, { value, name: name.span })
   }
-  return { variables, mayHaveMoreVariables }
+  return { variables, unreadSources }
 }
 
 interface VariableSources {
@@ -69,27 +83,24 @@ function resolveVariable(
   const source = findManifestField(item, 'valueFrom')
   if (!source) return { text: '', segments: [] }
   const reference = findManifestField(source, 'configMapKeyRef')
-  const map = findConfigMap(reference, configMaps)
+  const map = findConfigMapData(configMaps, reference)
   const entry = map?.get(readManifestString(reference, 'key')?.value ?? '')
-  if (entry) return entry.value
-  if (map && readManifestBoolean(reference, 'optional') === true) return undefined
+  if (entry?.value) return entry.value
+  if (map && !entry && readManifestBoolean(reference, 'optional') === true) return undefined
   const path = readManifestString(source, 'fieldRef', 'fieldPath')
-  return (
-    (path && resolveFieldRef(path.value, path.span, pod)) ??
-    createComputedMappedText('${value of the machine}', source.span)
-  )
+  if (!path) return createUnknownValue(readManifestString(item, 'name')!.value, source.span)
+  return resolveFieldRef(path.value, path.span, pod) ?? createComputedMappedText(runTimeValue, source.span)
 }
 
-function findConfigMap(reference: YamlNode | undefined, configMaps: ConfigMaps): ConfigMap | undefined {
-  const object = configMaps.get(readManifestString(reference, 'name')?.value ?? '')
-  return object && getConfigMapData(object)
-}
+const createUnknownValue = (name: string, span: Span): MappedText => createComputedMappedText(`\${${name}}`, span)
 
 /** Resolves a `fieldRef` from the manifest. Returns undefined for a value that is only known at run time. */
 function resolveFieldRef(path: string, span: Span, { name, object, template }: PodInstance): MappedText | undefined {
   if (path === 'metadata.name') return createComputedMappedText(name, span)
   if (path === 'metadata.namespace')
     return object.namespace === undefined ? undefined : createComputedMappedText(object.namespace, span)
+  if (object.kind === 'StatefulSet' && path === "metadata.labels['apps.kubernetes.io/pod-index']")
+    return createComputedMappedText(name.slice(name.lastIndexOf('-') + 1), span)
   const [, kind, key] = /^metadata\.(labels|annotations)\['([^']+)'\]$/.exec(path) ?? []
   const value = kind && key ? findManifestField(template, 'metadata', kind, key) : undefined
   return value?.kind === 'scalar' ? toMappedScalar(value) : undefined
@@ -99,7 +110,7 @@ function resolveFieldRef(path: string, span: Span, { name, object, template }: P
  * Expands `$(NAME)` to a variable that is already defined, and `$$` to a dollar sign. Any other reference is left
  * unchanged.
  */
-function expandReferences(value: MappedText, variables: ReadonlyMap<string, ContainerVariable>): MappedText {
+export function expandReferences(value: MappedText, variables: ReadonlyMap<string, ContainerVariable>): MappedText {
   if (!value.text.includes('$')) return value
   const parts: MappedText[] = []
   const hasRoom = createInterpolationBudget(value)

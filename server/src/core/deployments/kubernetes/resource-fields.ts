@@ -37,7 +37,7 @@ export function readManifestCount(
 ): Located<number> | 'unknown' | undefined {
   const value = findManifestField(node, ...path)
   if (!value) return undefined
-  if (value.kind !== 'scalar' || !/^\d{1,6}$/.test(value.text)) return 'unknown'
+  if (value.kind !== 'scalar' || !/^\d{1,15}$/.test(value.text)) return 'unknown'
   return { value: Number(value.text), span: value.span }
 }
 

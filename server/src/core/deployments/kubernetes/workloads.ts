@@ -3,28 +3,36 @@
  * its image's entrypoint writes, and has the host names that its service provides.
  */
 
+import { lazy } from '../../cache/memoize.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, NonCassandraService } from '../deployment.ts'
-import type { Container } from '../image/container.ts'
+import type { CassandraContainer, Container } from '../image/container.ts'
+import { toShellCode } from '../image/script-effects.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
+import { hasHiddenNodes, type SkippedInput, skipNodes, skipUnknownKeys } from '../skipped-input.ts'
 import type { ConfigMaps } from './config-maps.ts'
-import { isKustomization } from './kustomize/kustomizations.ts'
+import { containerKeys, podSpecKeys, workloadSpecKeys } from './kubernetes-keys.ts'
+import { isKustomization } from './kustomize/kustomization-file.ts'
 import { type KubernetesObject, listManifests } from './objects.ts'
 import { readPodMounts } from './pod-mounts.ts'
 import { readPodContainerFacts } from './pod-storage.ts'
-import { type PodInstance, readPodVariables } from './pod-variables.ts'
+import { expandReferences, type PodInstance, readPodVariables } from './pod-variables.ts'
 import { findManifestField, readKubernetesListField, readManifestCount, readManifestString } from './resource-fields.ts'
 
 export interface KubernetesWorkloadPods {
-  readonly nodes: readonly KubernetesWorkloadNode[]
+  readonly object: KubernetesObject
+  /** A container runs Cassandra, or may do so in an unknown image. */
+  readonly isNode: boolean
+  readonly count: Located<number>
+  /** Builds the nodes. It is called only after the counts of all workloads have been checked. */
+  readonly getPods: () => readonly KubernetesWorkloadNode[]
   readonly nonNodes: readonly NonCassandraService[]
   readonly usedPaths: readonly string[]
-  /** The manifest does not determine the number of pods. */
-  readonly mayHaveMorePods: boolean
+  readonly skipped: readonly SkippedInput[]
 }
 
 export interface KubernetesWorkloadNode {
@@ -34,9 +42,6 @@ export interface KubernetesWorkloadNode {
   readonly service: string | undefined
   readonly template: YamlNode
 }
-
-/** No real workload is larger, and a typo must not create a million nodes. */
-const maxPods = 1000
 
 /** The path of the pod template in each kind. */
 const podTemplatePaths: { readonly [kind: string]: readonly string[] } = {
@@ -57,54 +62,54 @@ export function findPodTemplate({ root, kind }: KubernetesObject): YamlNode | un
 }
 
 export function readWorkloadPods(object: KubernetesObject, configMaps: ConfigMaps): KubernetesWorkloadPods {
-  const template = findPodTemplate(object)
-  const containers = readKubernetesListField(template, 'spec', 'containers')
-  const empty: KubernetesWorkloadPods = { nodes: [], nonNodes: [], usedPaths: [], mayHaveMorePods: false }
-  if (!template) return empty
-  return containers.reduce((total, container) => {
-    const started = startPods(object, template, { container, configMaps })
-    return {
-      nodes: [...total.nodes, ...started.nodes],
-      nonNodes: [...total.nonNodes, ...started.nonNodes],
-      usedPaths: [...total.usedPaths, ...started.usedPaths],
-      mayHaveMorePods: total.mayHaveMorePods || started.mayHaveMorePods,
-    }
-  }, empty)
-}
-
-interface ContainerSource {
-  readonly container: YamlNode
-  readonly configMaps: ConfigMaps
-}
-
-function startPods(
-  object: KubernetesObject,
-  template: YamlNode,
-  { container, configMaps }: ContainerSource,
-): KubernetesWorkloadPods {
-  const image = readManifestString(container, 'image')
-  const empty: KubernetesWorkloadPods = { nodes: [], nonNodes: [], usedPaths: [], mayHaveMorePods: false }
-  if (!image) return empty
-  const { names, isCertain } = listPodNames(object)
-  const service =
-    object.kind === 'StatefulSet' ? readManifestString(object.root, 'spec', 'serviceName')?.value : undefined
-  const nodes: KubernetesWorkloadNode[] = []
-  const usedPaths: string[] = []
-  for (const name of names) {
-    const pod: PodInstance = { name, object, template }
-    const uniqueName = service === undefined ? name : `${name}.${service}`
-    const started = simulateContainerStart(createContainer(pod, { container, configMaps }, { image, uniqueName }))
-    if (!started) return empty
-    if (started.kind === 'no-node' || isJob(object)) {
-      const reason = started.kind === 'no-node' ? started.reason : 'is a job, not a long-running node'
-      return { ...empty, nonNodes: [{ name: object.name.value, span: object.name.span, reason }] }
-    }
-    const { kind: _, usedPaths: files, skipped: _skipped, ...rest } = started
-    const facts = readPodContainerFacts(pod, container, image)
-    nodes.push({ node: { name, span: object.name.span, ...rest, container: facts }, object, service, template })
-    usedPaths.push(...files, ...listMountedPaths(rest))
+  const { value: name, span } = object.name
+  const template = findPodTemplate(object) ?? object.root
+  const replicas = readReplicaCount(object)
+  const count = 'value' in replicas ? replicas : { value: 1, span }
+  const start = (container: YamlNode, index: number) => {
+    const pod: PodInstance = { name: getPodName(object, count.value, index), object, template }
+    const declared = createContainer(pod, container, configMaps)
+    return { pod, container, image: declared.image, result: simulateContainerStart(declared) }
   }
-  return { nodes, nonNodes: [], usedPaths, mayHaveMorePods: !isCertain }
+  const started = readKubernetesListField(template, 'spec', 'containers').map(container => start(container, 0))
+  const servers = isJob(object) ? [] : started.filter(({ result }) => result?.kind === 'node')
+  const containerInput = isJob(object) ? [] : started.flatMap(({ result }) => result?.skipped ?? [])
+  const isNode = servers.length > 0 || hasHiddenNodes(containerInput)
+  const objectInput = [object, ...configMaps.values()].flatMap(({ kind, skipped = [] }) =>
+    kind === 'Secret' ? [] : skipped,
+  )
+  const buildPods = () =>
+    servers.flatMap(first =>
+      Array.from({ length: count.value }, (_, index) => {
+        const { pod, container, image, result } = index === 0 ? first : start(first.container, index)
+        const { kind: _kind, usedPaths: _usedPaths, skipped: _skipped, ...files } = result as CassandraContainer
+        const node = { name: pod.name, span, ...files, container: readPodContainerFacts(pod, container, image) }
+        return { node, object, service: findGoverningService(pod), template }
+      }),
+    )
+  return {
+    object,
+    isNode,
+    count: { ...count, value: count.value * servers.length },
+    getPods: lazy(buildPods),
+    nonNodes: started.flatMap(({ result }) => {
+      if (!result || (result.kind === 'node' && !isJob(object))) return []
+      return [{ name, span, reason: result.kind === 'no-node' ? result.reason : 'is a job, not a long-running node' }]
+    }),
+    usedPaths: servers.flatMap(({ result }) =>
+      result?.kind === 'node' ? [...result.usedPaths, ...listMountedPaths(result)] : [],
+    ),
+    skipped: [...containerInput, ...(isNode ? [...objectInput, ...('value' in replicas ? [] : [replicas])] : [])],
+  }
+}
+
+function findGoverningService({ object, template }: PodInstance): string | undefined {
+  const isStatefulSet = object.kind === 'StatefulSet'
+  return (
+    isStatefulSet
+      ? readManifestString(object.root, 'spec', 'serviceName')
+      : readManifestString(template, 'spec', 'subdomain')
+  )?.value
 }
 
 /** Lists the workspace files that are mounted through a ConfigMap. They do not count as nodes by themselves. */
@@ -120,40 +125,58 @@ function isJob({ kind }: KubernetesObject): boolean {
   return kind === 'Job' || kind === 'CronJob'
 }
 
-/** Lists the pod names. StatefulSet pods are numbered; other pods get random names, which numbers stand in for here. */
-function listPodNames({ kind, root, name }: KubernetesObject): { names: readonly string[]; isCertain: boolean } {
-  if (kind === 'Pod' || isJob({ kind } as KubernetesObject)) return { names: [name.value], isCertain: true }
-  const replicas = readManifestCount(root, 'spec', 'replicas')
-  const isKnown = kind !== 'DaemonSet' && replicas !== 'unknown'
-  const count = isKnown && replicas !== undefined ? Math.min(replicas.value, maxPods) : 1
-  if (kind !== 'StatefulSet' && count === 1) return { names: [name.value], isCertain: isKnown }
-  const start = readManifestCount(root, 'spec', 'ordinals', 'start')
-  const first = start === undefined || start === 'unknown' ? 0 : start.value
-  return { names: Array.from({ length: count }, (_, index) => `${name.value}-${first + index}`), isCertain: isKnown }
+function readReplicaCount({ kind, root, name }: KubernetesObject): Located<number> | SkippedInput {
+  const subject = `The number of pods of ${kind} \`${name.value}\``
+  if (kind === 'DaemonSet') return skipNodes(name.span, `${subject} is the number of matching machines`)
+  const replicas = readManifestCount(root, 'spec', 'replicas') ?? { value: 1, span: name.span }
+  if (replicas !== 'unknown') return replicas
+  return skipNodes(findManifestField(root, 'spec', 'replicas')!.span, `${subject} is not in the files`)
 }
 
-function createContainer(
-  pod: PodInstance,
-  { container, configMaps }: ContainerSource,
-  { image, uniqueName }: { readonly image: Located<string>; readonly uniqueName: string },
-): Container {
+/** StatefulSet pods are numbered. Other pods get random names, which numbers stand in for here. */
+function getPodName({ kind, root, name }: KubernetesObject, count: number, index: number): string {
+  if (kind !== 'StatefulSet' && count === 1) return name.value
+  const start = readManifestCount(root, 'spec', 'ordinals', 'start')
+  return `${name.value}-${(start === undefined || start === 'unknown' ? 0 : start.value) + index}`
+}
+
+function createContainer(pod: PodInstance, container: YamlNode, configMaps: ConfigMaps): Container {
   const { object, template, name } = pod
-  const { variables, mayHaveMoreVariables } = readPodVariables(container, pod, configMaps)
-  const readArgv = (key: string) =>
-    readKubernetesListField(container, key).flatMap(item => (item.kind === 'scalar' ? [toMappedScalar(item)] : []))
-  const [command, args] = [readArgv('command'), readArgv('args')]
+  const spec = findManifestField(template, 'spec') ?? template
+  const { variables, unreadSources } = readPodVariables(container, pod, configMaps)
+  const readArgv = (...path: readonly string[]) =>
+    readKubernetesListField(container, ...path).flatMap(item => (item.kind === 'scalar' ? [toMappedScalar(item)] : []))
+  const [command = [], args = []] = ['command', 'args'].map(key =>
+    readArgv(key).map(word => expandReferences(word, variables)),
+  )
+  const workloadSpec = object.kind === 'Pod' ? undefined : findManifestField(object.root, 'spec')
+  const unknownKeys = [
+    ...skipUnknownKeys(workloadSpec, workloadSpecKeys, `a ${object.kind}`),
+    ...skipUnknownKeys(spec, podSpecKeys, 'a pod'),
+    ...skipUnknownKeys(container, containerKeys, 'a container'),
+  ]
+  const service = findGoverningService(pod)
+  const image = readManifestString(container, 'image')
+  // Without an image, the manifest is a patch, and only the container's name tells what it changes.
+  const podName = image ? name : (readManifestString(container, 'name')?.value ?? name)
   return {
     path: `${joinPath(object.file.path, object.namespace ?? '')}/${name}`,
     declaration: object.name.span,
-    uniqueName,
-    image,
+    uniqueName: service === undefined ? podName : `${podName}.${service}`,
+    image: image ?? { value: '', span: container.span },
     variables,
-    mayHaveMoreVariables,
+    mayHaveMoreVariables: unreadSources.length + unknownKeys.length > 0,
+    hasUnknownFiles: unknownKeys.length > 0,
     ports: readKubernetesListField(container, 'ports').flatMap(
       port => Number(readManifestString(port, 'containerPort')?.value) || [],
     ),
     ...(command.length > 0 ? { entryPoint: command } : {}),
     ...(args.length > 0 ? { command: args } : {}),
-    mounts: readPodMounts(container, findManifestField(template, 'spec') ?? template, configMaps),
+    mounts: readPodMounts(container, spec, configMaps),
+    hooks: [toShellCode(readArgv('lifecycle', 'postStart', 'exec', 'command'))],
+    hostAliases: readKubernetesListField(spec, 'hostAliases')
+      .flatMap(alias => readKubernetesListField(alias, 'hostnames'))
+      .flatMap(item => readManifestString(item) ?? []),
+    skipped: [...unreadSources, ...unknownKeys],
   }
 }

@@ -4,12 +4,10 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
+import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
 import type { RenderedFileBuilder } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
-import type { YamlEntry, YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-
-/** Nested aliases can expand without bound. No real configuration comes close to this limit. */
-const maxEntries = 2000
+import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 
 interface Printer {
   readonly output: RenderedFileBuilder
@@ -25,11 +23,12 @@ export function printYamlEntries(output: RenderedFileBuilder, { entries }: YamlM
 function printEntry(printer: Printer, entry: YamlEntry, indent: number): void {
   const { output } = printer
   const { key, value, span } = entry
-  if (++printer.entryCount > maxEntries) return
+  throwIfOverLimit(inputLimits.operatorSettings, ++printer.entryCount, key.span)
   output.appendComputed(' '.repeat(indent), key.span)
   if (isContiguous(entry)) copyLines(output, span, indent)
   else {
-    output.appendVerbatim(key.span)
+    if (isRewritten(key)) output.appendComputed(key.text, key.span)
+    else output.appendVerbatim(key.span)
     output.appendComputed(':', key.span)
     if (value) printValue(printer, value, indent)
   }
@@ -47,7 +46,7 @@ function printValue(printer: Printer, value: YamlNode, indent: number): void {
   } else {
     output.appendComputed(value.items.length > 0 ? '' : ' []', value.span)
     for (const item of value.items) {
-      if (++printer.entryCount > maxEntries) return
+      throwIfOverLimit(inputLimits.operatorSettings, ++printer.entryCount, value.span)
       output.appendComputed(`\n${' '.repeat(indent)}-`, value.span)
       if (item) printValue(printer, item, indent + 2)
     }
@@ -57,10 +56,19 @@ function printValue(printer: Printer, value: YamlNode, indent: number): void {
 /** Prints a value that needs no lines of its own. */
 function printInline(output: RenderedFileBuilder, value: YamlNode): void {
   const isBlock = value.kind === 'scalar' && (value.style === 'literal' || value.style === 'folded')
-  if (isBlock || (value.kind === 'scalar' && getSpanText(value.span).includes('\n')))
+  if (value.kind === 'scalar' && isRewritten(value) && /^[\w.-]+$/.test(value.text))
+    output.appendComputed(value.text, value.span)
+  else if (
+    isBlock ||
+    (value.kind === 'scalar' && isRewritten(value)) ||
+    (value.kind === 'scalar' && getSpanText(value.span).includes('\n'))
+  )
     output.appendComputed(JSON.stringify(value.text), value.span)
   else output.appendVerbatim(value.span)
 }
+
+/** Checks for a scalar that Kustomize has computed, whose span holds another text. */
+const isRewritten = ({ style, text, span }: YamlScalar): boolean => style === 'plain' && getSpanText(span) !== text
 
 /** Copies a span line by line. Lines after the first lose the indentation of the span's start column. */
 function copyLines(output: RenderedFileBuilder, { file, start, end: blockEnd }: Span, indent: number): void {
@@ -89,7 +97,8 @@ function isContiguous({ key, value, span }: YamlEntry): boolean {
 
 /** Checks whether all children of a node lie inside its span, in order. */
 const isSelfContained = memoize((node: YamlNode): boolean => {
-  if (node.kind === 'scalar') return node.style !== 'plain' || !getSpanText(node.span).includes('\n')
+  if (node.kind === 'scalar') return !isRewritten(node)
+  if (node.span.start === node.span.end) return false
   const children =
     node.kind === 'sequence' ? node.items.filter(Boolean) : node.entries.flatMap(({ key, value }) => [key, value])
   let end = node.span.start

@@ -1,65 +1,61 @@
-/** Applies the `add`, `replace` and `remove` operations of a JSON Patch to a YAML tree. */
-import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { findManifestField, readManifestString } from '../resource-fields.ts'
+/** Applies a JSON Patch to a YAML tree. */
+import { inputLimits } from '../../../source/limits.ts'
+import type { YamlMapping, YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
+import { readManifestString } from '../resource-fields.ts'
+import { getAtPath, getChild, setAtPath, withEntries, withItems } from './tree-edits.ts'
 
-interface Operation {
-  readonly path: readonly string[]
-  /** Undefined to remove the value. */
-  readonly value: YamlNode | undefined
-  readonly isAdd: boolean
-  readonly pathNode: YamlScalar
+/** Applies the operations in order. Returns undefined if one of them fails or is not supported. */
+export function applyJsonPatch(
+  object: YamlMapping,
+  operations: readonly (YamlNode | undefined)[],
+): YamlMapping | undefined {
+  const result = operations.reduce<YamlNode | undefined>((root, item) => root && applyOperation(root, item), object)
+  return result?.kind === 'mapping' ? result : undefined
 }
 
-/** Applies the operations in order. An operation whose path cannot be resolved has no effect. */
-export function applyJsonPatch(object: YamlMapping, operations: readonly (YamlNode | undefined)[]): YamlMapping {
-  return operations.flatMap(parseOperation).reduce((node, operation) => {
-    const patched = patchNode(node, operation, 0)
-    return patched?.kind === 'mapping' ? patched : node
-  }, object)
+function applyOperation(root: YamlNode, operation: YamlNode | undefined): YamlNode | undefined {
+  const path = parsePointer(readManifestString(operation, 'path')?.value)
+  const value = getChild(operation, 'value')
+  if (!path) return undefined
+  const current = getAtPath(root, path)
+  switch (readManifestString(operation, 'op')?.value) {
+    case 'add':
+      return value && add(root, path, value)
+    case 'replace':
+      // Kustomize also replaces a key that is not there yet.
+      return value && (current ? setAtPath(root, path, value) : add(root, path, value))
+    case 'remove':
+      return remove(root, path)
+    case 'test':
+      return current?.kind === 'scalar' && value?.kind === 'scalar' && current.text === value.text ? root : undefined
+    default:
+      return undefined
+  }
 }
 
-function parseOperation(node: YamlNode | undefined): readonly Operation[] {
-  const path = findManifestField(node, 'path')
-  const kind = readManifestString(node, 'op')?.value
-  if (path?.kind !== 'scalar' || !path.text.startsWith('/') || !kind || !/^(?:add|replace|remove)$/.test(kind))
-    return []
-  const parts = path.text.slice(1).split('/')
-  return [
-    {
-      path: parts.map(part => part.replaceAll('~1', '/').replaceAll('~0', '~')),
-      value: kind === 'remove' ? undefined : findManifestField(node, 'value'),
-      isAdd: kind === 'add',
-      pathNode: path,
-    },
-  ]
+function parsePointer(pointer: string | undefined): readonly string[] | undefined {
+  const parts = pointer?.startsWith('/') ? pointer.slice(1).split('/') : []
+  if (parts.length === 0 || parts.length > inputLimits.yamlDepth.max) return undefined
+  return parts.map(part => part.replaceAll('~1', '/').replaceAll('~0', '~'))
 }
 
-function patchNode(node: YamlNode | undefined, operation: Operation, depth: number): YamlNode | undefined {
-  if (depth === operation.path.length) return operation.value
-  if (node?.kind === 'mapping') return patchMapping(node, operation, depth)
-  return node?.kind === 'sequence' ? patchSequence(node, operation, depth) : node
+function add(root: YamlNode, path: readonly string[], value: YamlNode): YamlNode | undefined {
+  const [parentPath, name] = [path.slice(0, -1), path.at(-1)!]
+  const parent = getAtPath(root, parentPath)
+  if (parent?.kind !== 'sequence') return parent?.kind === 'mapping' ? setAtPath(root, path, value) : undefined
+  const index = name === '-' ? parent.items.length : Number(name)
+  if (!Number.isInteger(index) || index < 0 || index > parent.items.length) return undefined
+  return setAtPath(root, parentPath, withItems(parent, parent.items.toSpliced(index, 0, value)))
 }
 
-function patchMapping(mapping: YamlMapping, operation: Operation, depth: number): YamlMapping {
-  const name = operation.path[depth]!
-  const entry = mapping.entries.find(({ key }) => key.text === name)
-  const value = patchNode(entry?.value, operation, depth + 1)
-  const key = entry?.key ?? { ...operation.pathNode, text: name }
-  const entries = mapping.entries.flatMap(existing => {
-    if (existing !== entry) return [existing]
-    return value ? [{ ...existing, value }] : []
-  })
-  const added = entry || !value ? [] : [{ key, value, span: operation.pathNode.span }]
-  return { ...mapping, flow: false, entries: [...entries, ...added] }
-}
-
-function patchSequence(list: YamlSequence, operation: Operation, depth: number): YamlSequence {
-  const name = operation.path[depth]!
-  const isLast = depth === operation.path.length - 1
-  const index = name === '-' ? list.items.length : Number(name)
-  if (!Number.isInteger(index) || index > list.items.length) return list
-  const isInserted = isLast && operation.isAdd
-  const value = isInserted ? operation.value : patchNode(list.items[index], operation, depth + 1)
-  const items = list.items.toSpliced(index, isInserted ? 0 : 1, ...(value ? [value] : []))
-  return { ...list, flow: false, items }
+function remove(root: YamlNode, path: readonly string[]): YamlNode | undefined {
+  const [parentPath, name] = [path.slice(0, -1), path.at(-1)!]
+  const parent = getAtPath(root, parentPath)
+  if (parent?.kind === 'sequence')
+    return (
+      getChild(parent, name) && setAtPath(root, parentPath, withItems(parent, parent.items.toSpliced(Number(name), 1)))
+    )
+  if (parent?.kind !== 'mapping') return undefined
+  const entries = parent.entries.filter(({ key }) => key.text !== name)
+  return entries.length < parent.entries.length ? setAtPath(root, parentPath, withEntries(parent, entries)) : undefined
 }

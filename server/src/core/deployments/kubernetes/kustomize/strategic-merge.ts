@@ -4,52 +4,62 @@
  */
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { isNullYamlNode, readManifestString } from '../resource-fields.ts'
+import { withEntries, withItems } from './tree-edits.ts'
 
-/** The merge key of each list, by the list's field name. */
-const mergeKeys: { readonly [list: string]: string } = {
-  containers: 'name',
-  initContainers: 'name',
-  env: 'name',
-  volumes: 'name',
-  volumeMounts: 'mountPath',
-  ports: 'containerPort',
-}
+/** The merge keys of each list, by the list's field name. The first one that an item has identifies it. */
+const mergeKeys: ReadonlyMap<string, readonly string[]> = new Map([
+  ['containers', ['name']],
+  ['initContainers', ['name']],
+  ['env', ['name']],
+  ['volumes', ['name']],
+  ['volumeMounts', ['mountPath']],
+  ['hostAliases', ['ip']],
+  ['ports', ['containerPort', 'port']],
+])
+
+export const readPatchDirective = (node: YamlNode | undefined): string | undefined =>
+  readManifestString(node, '$patch')?.value
 
 /** Applies a patch. `usesMergeKeys` is only set for built-in Kubernetes kinds, because only their lists are merged. */
-export function applyStrategicMerge(object: YamlMapping, patch: YamlMapping, usesMergeKeys: boolean): YamlMapping {
-  const patchEntries = new Map(patch.entries.map(entry => [entry.key.text, entry]))
-  if (readManifestString(patch, '$patch')?.value === 'replace') return stripDirectives(patch)
-  const kept = object.entries.flatMap((entry): YamlEntry[] => {
-    const patchEntry = patchEntries.get(entry.key.text)
-    patchEntries.delete(entry.key.text)
-    if (!patchEntry) return [entry]
-    if (!patchEntry.value || isNullYamlNode(patchEntry.value)) return []
-    return [{ ...patchEntry, value: mergeValue(entry, patchEntry.value, usesMergeKeys) }]
+export function applyStrategicMerge(
+  object: YamlNode | undefined,
+  patch: YamlMapping,
+  usesMergeKeys: boolean,
+): YamlMapping {
+  const base = object?.kind === 'mapping' && readPatchDirective(patch) !== 'replace' ? object : undefined
+  const entries = new Map(base?.entries.map(entry => [entry.key.text, entry]))
+  for (const entry of patch.entries) {
+    const { key, value } = entry
+    if (key.text.startsWith('$')) continue
+    if (!value || isNullYamlNode(value) || readPatchDirective(value) === 'delete') entries.delete(key.text)
+    else entries.set(key.text, { ...entry, value: mergeValue(entries.get(key.text), key.text, value, usesMergeKeys) })
+  }
+  const isUnchanged = ({ value }: YamlEntry, i: number) => value === patch.entries[i]?.value
+  const merged = [...entries.values()]
+  return merged.length === patch.entries.length && merged.every(isUnchanged)
+    ? patch
+    : withEntries(base ?? patch, merged)
+}
+
+function mergeValue(base: YamlEntry | undefined, name: string, override: YamlNode, usesMergeKeys: boolean): YamlNode {
+  if (override.kind === 'mapping') return applyStrategicMerge(base?.value, override, usesMergeKeys)
+  const keys = usesMergeKeys ? mergeKeys.get(name) : undefined
+  return keys && override.kind === 'sequence' ? mergeList(base?.value, override, keys) : override
+}
+
+/** Merges two lists by key. As in Kustomize, the items of the patch come first. */
+function mergeList(base: YamlNode | undefined, override: YamlSequence, keys: readonly string[]): YamlSequence {
+  const identify = (item: YamlNode | undefined) => keys.flatMap(key => readManifestString(item, key)?.value ?? [])[0]
+  const isListDirective = (item: YamlNode | undefined) => identify(item) === undefined && readPatchDirective(item)
+  const isReplaced = override.items.some(item => isListDirective(item) && readPatchDirective(item) !== 'merge')
+  const remaining = new Map(
+    base?.kind === 'sequence' && !isReplaced ? base.items.map(item => [identify(item), item]) : [],
+  )
+  const patched = override.items.flatMap(item => {
+    if (item?.kind !== 'mapping' || isListDirective(item)) return []
+    const existing = remaining.get(identify(item))
+    remaining.delete(identify(item))
+    return readPatchDirective(item) === 'delete' ? [] : [applyStrategicMerge(existing, item, true)]
   })
-  const added = stripDirectives({ ...patch, entries: [...patchEntries.values()] }).entries
-  return { ...object, flow: false, entries: [...kept, ...added] }
-}
-
-function mergeValue({ key, value: base }: YamlEntry, override: YamlNode, usesMergeKeys: boolean): YamlNode {
-  if (base?.kind === 'mapping' && override.kind === 'mapping') return applyStrategicMerge(base, override, usesMergeKeys)
-  const mergeKey = usesMergeKeys ? mergeKeys[key.text] : undefined
-  if (mergeKey === undefined || base?.kind !== 'sequence' || override.kind !== 'sequence') return override
-  return mergeList(base, override, mergeKey)
-}
-
-/** Merges two lists by key. As in Kustomize, the items that the patch adds come first. */
-function mergeList(base: YamlSequence, override: YamlSequence, mergeKey: string): YamlSequence {
-  const patches = new Map(override.items.map(item => [readManifestString(item, mergeKey)?.value, item]))
-  const kept = base.items.flatMap(item => {
-    const patch = patches.get(readManifestString(item, mergeKey)?.value)
-    patches.delete(readManifestString(item, mergeKey)?.value)
-    if (patch?.kind !== 'mapping' || item?.kind !== 'mapping') return [item]
-    return readManifestString(patch, '$patch')?.value === 'delete' ? [] : [applyStrategicMerge(item, patch, true)]
-  })
-  return { ...base, flow: false, items: [...patches.values(), ...kept] }
-}
-
-function stripDirectives(mapping: YamlMapping): YamlMapping {
-  const entries = mapping.entries.filter(({ key, value }) => key.text !== '$patch' && value && !isNullYamlNode(value))
-  return { ...mapping, entries }
+  return withItems(base ?? override, [...patched, ...remaining.values()])
 }

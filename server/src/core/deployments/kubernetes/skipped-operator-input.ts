@@ -1,0 +1,104 @@
+/** Lists the parts of an operator's resource that may affect its pods but are not interpreted. */
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
+import { getSpanText, type Located, type Span } from '../../source/span.ts'
+import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { type SkippedInput, skipNodes } from '../skipped-input.ts'
+import type { JvmOptionLine } from './option-lines.ts'
+import { findManifestField, readKubernetesListField, readManifestCount, readManifestString } from './resource-fields.ts'
+
+/** Reads a node count. If it is unknown, adds that to `skipped` and returns 0. */
+export function readOperatorSize(
+  owner: YamlNode | undefined,
+  key: string,
+  declaration: Span,
+  skipped: SkippedInput[],
+): Located<number> {
+  const size = readManifestCount(owner, key)
+  if (size !== undefined && size !== 'unknown') return size
+  const span = findManifestField(owner, key)?.span ?? declaration
+  skipped.push(skipNodes(span, `The files do not determine \`${key}\`, the number of nodes`))
+  return { value: 0, span }
+}
+
+/** Lists the fields that supply the files which the resource's settings are merged over. */
+export function listUnknownDefaults(spec: YamlNode | undefined): readonly SkippedInput[] {
+  const version = readManifestString(spec, 'serverVersion')
+  const skipped: SkippedInput[] = []
+  if (version && !parseCassandraVersion(version.value))
+    skipped.push({
+      span: version.span,
+      reason: 'Foretell does not know this Cassandra version or its default settings.',
+    })
+  const standardImages = {
+    serverImage: /cass-management-api|cassandra-mgmtapi/,
+    configBuilderImage: /config-builder|k8ssandra-client/,
+  }
+  for (const [key, pattern] of Object.entries(standardImages)) {
+    const image = readManifestString(spec, key)
+    if (image && !pattern.test(image.value))
+      skipped.push({ span: image.span, reason: `\`${key}\` is a custom image, so its default settings are unknown.` })
+  }
+  return skipped
+}
+
+const configPathPattern = /^(?:\/config|\/etc\/cassandra|\/opt\/cassandra\/conf)(?:\/?$|\/(?:cassandra|jvm))/
+
+/** Lists the containers and volumes that may replace the files which the operator renders. */
+export function listConfigOverrides(
+  podSpec: YamlNode | undefined,
+  volumes: readonly YamlNode[],
+): readonly SkippedInput[] {
+  const containers = ['initContainers', 'containers'].flatMap(key => readKubernetesListField(podSpec, key))
+  const coversConfig = (mount: YamlNode) => configPathPattern.test(readManifestString(mount, 'mountPath')?.value ?? '')
+  const changesConfig = (container: YamlNode) => {
+    const name = readManifestString(container, 'name')?.value ?? ''
+    const mounts = readKubernetesListField(container, 'volumeMounts')
+    const hasCommand = ['command', 'args'].some(key => findManifestField(container, key))
+    if (name === 'cassandra' || name.startsWith('server-config-init')) return hasCommand || mounts.some(coversConfig)
+    return hasCommand && mounts.some(mount => readManifestString(mount, 'name')?.value === 'server-config')
+  }
+  const reason = 'This container or volume may replace the configuration files, so the settings are unknown.'
+  return [...containers.filter(changesConfig), ...volumes.filter(coversConfig)].map(({ span }) => ({ span, reason }))
+}
+
+/** Lists the variables of the Cassandra container that its start script reads. */
+export function listJvmVariables(podSpec: YamlNode | undefined): readonly SkippedInput[] {
+  return readKubernetesListField(podSpec, 'containers')
+    .filter(container => readManifestString(container, 'name')?.value === 'cassandra')
+    .flatMap(container => readKubernetesListField(container, 'env'))
+    .flatMap(item => readManifestString(item, 'name') ?? [])
+    .filter(({ value }) => /^(?:JVM_(?:EXTRA_)?OPTS|MAX_HEAP_SIZE|HEAP_NEWSIZE|CASSANDRA_CONF)$/.test(value))
+    .map(({ value, span }) => ({
+      span,
+      reason: `Foretell does not apply the variable ${value} to an operator's pods.`,
+    }))
+}
+
+/** Lists the options of a section that produced no line. Options for logging and debugging are left out. */
+export function listUntranslatedOptions(
+  section: YamlNode | undefined,
+  lines: readonly JvmOptionLine[],
+): SkippedInput[] {
+  const translated = new Set(lines.map(({ span }) => span))
+  return (section?.kind === 'mapping' ? section.entries : [])
+    .filter(
+      ({ key, value }) =>
+        value?.kind === 'scalar' && !translated.has(value.span) && !/print|debug|log|dump/.test(key.text),
+    )
+    .map(({ key }) => ({
+      span: key.span,
+      reason: `Foretell does not translate the JVM option \`${key.text}\`, so it was not checked.`,
+    }))
+}
+
+/** Lists the fields with a variable that a tool such as envsubst or Flux fills in. */
+export function listVariableFields(spec: YamlNode | undefined): readonly SkippedInput[] {
+  const visit = (name: string, node: YamlNode | undefined): readonly SkippedInput[] => {
+    if (!node || name.includes('password')) return []
+    if (node.kind === 'mapping') return node.entries.flatMap(({ key, value }) => visit(key.text, value))
+    if (node.kind === 'sequence') return node.items.flatMap(item => visit(name, item))
+    const reason = `The value of \`${name}\` depends on a variable, so it is unknown.`
+    return /\$[{(]\w/.test(getSpanText(node.span)) ? [{ span: node.span, reason }] : []
+  }
+  return ['clusterName', 'datacenterName', 'config'].flatMap(key => visit(key, findManifestField(spec, key)))
+}
