@@ -29,7 +29,7 @@ test('compares the working tree with a branch without changing any file', async 
   const { path, foretell, git } = createRepository()
   expect(await foretell('diff', '--base', 'main')).toEqual({
     status: 0,
-    output: 'No changes to the configuration that Foretell reads.\n',
+    output: 'No changes to cluster configuration.\n',
   })
   writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
   const statusBefore = git('status', '--porcelain')
@@ -42,18 +42,14 @@ test('compares the working tree with a branch without changing any file', async 
 test('compares a subdirectory with the same subdirectory of the revision', async () => {
   const { path, foretell } = createRepository()
   writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
-  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db1')).output).toBe(
-    'No changes to the configuration that Foretell reads.\n',
-  )
+  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db1')).output).toBe('No changes to cluster configuration.\n')
   expect((await foretell('diff', '--base', 'HEAD', 'dc1/db3')).output).toContain('rack changed from `r3`')
 })
 
 test('does not count files that Git ignores as changes', async () => {
   const { path, foretell } = createRepository({ '.gitignore': 'wg0.conf\n' })
   writeFileSync(join(path, 'dc1/db1/wg0.conf'), '[Interface]\nAddress = 10.20.1.11/24\nListenPort = 51820\n')
-  expect((await foretell('diff', '--base', 'HEAD')).output).toBe(
-    'No changes to the configuration that Foretell reads.\n',
-  )
+  expect((await foretell('diff', '--base', 'HEAD')).output).toBe('No changes to cluster configuration.\n')
 })
 
 test('treats a file whose blob is missing as unknown on both sides', async () => {

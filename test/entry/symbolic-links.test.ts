@@ -1,5 +1,6 @@
 /** Tests that symbolic links are followed inside the workspace, and that each node is counted once. */
-import { lstatSync, readFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { listFiles, readWorkspaceFile } from '../../server/src/entry/disk-files.ts'
@@ -96,4 +97,34 @@ test('checks and fixes a shared file through its links, and keeps the links', as
   expect((await folder.foretell(...argv, '--fix')).output).not.toContain('Cannot fix')
   expect(readFileSync(join(folder.path, 'common/cassandra.yaml'), 'utf8')).toContain('max_hint_window: ')
   expect(lstatSync(join(folder.path, 'dc1/db1/cassandra.yaml')).isSymbolicLink()).toBe(true)
+})
+
+test('follows the same links in a Git revision', async () => {
+  const folder = createTempFolder({
+    ...cluster,
+    'common/cassandra.yaml': sharedYaml,
+    ...linkAll('cassandra.yaml', '../../common/cassandra.yaml'),
+    '.gitignore': 'private\n',
+    'private/db2.properties': cluster['dc1/db2/cassandra-rackdc.properties']!,
+    'dc1/db2/cassandra-rackdc.properties': { to: '../../private/db2.properties' },
+    'dc1/db3/jvm.options': { to: 'gone' },
+    'dc1/up': { to: '..' },
+    current: { to: 'dc1' },
+  })
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-C', folder.path, '-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args])
+  git('init', '--quiet')
+  git('add', '.')
+  git('commit', '--quiet', '--no-gpg-sign', '--message', 'Add the cluster')
+  const { changes, coverage } = JSON.parse((await folder.foretell('diff', '--base', 'HEAD', '--format', 'json')).output)
+  expect(changes).toEqual([])
+  expect(coverage.notAnalyzed.filter(({ file }: { file: string }) => !file.endsWith('/jvm.options'))).toEqual([])
+  writeFileSync(
+    join(folder.path, 'common/cassandra.yaml'),
+    sharedYaml.replace('cluster_name: prod', 'cluster_name: live'),
+  )
+  expect(await folder.foretell('diff', '--base', 'HEAD')).toMatchObject({
+    status: 1,
+    output: expect.stringContaining('cluster_name'),
+  })
 })

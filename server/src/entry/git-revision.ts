@@ -6,20 +6,26 @@
  */
 
 import { spawnSync } from 'node:child_process'
+import { realpathSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import { relativePath } from './disk-files.ts'
 import { decodeFileText, maxFileSize } from './file-text.ts'
+import { followRevisionLinks } from './revision-links.ts'
+import { resolveWorkspaceRoot } from './workspace-boundary.ts'
 
 export interface GitRevision {
   /** The absolute path of the repository. */
   readonly root: string
   /**
-   * The object ids of regular files, by path from the root with `/` separators. Symbolic links and submodules are
-   * omitted.
+   * The object ids of regular files, by path from the root with `/` separators. Files behind symbolic links are
+   * included, and submodules are omitted.
    */
   readonly objects: ReadonlyMap<string, string>
+  /** The paths of the symbolic links. */
+  readonly links: readonly string[]
   /** Reads files in the given order. A file whose contents are unavailable gives an error. */
   readonly read: (paths: readonly string[]) => readonly Result<SourceFile, FileAccessError>[]
 }
@@ -36,18 +42,37 @@ export function openGitRevision(folder: string, name: string): Result<GitRevisio
     return err('no such folder or Git revision. If this is a shallow clone, fetch the revision first')
   const tree = runGit(folder, ['ls-tree', '-r', '-z', '--full-tree', toTrimmedText(commit)])
   if (!tree || tree === 'no git') return err('git could not list the files of this revision')
-  const objects = parseTreeListing(tree.toString('utf8'))
-  return ok({ root: toTrimmedText(root), objects, read: paths => readObjects(folder, objects, paths) })
+  return ok(createRevision(folder, toTrimmedText(root), tree.toString('utf8')))
+}
+
+function createRevision(folder: string, root: string, listing: string): GitRevision {
+  const objects = new Map(parseTreeListing(listing, '100'))
+  const linkObjects = parseTreeListing(listing, '120')
+  const links = [...linkObjects.keys()]
+  const linkTexts = links.length === 0 ? [] : readObjects(folder, linkObjects, links)
+  const linkedFiles = followRevisionLinks({
+    files: [...objects.keys()],
+    links: new Map(linkTexts.flatMap(result => (result.ok ? [[result.value.path, result.value.text] as const] : []))),
+    workspace: relativePath(root, realpathSync(resolveWorkspaceRoot(folder, '.'))),
+  })
+  for (const [path, { realPath }] of linkedFiles) objects.set(path, objects.get(realPath)!)
+  const addLink = (file: SourceFile): SourceFile => {
+    const link = linkedFiles.get(file.path)?.link
+    return link ? { ...file, link } : file
+  }
+  const read: GitRevision['read'] = paths =>
+    readObjects(folder, objects, paths).map(result => (result.ok ? ok(addLink(result.value)) : result))
+  return { root, objects, links, read }
 }
 
 const toTrimmedText = (output: Buffer) => output.toString('utf8').trim()
 
-/** Parses rows of the form `100644 blob ID<tab>PATH`, keeping only regular files. */
-function parseTreeListing(listing: string): ReadonlyMap<string, string> {
+/** Parses rows of the form `100644 blob ID<tab>PATH`, keeping regular files (100) or symbolic links (120). */
+function parseTreeListing(listing: string, type: '100' | '120'): ReadonlyMap<string, string> {
   return new Map(
     listing.split('\0').flatMap(row => {
-      const match = /^100\d{3} blob ([0-9a-f]+)\t([\s\S]+)$/.exec(row)
-      return match ? [[match[2]!, match[1]!] as const] : []
+      const match = /^\d{6} blob ([0-9a-f]+)\t([\s\S]+)$/.exec(row)
+      return match && row.startsWith(type) ? [[match[2]!, match[1]!] as const] : []
     }),
   )
 }

@@ -7,13 +7,20 @@
 import { join, resolve } from 'node:path'
 import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
-import { fileNotFoundError, isInFolder, type SourceFile } from '../core/source/source-file.ts'
+import { fileNotFoundError, getLinkTarget, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { isIrrelevantFile, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
-import { createIgnoreMatcher, isSkippedByWalk, listFiles, readSourceFile, relativePath } from './disk-files.ts'
+import {
+  createIgnoreMatcher,
+  isSkippedByWalk,
+  listFiles,
+  readSourceFile,
+  readWorkspaceFile,
+  relativePath,
+} from './disk-files.ts'
 import { type GitRevision, openGitRevision } from './git-revision.ts'
 import { fileMentionsCqlSchema } from './schema-scan.ts'
-import { validateProjectConfigPath } from './workspace-boundary.ts'
+import { resolveWorkspaceRoot, validateProjectConfigPath } from './workspace-boundary.ts'
 
 type FileResult = Result<SourceFile, FileAccessError>
 
@@ -162,21 +169,25 @@ export function createGitComparisonHosts(
   return ok({ before, after, missing })
 }
 
-/** Reads the files on disk that git ignores and that the revision lacks, by path from the repository root. */
+/**
+ * Reads the files on disk that no revision can have, by path from the repository root: those that git ignores, and the
+ * revision's symbolic links that lead to such a file or cannot be followed.
+ */
 function readIgnoredFiles(
   folder: string,
-  { root, objects }: GitRevision,
+  { root, objects, links }: GitRevision,
   findIgnoredPart: ReturnType<typeof createIgnoreMatcher>,
 ): ReadonlyMap<string, SourceFile> {
-  const paths = listFiles(folder).flatMap(absolute => {
+  const workspace = resolveWorkspaceRoot(folder, '.')
+  const files = listFiles(workspace, folder).flatMap(absolute => {
     const path = relativePath(root, absolute)
-    const isIgnored = !objects.has(path) && findIgnoredPart(path) !== undefined
-    return isIgnored && validateProjectConfigPath(folder, absolute) === undefined ? [{ path, absolute }] : []
+    if (objects.has(path)) return []
+    const isIgnored = findIgnoredPart(path) !== undefined
+    const isCandidate = isIgnored || links.some(link => isInFolder(path, link))
+    const contents = isCandidate ? readWorkspaceFile(workspace, resolve(absolute)) : undefined
+    if (!contents) return []
+    const file = { path, ...contents }
+    return isIgnored || file.readError !== undefined || findIgnoredPart(getLinkTarget(file)) !== undefined ? file : []
   })
-  return new Map(
-    paths.flatMap(({ path, absolute }) => {
-      const result = readSourceFile(absolute, path)
-      return result.ok ? [[path, result.value] as const] : []
-    }),
-  )
+  return new Map(files.map(file => [file.path, file]))
 }
