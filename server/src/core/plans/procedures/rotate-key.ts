@@ -95,6 +95,7 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
       `Copy the files to ${formatHosts(hasInlineKey(iface) ? [iface, ...peers] : peers)},`,
       'and do not reload WireGuard yet.',
     ),
+    iface.node?.deployment?.kind === 'ansible' && 'Make sure that no handler of your playbook reloads it.',
     outsiders > 0 &&
       msg`Host ${name} also has ${outsiders} [peer|peers] whose [file is|files are] not in this workspace. Update the key there too.`,
   )
