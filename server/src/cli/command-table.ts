@@ -208,7 +208,9 @@ export const commandTable = {
       to: value('VALUE', 'New value, such as a version or a port. Each procedure below shows an example'),
       dc: value('NAME', 'Datacenter to change'),
       node: value('NAME', 'Node to change'),
-      keyspace: value('NAME', 'Keyspace to change'),
+      keyspace: value('NAME', 'Keyspace to change. For add-datacenter, a comma-separated list'),
+      dead: flag('The nodes of the datacenter to remove are down for good'),
+      'accept-data-loss': flag('Print the plan even if the dead nodes had the only replicas of some data'),
       new: {
         ...value(
           'HOST',

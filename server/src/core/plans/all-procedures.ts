@@ -9,11 +9,13 @@ import { changeRfProcedure } from './procedures/change-factor.ts'
 import { changeMtuProcedure } from './procedures/change-mtu.ts'
 import { changeSeedsProcedure } from './procedures/change-seeds.ts'
 import { changeSnitchProcedure } from './procedures/change-snitch.ts'
+import { changeStrategyProcedure } from './procedures/change-strategy.ts'
 import { clientEncryptionProcedure } from './procedures/client-encryption.ts'
 import { decommissionProcedure } from './procedures/decommission.ts'
 import { internodeEncryptionProcedure } from './procedures/internode-encryption.ts'
 import { enableAuthProcedure } from './procedures/login.ts'
 import { removeDatacenterProcedure } from './procedures/remove-datacenter.ts'
+import { removeNodeProcedure } from './procedures/remove-node.ts'
 import { replaceNodeProcedure } from './procedures/replace-node.ts'
 import { rollingRestartProcedure } from './procedures/restart-nodes.ts'
 import { rollingUpgradeProcedure } from './procedures/rolling-upgrade.ts'
@@ -27,8 +29,10 @@ export const allProcedures: readonly Procedure[] = [
   addNodeProcedure,
   replaceNodeProcedure,
   decommissionProcedure,
+  removeNodeProcedure,
   changeRfProcedure,
   rollingRestartProcedure,
+  changeStrategyProcedure,
   rollingUpgradeProcedure,
   internodeEncryptionProcedure,
   clientEncryptionProcedure,

@@ -4,11 +4,12 @@ import { isSeriesBefore } from '../catalog/cassandra-version.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
+import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
-import { findRfByDatacenter } from './replication-edits.ts'
+import { findKeyspace, findRfByDatacenter, getRfIn } from './replication-edits.ts'
 
 export interface CandidateProcedure {
   /** The name of the procedure. */
@@ -37,14 +38,27 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
   const losesAllReplicas = (name: string) =>
     before.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem) &&
     !after.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem)
+  // The edit decides which keyspaces the new datacenter gets.
+  const selectKeyspaces = (datacenter: string): Partial<PlanRequest> => {
+    const names = after.keyspaces.filter(
+      keyspace => !keyspace.isSystem && getRfIn(keyspace, datacenter) > 0 && findKeyspace(before, keyspace.name),
+    )
+    return {
+      datacenter,
+      ignoresAssumptions: true,
+      ...(names.length > 0 ? { keyspace: names.map(({ name }) => name).join(',') } : {}),
+    }
+  }
   return [
     ...[...newNames]
       .filter(name => !oldNames.has(name))
-      .map(datacenter => createCandidate('add-datacenter', { datacenter, hosts: listNewHosts(datacenter, added) })),
+      .map(datacenter =>
+        createCandidate('add-datacenter', { ...selectKeyspaces(datacenter), hosts: listNewHosts(datacenter, added) }),
+      ),
     // Later steps of the same procedure, in which the nodes already exist and the cluster starts to rely on them.
     ...[...newNames]
       .filter(name => oldNames.has(name) && isJoining(before, name))
-      .map(datacenter => createCandidate('add-datacenter', { datacenter })),
+      .map(datacenter => createCandidate('add-datacenter', selectKeyspaces(datacenter))),
     ...[...oldNames]
       .filter(name =>
         newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getDatacenterName(node) === name),
@@ -87,13 +101,15 @@ function listNodeCandidates({
     ...nodePairs
       .flatMap(pair => {
         const [from, to] = [pair.before, pair.after].map(node => knownValue(node.addresses.effectiveBroadcast))
-        return from !== undefined && to !== undefined && from !== to
+        return from !== undefined && to !== undefined && from !== to && !isReplacing(pair.after)
           ? [createCandidate('change-address', { node: pair.before.name, to })]
           : []
       })
       .slice(0, maxCandidatesPerProcedure),
   ]
 }
+
+const isReplacing = (node: Node) => getJvmFacts(node).properties.has('cassandra.replace_address_first_boot')
 
 /** The limit for candidates of one procedure. Further candidates would be similar. */
 const maxCandidatesPerProcedure = 3

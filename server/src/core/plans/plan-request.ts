@@ -11,9 +11,12 @@ interface PlanOptions {
   readonly node?: string | undefined
   readonly keyspace?: string | undefined
   readonly new?: readonly string[] | undefined
+  readonly dead?: boolean | undefined
+  readonly 'accept-data-loss'?: boolean | undefined
 }
 
-export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: PlanOptions): Result<PlanRequest> {
+export function toPlanRequest(options: PlanOptions): Result<PlanRequest> {
+  const { to, dc, node, keyspace, new: newHosts = [] } = options
   const hosts: NewHost[] = []
   for (const text of newHosts) {
     const host = parseNewHost(text)
@@ -33,6 +36,8 @@ export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: Pl
     ...(dc === undefined ? {} : { datacenter: dc }),
     ...(node === undefined ? {} : { node }),
     ...(keyspace === undefined ? {} : { keyspace }),
+    ...(options.dead ? { isDead: true } : {}),
+    ...(options['accept-data-loss'] ? { acceptsDataLoss: true } : {}),
   })
 }
 
@@ -52,7 +57,8 @@ function parseNewHost(text: string): NewHost | undefined {
 
 /** Parses options as typed into an input box, such as `--dc madrid --new db7=10.20.3.11`. */
 export function parsePlanRequest(input: string): Result<PlanRequest> {
-  const tokens = input.trim().split(/\s+/).filter(Boolean)
+  const words = input.trim().split(/\s+/).filter(Boolean)
+  const tokens = words.filter(word => word !== '--dead' && word !== '--accept-data-loss')
   const options: { to?: string; dc?: string; node?: string; keyspace?: string; new: string[] } = { new: [] }
   for (let index = 0; index < tokens.length; index += 2) {
     const [option = '', value] = tokens.slice(index, index + 2)
@@ -61,7 +67,14 @@ export function parsePlanRequest(input: string): Result<PlanRequest> {
       return err(`Expected an option and its value, such as ${code('--to all')}, but found "${option}".`)
     if (key === 'new') options.new.push(value)
     else if (key === 'to' || key === 'dc' || key === 'node' || key === 'keyspace') options[key] = value
-    else return err(`Unknown option "${option}". Choose from: --to, --dc, --node, --keyspace, --new`)
+    else
+      return err(
+        `Unknown option "${option}". Choose from: --to, --dc, --node, --keyspace, --new, --dead, --accept-data-loss`,
+      )
   }
-  return toPlanRequest(options)
+  return toPlanRequest({
+    ...options,
+    dead: words.includes('--dead'),
+    'accept-data-loss': words.includes('--accept-data-loss'),
+  })
 }

@@ -110,6 +110,11 @@ export interface PlanRequest {
   readonly node?: string
   readonly keyspace?: string
   readonly hosts: readonly NewHost[]
+  /** The nodes to remove are down for good. */
+  readonly isDead?: boolean
+  readonly acceptsDataLoss?: boolean
+  /** Omits the steps that rest on an assumed default, because a change review cannot see whether they were done. */
+  readonly ignoresAssumptions?: boolean
 }
 
 export interface Procedure {

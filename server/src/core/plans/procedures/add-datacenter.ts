@@ -4,118 +4,132 @@
  */
 
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { err, ok, type Result } from '../../control-flow/result.ts'
+import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { ok } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import type { Node } from '../../model/node/node.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { findJoiningNodes } from '../../simulation/joining-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
+import { buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
+import { checkKeyspacesKnown, stableRingPrecondition } from '../data-preconditions.ts'
 import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../file-drafts.ts'
-import { draftNewNodeFiles, type NewNode, validateNodeCopyable } from '../new-node-files.ts'
+import { buildLiveSeedReloadAction } from '../leaving-steps.ts'
+import { type NewDatacenter, resolveNewDatacenter } from '../new-datacenter.ts'
+import { draftNewNodeFiles } from '../new-node-files.ts'
+import { chooseEvenToken, listTokenPreconditions, writeInitialToken } from '../new-node-tokens.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
-import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
-import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
-import { buildSeedReloadActions, chooseSeeds, writeSeeds } from '../seed-lists.ts'
+import type { PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { findReadSafeguard, type ReadSafeguard, toRingReplication, withRestrictedReads } from '../read-restrictions.ts'
+import {
+  findKeyspace,
+  findRfByDatacenter,
+  getRfIn,
+  isAutoExpanded,
+  type RfByDatacenter,
+  writeReplicationMigration,
+} from '../replication-edits.ts'
+import {
+  buildAlterActions,
+  chooseUndefinedSystemFactors,
+  type FactorsByKeyspace,
+  filterDurableKeyspaces,
+  listAssumedReadPreconditions,
+  listRepairSteps,
+} from '../replication-steps.ts'
+import { chooseSeeds, writeSeeds } from '../seed-lists.ts'
 import { createTunnelStep } from './add-site.ts'
-
-/** The validated parameters of the plan. */
-interface PlanParameters {
-  readonly datacenter: string
-  /** The nodes to add. If the plan is partly done, only those that do not exist yet. */
-  readonly hosts: readonly NewNode[]
-  readonly reference: Node
-  /** The datacenter that the new one is rebuilt from. */
-  readonly source: string
-}
+import { listStrategySteps } from './change-strategy.ts'
 
 export const addDatacenterProcedure: Procedure = {
   name: 'add-datacenter',
-  summary: 'Add a datacenter and stream the existing data to it',
+  summary: 'Add a datacenter and stream the existing data to it. --keyspace selects the keyspaces',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
   plan(request, state) {
-    const result = resolveParameters(request, state)
+    const result = resolveNewDatacenter(request, state)
     if (!result.ok) return result
     const params = result.value
-    const { datacenter } = params
+    const { datacenter, converted, replicated, omitted } = params
+    const strategySteps = listStrategySteps(state.cluster, converted)
+    // A strategy change that moves replicas has its own repairs.
+    const repaired = strategySteps
+      .flatMap(step => step.actions?.(state) ?? [])
+      .flatMap(({ data }) => (data?.kind === 'repair' ? data.keyspaces : []))
     return ok({
       title: `Add datacenter ${datacenter}`,
       rationale: joinSentences(
         `Datacenter ${datacenter} has none of the existing data until it is rebuilt.`,
-        'Until all of its nodes are rebuilt, clients must not read from it,',
-        'and its replicas must not count toward the consistency level of any read.',
+        'Until all of its nodes are rebuilt, clients must not read from it.',
+        omitted.length > 0 &&
+          msg`This plan does not replicate [keyspace|keyspaces] ${omitted.map(code)} there. To choose the keyspaces yourself, add --keyspace NAME,NAME.`,
       ),
       steps: [
-        ...(state.cluster.mesh ? [createTunnelStep(state, `datacenter ${datacenter}`, params)] : []),
-        createStartStep(params),
-        createReplicationStep(params),
-        createRebuildStep(params),
+        ...strategySteps,
+        ...listRepairSteps(
+          filterDurableKeyspaces(replicated.keys()).filter(name => !repaired.includes(name)),
+          'Repair the existing replicas',
+          `A rebuild copies each token range from only one replica. Without the repair, datacenter ${datacenter} will lack the writes that this replica has missed.`,
+        ),
+        ...withRestrictedReads(listSafeguards(params), 'the rebuild', [
+          ...(state.cluster.mesh ? [createTunnelStep(state, `datacenter ${datacenter}`, params)] : []),
+          createStartStep(params),
+          createReplicationStep(params),
+          createRebuildStep(params),
+        ]),
         createFinalStep(params),
       ],
     })
   },
 }
 
-function resolveParameters({ datacenter, hosts }: PlanRequest, state: PlanClusterState): Result<PlanParameters> {
-  const { cluster } = state
-  if (datacenter === undefined) return err('add-datacenter needs --dc NAME.')
-  const existing = cluster.datacenters.find(({ name }) => name === datacenter)
-  if (!existing && hosts.length === 0) return err('add-datacenter needs --new NAME=ADDRESS,RACK for each node.')
-  const source = findRebuildSource(cluster, datacenter)
-  const reference = source === undefined ? undefined : cluster.datacenters.find(({ name }) => name === source)?.nodes[0]
-  if (source === undefined || !reference) return err('There is no existing datacenter to rebuild the new one from.')
-  const exists = ({ name }: { readonly name: string }) => existing?.nodes.some(node => node.name === name) === true
-  const newHosts = hosts.filter(host => !exists(host))
-  const conflicting = newHosts.find(({ name, address }) =>
-    cluster.nodes.some(node => node.name === name || node.knownAddresses.includes(address)),
-  )
-  if (conflicting) return err(`Another node already has the name or address of the new node ${conflicting.name}.`)
-  const problem = newHosts.length === 0 ? undefined : validateNodeCopyable(state, reference)
-  if (problem !== undefined) return err(problem)
-  return ok({
-    datacenter,
-    source,
-    reference,
-    hosts: newHosts.map((host, index) => ({
-      ...host,
-      datacenter,
-      rack: host.rack ?? `r${index + 1}`,
-      bootstraps: false,
-    })),
+/** The new datacenter gets the highest replication factor of the keyspace, limited by its number of nodes. */
+function addNewDatacenter({ datacenter, nodeNames }: NewDatacenter, factors: RfByDatacenter): RfByDatacenter {
+  const rf = factors.get(datacenter) || Math.min(nodeNames.length, Math.max(...factors.values()))
+  return new Map([...factors, [datacenter, rf]])
+}
+
+function listSafeguards(params: NewDatacenter): readonly ReadSafeguard[] {
+  const { start, datacenter, nodeNames, replicated } = params
+  const layout = getReplicaLayout(start)
+  const datacenterByNode = new Map([...layout.datacenterByNode, ...nodeNames.map(name => [name, datacenter] as const)])
+  return [...replicated].flatMap(([name, factors]) => {
+    const keyspace = layout.keyspaces.get(name)
+    if (!keyspace) return []
+    const replication = toRingReplication(new Map([...factors].filter(([other]) => other !== datacenter)))
+    const reads = keyspace.reads.filter(read => read.origin === 'declared' || read.datacenter !== datacenter)
+    const keyspaces = new Map([[name, { ...keyspace, replication, reads }]])
+    return findReadSafeguard({ ...layout, datacenterByNode, keyspaces }, name, [addNewDatacenter(params, factors)])
   })
 }
 
-/** Finds the datacenter that has replicas of the most keyspaces. */
-function findRebuildSource(cluster: Cluster, excluded: string): string | undefined {
-  const countKeyspaces = (name: string) =>
-    cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0).length
-  const names = cluster.datacenters.flatMap(({ name, nodes }) => (name !== excluded && nodes.length > 0 ? [name] : []))
-  return names.sort((a, b) => countKeyspaces(b) - countKeyspaces(a))[0]
-}
-
-const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): PlanStep => ({
+const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacenter): PlanStep => ({
   title: `Start the nodes of datacenter ${datacenter}`,
   guarantee: 'as before',
   isCombinable: true,
   preconditions: ({ cluster }) => [
     {
-      description: `The new nodes and all other nodes can reach each other on storage_port ${getStoragePort(cluster)}.`,
+      description: `The new nodes and all other nodes can reach each other on storage_port ${knownValue(reference.storagePort) ?? 7000}.`,
     },
-    checkReadLevels(cluster),
+    checkKeyspacesKnown('with your data, because an empty node takes over ranges of any that uses SimpleStrategy'),
     { description: `Every driver has its local datacenter set, so that it will not start using ${datacenter}.` },
+    ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),
   ],
   edit(state) {
     const drafts = createPlanFileDrafts(state)
     const newHosts = hosts.filter(({ name }) => !state.cluster.nodes.some(node => node.name === name))
-    for (const host of newHosts) draftNewNodeFiles(drafts, state, reference, host)
+    for (const host of newHosts) {
+      draftNewNodeFiles(drafts, state, reference, host)
+      const token = chooseEvenToken(state.cluster, reference, nodeNames.indexOf(host.name), nodeNames.length)
+      writeInitialToken(drafts, reference, host, token)
+    }
     if (newHosts.length > 0) writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], 'joining')
     return drafts.contents
   },
   actions: () => [
     {
       kind: 'do',
-      instruction: joinSentences(
-        msg`Start Cassandra on [node|nodes] ${hosts}${hosts.length > 1 && ', one at a time'}.`,
-        'After each start, wait until `nodetool status` shows the node as UN.',
-      ),
+      instruction: msg`Start Cassandra on [node|nodes] ${nodeNames} with ${code('auto_bootstrap: false')} and empty data directories[|, one at a time].`,
+      verify: `After each start, ${code(nodetoolCommands.status)} shows the node as UN in datacenter ${datacenter}.`,
+      undo: `Run ${code(nodetoolCommands.decommission)} on each new node.`,
     },
   ],
   outOfOrder: joinSentences(
@@ -124,110 +138,89 @@ const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Plan
   ),
 })
 
-const getStoragePort = ({ nodes }: Cluster) => knownValue(nodes[0]!.storagePort) ?? 7000
-
-/** Checks the read consistency levels. A level that counts replicas in any datacenter may be met by empty replicas. */
-function checkReadLevels({ keyspaces, config }: Cluster) {
-  const nonLocalReads = config.workloads.filter(
-    ({ keyspace, read }) =>
-      read !== undefined && !read.startsWith('LOCAL_') && keyspaces.some(({ name }) => name === keyspace),
+/** Computes the new replication of the selected keyspaces from their replication in `cluster`. */
+function computeNewReplication(params: NewDatacenter, cluster: Cluster): FactorsByKeyspace {
+  const entries = [...params.replicated].map(
+    ([name, factors]) =>
+      [name, addNewDatacenter(params, findRfByDatacenter(findKeyspace(cluster, name)) ?? factors)] as const,
   )
-  const description = 'Clients must read at LOCAL_ONE or LOCAL_QUORUM, which use only local replicas.'
-  if (nonLocalReads.length === 0) return { description }
+  return new Map(entries)
+}
+
+const chooseSystemFactors = (cluster: Cluster) =>
+  chooseUndefinedSystemFactors(cluster, replicatedSystemKeyspaces, cluster.datacenters)
+
+function createReplicationStep(params: NewDatacenter): PlanStep {
+  const { start, datacenter, replicated, converted } = params
   return {
-    description: joinSentences(
-      description,
-      msg`Reads at ${[...new Set(nonLocalReads.map(({ read }) => read!))]} may be answered by the new, empty replicas.`,
-      'Use LOCAL_QUORUM until the rebuild is done.',
-    ),
-    isMet: false,
+    title: `Replicate the keyspaces to datacenter ${datacenter}`,
+    guarantee: 'any one node',
+    preconditions: () => [
+      stableRingPrecondition,
+      { description: 'All nodes have the same schema version.', verifyWith: nodetoolCommands.describeCluster },
+      ...listAssumedReadPreconditions(start, replicated.keys()),
+    ],
+    edit(state) {
+      const { cluster } = state
+      const drafts = createPlanFileDrafts(state)
+      const pending = [...computeNewReplication(params, cluster)].filter(([name]) => {
+        const keyspace = findKeyspace(cluster, name)
+        return !keyspace || isAutoExpanded(keyspace) || getRfIn(keyspace, datacenter) === 0
+      })
+      writeReplicationMigration(drafts, state, new Map(pending))
+      if (pending.length > 0 && !findJoiningNodes(cluster).datacenters.has(datacenter))
+        writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], 'joining')
+      return drafts.contents
+    },
+    actions: ({ cluster }) => [
+      ...[...computeNewReplication(params, cluster)].flatMap(([name, factors]) =>
+        // A keyspace that this plan has converted must not go back to SimpleStrategy now.
+        buildAlterActions(new Map([[name, factors]]), converted.has(name) ? cluster : start),
+      ),
+      ...buildAlterActions(chooseSystemFactors(cluster), cluster),
+    ],
+    outOfOrder: `Before this step, \`nodetool rebuild\` streams nothing, because no keyspace has replicas in datacenter ${datacenter}.`,
   }
 }
 
-/**
- * Computes the new replication of each keyspace. The new datacenter gets the keyspace's highest replication factor,
- * limited by its number of nodes.
- */
-function computeNewReplication(
-  { cluster }: PlanClusterState,
-  datacenter: string,
-): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
-  const nodeCount = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes.length ?? 0
-  return new Map(
-    cluster.keyspaces.flatMap(keyspace => {
-      const factors = findRfByDatacenter(keyspace)
-      if (!factors || factors.size === 0 || (factors.get(datacenter) ?? 0) > 0) return []
-      const maxRf = Math.max(...factors.values())
-      return [
-        [keyspace, new Map([...factors, [datacenter, nodeCount === 0 ? maxRf : Math.min(nodeCount, maxRf)]])] as const,
-      ]
-    }),
+/** One rebuild is enough if one datacenter has every keyspace. Otherwise, each keyspace names its own source. */
+function buildRebuildActions(
+  { datacenter, replicated, sources }: NewDatacenter,
+  cluster: Cluster,
+): readonly PlanStepAction[] {
+  const common = sources.find(source => [...replicated.values()].every(factors => factors.get(source)))
+  if (common !== undefined) return [buildRebuildAction(cluster, datacenter, common)]
+  return [...replicated].map(([name, factors]) =>
+    buildRebuildAction(cluster, datacenter, sources.find(source => factors.get(source))!, name),
   )
 }
 
-const createReplicationStep = ({ datacenter }: PlanParameters): PlanStep => ({
-  title: `Replicate the keyspaces to datacenter ${datacenter}`,
-  guarantee: 'any one node',
-  preconditions: () => [
-    { description: `Every node of datacenter ${datacenter} is up (UN).`, verifyWith: nodetoolCommands.status },
-    { description: 'All nodes have the same schema version.', verifyWith: nodetoolCommands.describeCluster },
-  ],
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    writeReplicationFactors(drafts, state, computeNewReplication(state, datacenter))
-    return drafts.contents
-  },
-  actions({ cluster }) {
-    const replicated = cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(datacenter) ?? 0) > 0)
-    const missing = replicatedSystemKeyspaces.filter(name => !replicated.some(keyspace => keyspace.name === name))
-    return [
-      ...replicated.flatMap(keyspace => buildAlterKeyspaceAction(keyspace) ?? []),
-      ...(missing.length === 0
-        ? []
-        : [
-            {
-              kind: 'do' as const,
-              instruction: joinSentences(
-                msg`Also add datacenter ${datacenter} to the replication of [keyspace|keyspaces] ${missing.map(code)}.`,
-                '`DESCRIBE KEYSPACE` shows the current replication.',
-              ),
-            },
-          ]),
-    ]
-  },
-  outOfOrder: joinSentences(
-    'Before this step, `nodetool rebuild` streams nothing,',
-    `because no keyspace has replicas in datacenter ${datacenter}.`,
-  ),
-})
-
-const createRebuildStep = ({ datacenter, source }: PlanParameters): PlanStep => ({
-  title: `Rebuild datacenter ${datacenter} from ${source}`,
+const createRebuildStep = (params: NewDatacenter): PlanStep => ({
+  title: `Rebuild datacenter ${params.datacenter}`,
   guarantee: 'as before',
-  preconditions: () => [{ description: `No client reads from datacenter ${datacenter}.` }],
+  preconditions: () => [{ description: `No client reads from datacenter ${params.datacenter}.` }],
   edit(state) {
     const drafts = createPlanFileDrafts(state)
-    writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], undefined)
+    writeProjectConfig(drafts, state, ['datacenters', params.datacenter, 'state'], undefined)
     return drafts.contents
   },
-  actions: () => [
-    { kind: 'run', on: `each node of datacenter ${datacenter}`, command: nodetoolCommands.rebuildFrom(source) },
-    {
-      kind: 'run',
-      on: `each node of datacenter ${datacenter}, until all streams have finished`,
-      command: nodetoolCommands.netstats,
-    },
-    { kind: 'do', instruction: `After that, you can send clients to datacenter ${datacenter}.` },
+  actions: ({ cluster }) => [
+    ...buildRebuildActions(params, cluster),
+    // The strategy of these keyspaces has changed, so their old data may be on other nodes. Traces expire anyway.
+    ...[...chooseSystemFactors(cluster).keys()]
+      .filter(name => name !== 'system_traces')
+      .map(name => buildRepairAction(cluster, name)),
+    { kind: 'do', instruction: `After that, you can send clients to datacenter ${params.datacenter}.` },
   ],
-  outOfOrder: `Clients that read from datacenter ${datacenter} before the rebuild is done will miss existing data.`,
+  outOfOrder: `Clients that read from datacenter ${params.datacenter} before the rebuild is done will miss existing data.`,
 })
 
-const createFinalStep = ({ datacenter }: PlanParameters): PlanStep => ({
+const createFinalStep = ({ datacenter }: NewDatacenter): PlanStep => ({
   title: `Add seeds in datacenter ${datacenter} and remove auto_bootstrap: false`,
   guarantee: 'as before',
   edit(state) {
     const drafts = createPlanFileDrafts(state)
-    const nodes = state.cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
+    const nodes = listDatacenterNodes(state.cluster, datacenter)
     draftSettingEdit(drafts, nodes, ['auto_bootstrap'], undefined)
     const addresses = new Set(nodes.flatMap(({ knownAddresses }) => knownAddresses))
     writeSeeds(drafts, state, seeds =>
@@ -235,7 +228,7 @@ const createFinalStep = ({ datacenter }: PlanParameters): PlanStep => ({
     )
     return drafts.contents
   },
-  actions: buildSeedReloadActions,
+  actions: ({ cluster }) => [buildLiveSeedReloadAction(cluster)],
   outOfOrder: joinSentences(
     `A node that joins datacenter ${datacenter} later with ${code('auto_bootstrap: false')} streams no data.`,
     'It will answer reads without having the data.',

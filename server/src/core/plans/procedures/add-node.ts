@@ -3,14 +3,21 @@
  * ranges that it takes over.
  */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import { buildCleanupAction, buildStreamingStartAction, listDatacenterNodes, listNames } from '../data-commands.ts'
+import { listOversizedSimpleKeyspaces, noRepairPrecondition, stableRingPrecondition } from '../data-preconditions.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { draftNewNodeFiles, type NewNode, validateNodeCopyable } from '../new-node-files.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
-import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { listTokenPreconditions, splitLargestRange, writeInitialToken } from '../new-node-tokens.ts'
+import type { NewHost, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { getRfIn } from '../replication-edits.ts'
+import { listRepairSteps } from '../replication-steps.ts'
 import { createTunnelStep } from './add-site.ts'
 
 export const addNodeProcedure: Procedure = {
@@ -24,7 +31,7 @@ export const addNodeProcedure: Procedure = {
     if (name === undefined || hosts.length === 0)
       return err('add-node needs --dc NAME, and --new NAME=ADDRESS,RACK for each node.')
     const existing = datacenters.find(candidate => candidate.name === name)
-    const reference = existing?.nodes[0]
+    const reference = existing?.nodes.find(node => !listNames(hosts).includes(node.name)) ?? existing?.nodes[0]
     if (!existing || !reference) return err(formatUnknownName('datacenter', name, names))
     const withoutRack = hosts.find(({ rack }) => rack === undefined)
     if (withoutRack)
@@ -34,10 +41,10 @@ export const addNodeProcedure: Procedure = {
           `Use --new ${withoutRack.name}=${withoutRack.address},RACK.`,
         ),
       )
-    const newHosts = hosts.filter(host => !nodes.some(node => node.name === host.name))
-    const problem = validateNodeCopyable(state, reference)
+    const problem = validateHosts(nodes, hosts) ?? validateNodeCopyable(state, reference)
     if (problem !== undefined) return err(problem)
-    const joining = newHosts.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
+    const joining = hosts.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
+    const newHosts = joining.filter(host => !nodes.some(node => node.name === host.name))
     return ok({
       title: msg`Add [node|nodes] ${hosts} to datacenter ${name}`,
       rationale: joinSentences(
@@ -45,53 +52,77 @@ export const addNodeProcedure: Procedure = {
         'Nodes join one at a time, because two at once may take ranges from each other.',
       ),
       steps: [
-        ...(mesh ? [createTunnelStep(state, msg`[node|nodes] ${hosts}`, { hosts: joining, reference })] : []),
-        ...joining.map(host => createJoinStep(host, reference.name)),
-        createCleanupStep(name),
+        ...listRepairSteps(
+          listUnderReplicatedKeyspaces(state.cluster, name),
+          'Repair the keyspaces that gain a replica',
+          'These keyspaces have fewer nodes than replicas, so a new node copies just one replica, which may have missed writes.',
+        ),
+        ...(mesh ? [createTunnelStep(state, msg`[node|nodes] ${hosts}`, { hosts: newHosts, reference })] : []),
+        ...joining.map(host => createJoinStep(host, reference)),
+        createCleanupStep(name, hosts.at(-1)!.name),
       ],
     })
   },
 }
 
-const createJoinStep = (host: NewNode, referenceName: string): PlanStep => ({
+/** A node that is in its own seed list joins without streaming, and then answers reads without having the data. */
+function validateHosts(nodes: readonly Node[], hosts: readonly NewHost[]): string | undefined {
+  const conflicting = hosts.find(({ name, address }) =>
+    nodes.some(node => node.name !== name && node.knownAddresses.includes(address)),
+  )
+  if (conflicting) return `Another node already has the address of the new node ${conflicting.name}.`
+  const seed = hosts.find(({ address }) =>
+    nodes.some(({ seeds }) => knownValue(seeds)?.some(({ value }) => value.address === address)),
+  )
+  if (!seed) return undefined
+  return `Node ${seed.name} is in a seed list, and a seed joins without streaming its data. Remove ${seed.address} from the seed lists until the node has joined.`
+}
+
+function listUnderReplicatedKeyspaces(cluster: Cluster, datacenter: string): readonly string[] {
+  const { length } = listDatacenterNodes(cluster, datacenter)
+  return [
+    ...listNames(cluster.keyspaces.filter(keyspace => getRfIn(keyspace, datacenter) > length)),
+    ...listOversizedSimpleKeyspaces(cluster, cluster.nodes.length),
+  ]
+}
+
+const createJoinStep = (host: NewNode, { name: referenceName, version }: Node): PlanStep => ({
   title: `Bootstrap node ${host.name}`,
   guarantee: 'any one node',
   isCombinable: true,
   preconditions: ({ cluster }) => [
-    {
-      description: 'Every node is up, and no node is joining, leaving or moving.',
-      verifyWith: nodetoolCommands.status,
-    },
-    { description: `Node ${host.name} can reach every other host.` },
+    stableRingPrecondition,
+    noRepairPrecondition,
+    { description: `Node ${host.name} can reach every other host, and does not have \`auto_bootstrap: false\`.` },
     checkRackBalance(cluster, host),
+    ...cluster.nodes.flatMap(node => (node.name === referenceName ? listTokenPreconditions(cluster, node) : [])),
   ],
   edit(state) {
     const drafts = createPlanFileDrafts(state)
     const reference = state.cluster.nodes.find(({ name }) => name === referenceName)
-    const exists = state.cluster.nodes.some(({ name }) => name === host.name)
-    if (reference && !exists) draftNewNodeFiles(drafts, state, reference, host)
+    if (!reference || state.cluster.nodes.some(({ name }) => name === host.name)) return drafts.contents
+    draftNewNodeFiles(drafts, state, reference, host)
+    writeInitialToken(drafts, reference, host, splitLargestRange(state.cluster, reference, host.datacenter))
     return drafts.contents
   },
-  actions: () => [
-    {
-      kind: 'do',
-      instruction: joinSentences(
-        `Start Cassandra on node ${host.name} with empty data directories.`,
-        'Wait until `nodetool status` shows the node as UN.',
+  actions: () => [buildStreamingStartAction('bootstrap', host.name)],
+  outOfOrder: isSince(version.series, '6.0')
+    ? joinSentences(
+        'This node cannot join while another node that is joining or leaving has locked the same token ranges.',
+        'The error is "Rejecting this plan as it interacts with a range locked by".',
+      )
+    : joinSentences(
+        'This node will not start while another node is joining.',
+        'It logs "Other bootstrapping/leaving/moving nodes detected".',
       ),
-    },
-    { kind: 'run', on: `node ${host.name}, to follow the streaming`, command: nodetoolCommands.netstats },
-  ],
-  outOfOrder: joinSentences(
-    'Before 6.0, this node will not start while another node is joining.',
-    'It logs "Other bootstrapping/leaving/moving nodes detected".',
-  ),
 })
 
 /** Checks that the racks stay balanced. Each rack holds one replica, so the nodes of a smaller rack store more data. */
-function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNode): PlanPrecondition {
+function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, rack }: NewNode): PlanPrecondition {
   const racks = datacenters.find(({ name }) => name === datacenter)?.racks ?? []
-  const sizes = new Map(racks.map(({ name, nodes }) => [name as string, nodes.length]))
+  const sizes = new Map(
+    racks.map(({ name, nodes }) => [name as string, nodes.filter(node => node.name !== added).length]),
+  )
   const newSize = (sizes.get(rack) ?? 0) + 1
   const otherSizes = [...sizes].flatMap(([name, size]) => (name === rack ? [] : [size]))
   const isBalanced = otherSizes.every(size => Math.abs(size - newSize) <= 1) && sizes.has(rack)
@@ -104,16 +135,24 @@ function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNod
   }
 }
 
-const createCleanupStep = (datacenter: string): PlanStep => ({
+/** Every node but the last to join has given up ranges. With SimpleStrategy, so have those of other datacenters. */
+const createCleanupStep = (datacenter: string, lastNode: string): PlanStep => ({
   title: 'Clean up the existing nodes',
   guarantee: 'as before',
-  actions: () => [
-    {
-      kind: 'run',
-      on: `each previously existing node of datacenter ${datacenter}, one at a time`,
-      command: nodetoolCommands.cleanup,
-    },
-  ],
+  preconditions: () => [stableRingPrecondition],
+  actions({ cluster }) {
+    const isClusterWide =
+      cluster.datacenters.length > 1 && cluster.keyspaces.some(({ replication }) => replication.kind === 'simple')
+    const nodes = (isClusterWide ? cluster.nodes : listDatacenterNodes(cluster, datacenter)).filter(
+      ({ name }) => name !== lastNode,
+    )
+    return [
+      buildCleanupAction(
+        nodes,
+        `each node of ${isClusterWide ? 'the cluster' : `datacenter ${datacenter}`} except ${lastNode}`,
+      ),
+    ]
+  },
   outOfOrder: joinSentences(
     'Without a cleanup, the moved data still uses disk space on the old nodes.',
     'If a node is still joining, a cleanup may remove data that is being streamed to it.',

@@ -1,19 +1,30 @@
 /**
  * Procedure: changes the replication factor of a keyspace. It is raised by one replica at a time, with a repair after
- * each, and lowered in a single step.
+ * each. It is lowered in one statement, after a repair and before a cleanup.
  */
 
+import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { createPlanFileDrafts } from '../file-drafts.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
-import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
-import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { buildCleanupAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
+import { noRepairPrecondition, stableRingPrecondition } from '../data-preconditions.ts'
+import { quoteShellWord } from '../operator-commands.ts'
+import type { PlanClusterState, PlanOutline, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
+import {
+  buildAlterAction,
+  findKeyspace,
+  findRfByDatacenter,
+  getRfIn,
+  type RfByDatacenter,
+} from '../replication-edits.ts'
+import { draftReplication, listAssumedReadPreconditions, listRepairSteps } from '../replication-steps.ts'
 
 interface PlanParameters {
-  readonly keyspace: string
+  /** The keyspace before the plan. */
+  readonly keyspace: Keyspace
   readonly datacenter: string
   readonly rf: number
 }
@@ -25,92 +36,96 @@ export const changeRfProcedure: Procedure = {
   plan(request, state) {
     const result = resolveParameters(request, state)
     if (!result.ok) return result
-    const { params, currentRf } = result.value
-    const { keyspace, datacenter, rf } = params
-    const title = `Change the RF of keyspace ${keyspace} in datacenter ${datacenter} from ${currentRf} to ${rf}`
-    if (rf < currentRf)
-      return ok({
-        title,
-        rationale: 'Nodes that are no longer replicas keep the data on disk until a cleanup.',
-        steps: [createLowerStep(params)],
-      })
-    const rationale = joinSentences(
-      'New replicas are empty until you run a repair.',
-      'Raise the replication factor (RF) by 1 at a time, so that every quorum includes a replica with data.',
-    )
+    const { keyspace, datacenter, rf } = result.value
+    const currentRf = getRfIn(keyspace, datacenter)
     return ok({
-      title,
-      rationale,
-      steps: Array.from({ length: rf - currentRf }, (_, index) =>
-        createRaiseStep({ ...params, rf: currentRf + index + 1 }),
-      ),
+      title: `Change the RF of keyspace ${keyspace.name} in datacenter ${datacenter} from ${currentRf} to ${rf}`,
+      ...(rf < currentRf ? planLowering(result.value) : planRaising(result.value, state.cluster)),
     })
   },
 }
 
 function resolveParameters(
-  { keyspace, datacenter, to }: PlanRequest,
+  { keyspace: name, datacenter, to }: PlanRequest,
   { cluster }: PlanClusterState,
-): Result<{ readonly params: PlanParameters; readonly currentRf: number }> {
-  if (keyspace === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to RF.')
-  const target = cluster.keyspaces.find(({ name }) => name === keyspace)
-  if (!target) return createUnknownNameError('keyspace', keyspace, cluster.keyspaces)
-  const factors = findRfByDatacenter(target)
+): Result<PlanParameters> {
+  if (name === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to RF.')
+  const keyspace = findKeyspace(cluster, name)
+  if (!keyspace) return createUnknownNameError('keyspace', name, cluster.keyspaces)
+  const factors = findRfByDatacenter(keyspace)
   if (!factors)
     return err(
       joinSentences(
-        `Keyspace ${code(keyspace)} has no known replication factor per datacenter.`,
+        `Keyspace ${code(name)} has no known replication factor per datacenter.`,
         'This plan needs NetworkTopologyStrategy without transient replicas.',
+        keyspace.replication.kind === 'simple' &&
+          `Run ${code(`foretell plan change-strategy --keyspace ${quoteShellWord(name)}`)} first.`,
       ),
     )
-  const name = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
-  if (name === undefined) return err(`change-factor needs --dc NAME. Choose from: ${[...factors.keys()].join(', ')}`)
-  const currentRf = factors.get(name)
-  if (currentRf === undefined) return err(formatUnknownName('datacenter', name, factors.keys()))
-  const rf = Number(to)
+  const chosen = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
+  if (chosen === undefined) return err(`change-factor needs --dc NAME. Choose from: ${[...factors.keys()].join(', ')}`)
+  const currentRf = factors.get(chosen)
+  if (currentRf === undefined) return err(formatUnknownName('datacenter', chosen, factors.keys()))
   if (!/^[1-9]\d{0,2}$/.test(to)) return err(`Invalid --to "${to}". Expected a replication factor from 1 to 999.`)
-  if (rf === currentRf) return err(`Keyspace ${code(keyspace)} already has RF ${currentRf} in datacenter ${name}.`)
-  return ok({ params: { keyspace, datacenter: name, rf }, currentRf })
+  if (Number(to) === currentRf)
+    return err(`Keyspace ${code(name)} already has RF ${currentRf} in datacenter ${chosen}.`)
+  return ok({ keyspace, datacenter: chosen, rf: Number(to) })
 }
 
-function editReplication({ keyspace, datacenter, rf }: PlanParameters, state: PlanClusterState) {
-  const drafts = createPlanFileDrafts(state)
-  const target = findKeyspace(state, keyspace)
-  const factors = target && findRfByDatacenter(target)
-  if (target && factors && factors.get(datacenter) !== rf)
-    writeReplicationFactors(drafts, state, new Map([[target, new Map([...factors, [datacenter, rf]])]]))
-  return drafts.contents
+const getNewFactors = ({ keyspace, datacenter, rf }: PlanParameters, current = keyspace): RfByDatacenter =>
+  new Map([...(findRfByDatacenter(current) ?? []), [datacenter, rf]])
+
+function editReplication(params: PlanParameters, state: PlanClusterState) {
+  const { keyspace, datacenter, rf } = params
+  const current = findKeyspace(state.cluster, keyspace.name)
+  if (!findRfByDatacenter(current) || getRfIn(current, datacenter) === rf) return new Map()
+  return draftReplication(state, new Map([[keyspace.name, getNewFactors(params, current)]]))
 }
 
-const findKeyspace = ({ cluster }: PlanClusterState, name: string): Keyspace | undefined =>
-  cluster.keyspaces.find(keyspace => keyspace.name === name)
-
-const findAlterAction = (state: PlanClusterState, name: string) => {
-  const keyspace = findKeyspace(state, name)
-  return (keyspace && buildAlterKeyspaceAction(keyspace)) ?? []
+function planRaising(params: PlanParameters, cluster: Cluster): Omit<PlanOutline, 'title'> {
+  const { keyspace, datacenter, rf } = params
+  const currentRf = getRfIn(keyspace, datacenter)
+  const stages = Array.from({ length: rf - currentRf }, (_, index) => ({ ...params, rf: currentRf + index + 1 }))
+  const safeguard = findReadSafeguard(
+    getReplicaLayout(cluster),
+    keyspace.name,
+    stages.map(stage => getNewFactors(stage)),
+  )
+  return {
+    rationale: joinSentences(
+      'New replicas are empty until you run a repair.',
+      'Raise the replication factor (RF) by 1 at a time, so that every quorum includes a replica with data.',
+    ),
+    steps: [
+      ...listRepairSteps(
+        safeguard.needsRepairFirst ? [keyspace.name] : [],
+        `Repair keyspace ${keyspace.name}`,
+        'Without this repair, a read that includes a new replica can miss a write that reached only some of the old ones.',
+      ),
+      ...withRestrictedReads([safeguard], 'the RF change', stages.map(createRaiseStep)),
+    ],
+  }
 }
 
 const createRaiseStep = (params: PlanParameters): PlanStep => ({
-  title: `Raise the RF of keyspace ${params.keyspace} in datacenter ${params.datacenter} to ${params.rf}`,
+  title: `Raise the RF of keyspace ${params.keyspace.name} in datacenter ${params.datacenter} to ${params.rf}`,
   guarantee: 'any one node',
   preconditions({ cluster }) {
-    const nodeCount = cluster.datacenters.find(({ name }) => name === params.datacenter)?.nodes.length ?? 0
+    const nodeCount = listDatacenterNodes(cluster, params.datacenter).length
     return [
       {
         description: `Datacenter ${params.datacenter} must have at least ${params.rf} nodes. It has ${nodeCount}.`,
         isMet: nodeCount >= params.rf,
       },
-      { description: 'No node is joining, leaving or moving.', verifyWith: nodetoolCommands.status },
+      stableRingPrecondition,
+      noRepairPrecondition,
+      ...listAssumedReadPreconditions(cluster, [params.keyspace.name]),
     ]
   },
   edit: state => editReplication(params, state),
-  actions: state => [
-    ...[findAlterAction(state, params.keyspace)].flat(),
-    {
-      kind: 'run',
-      on: `each node of datacenter ${params.datacenter}, one at a time`,
-      command: nodetoolCommands.repair(params.keyspace),
-    },
+  actions: ({ cluster }) => [
+    buildAlterAction(params.keyspace.name, getNewFactors(params), params.keyspace),
+    buildRepairAction(cluster, params.keyspace.name),
   ],
   outOfOrder: joinSentences(
     'Until the repair is done, reads may miss data that only the old replicas have.',
@@ -118,24 +133,41 @@ const createRaiseStep = (params: PlanParameters): PlanStep => ({
   ),
 })
 
-const createLowerStep = (params: PlanParameters): PlanStep => ({
-  title: `Lower the RF of keyspace ${params.keyspace} in datacenter ${params.datacenter} to ${params.rf}`,
-  guarantee: 'any one node',
-  preconditions: () => [
-    { description: 'No node is joining, leaving or moving.', verifyWith: nodetoolCommands.status },
-    { description: `You have just run ${code(nodetoolCommands.repair(params.keyspace))} on each node, one at a time.` },
-  ],
-  edit: state => editReplication(params, state),
-  actions: state => [
-    ...[findAlterAction(state, params.keyspace)].flat(),
-    {
-      kind: 'run',
-      on: `each node of datacenter ${params.datacenter}, one at a time`,
-      command: nodetoolCommands.cleanup,
-    },
-  ],
-  outOfOrder: joinSentences(
-    'Without the repair, a write will be lost if only the removed replicas have it.',
-    'Without the cleanup, no disk space is freed.',
-  ),
-})
+function planLowering(params: PlanParameters): Omit<PlanOutline, 'title'> {
+  const { keyspace, datacenter, rf } = params
+  const { name } = keyspace
+  return {
+    rationale: joinSentences(
+      'A write may be on only the replicas that you remove, so repair first.',
+      'Nodes that are no longer replicas keep the data on disk until a cleanup.',
+    ),
+    steps: [
+      ...listRepairSteps(
+        [name],
+        `Repair keyspace ${name}`,
+        'Without the repair, a write will be lost if only the removed replicas have it.',
+      ),
+      {
+        title: `Lower the RF of keyspace ${name} in datacenter ${datacenter} to ${rf}`,
+        guarantee: 'any one node',
+        preconditions: () => [
+          stableRingPrecondition,
+          { description: 'The repair has just finished, and no node has been down since it started.' },
+        ],
+        edit: state => editReplication(params, state),
+        actions: () => [buildAlterAction(name, getNewFactors(params), keyspace)],
+        outOfOrder: 'If you lower the RF before the repair, reads can miss writes that only the removed replicas have.',
+      },
+      {
+        title: `Clean up keyspace ${name} in datacenter ${datacenter}`,
+        guarantee: 'as before',
+        preconditions: () => [{ description: 'The clients work with the new RF, and you do not want to go back.' }],
+        actions: ({ cluster }) => [
+          buildCleanupAction(listDatacenterNodes(cluster, datacenter), `each node of datacenter ${datacenter}`, name),
+        ],
+        outOfOrder:
+          'Without the cleanup, no disk space is freed, and deleted data can come back if you raise the RF later.',
+      },
+    ],
+  }
+}

@@ -3,137 +3,119 @@
  * its files and tunnels removed.
  */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { createPlanFileDrafts, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { includesSeed, removeFromSeedLists, removeNodeFiles, removeTunnels } from '../node-removal.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
-import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
-import { findRfByDatacenter } from '../replication-edits.ts'
-import { buildSeedReloadActions } from '../seed-lists.ts'
-import { buildTunnelSyncActions } from '../sync-tunnels.ts'
+import { buildDecommissionAction } from '../data-commands.ts'
+import {
+  checkRemainingNodes,
+  listCmsPreconditions,
+  listKeyspacesCommand,
+  listOversizedSimpleKeyspaces,
+  noRepairPrecondition,
+  stableRingPrecondition,
+} from '../data-preconditions.ts'
+import { validateNodesEditable } from '../file-drafts.ts'
+import {
+  draftNodeRemoval,
+  earlyFileRemovalWarning,
+  findCurrentNodes,
+  listRetireActions,
+  listSeedRemovalSteps,
+} from '../leaving-steps.ts'
+import { nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
+import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { findKeyspace, getRfIn } from '../replication-edits.ts'
+import { listRepairSteps } from '../replication-steps.ts'
 
 export const decommissionProcedure: Procedure = {
   name: 'decommission',
   summary: 'Remove a live node from the cluster',
   usage: '--node db3',
   plan({ node: name }, state) {
+    const { cluster } = state
     if (name === undefined) return err('decommission needs --node NAME.')
-    const node = state.cluster.nodes.find(candidate => candidate.name === name)
-    if (!node) return createUnknownNameError('node', name, state.cluster.nodes)
-    const problem = validateNodesEditable(state, [node])
+    const node = cluster.nodes.find(candidate => candidate.name === name)
+    if (!node) return createUnknownNameError('node', name, cluster.nodes)
+    const problem = validateNotLastNode(cluster, node, '') ?? validateNodesEditable(state, [node])
     if (problem !== undefined) return err(problem)
     return ok({
       title: `Decommission node ${name}`,
       rationale: joinSentences(
         'A node that is only shut down stays in the ring as a down node.',
         'Its replicas are unavailable, but consistency levels still count them.',
+        `If the node is dead, use ${code('foretell plan remove-node')} instead.`,
       ),
-      steps: [...(includesSeed(state, [node]) ? [createSeedRemovalStep([node])] : []), createDecommissionStep([node])],
+      steps: [
+        ...listRepairSteps(
+          listShrinkingKeyspaces(cluster, node),
+          `Repair, so that the other nodes have the writes of node ${name}`,
+          `No other node can take over the replicas of node ${name}, so a write that only this node has will be lost.`,
+        ),
+        ...listSeedRemovalSteps(state, [node]),
+        createDecommissionStep(node),
+      ],
     })
   },
 }
 
-const findCurrentNodes = ({ cluster }: PlanClusterState, nodes: readonly Node[]) => {
-  const names = new Set(nodes.map(({ name }) => name))
-  return cluster.nodes.filter(({ name }) => names.has(name))
+/** Returns an error message for the only node of a datacenter. `options` are added to the suggested command. */
+export function validateNotLastNode({ datacenters, nodes }: Cluster, node: Node, options: string): string | undefined {
+  if (nodes.length === 1)
+    return `Node ${node.name} is the only node of the cluster, so no other node can take its data.`
+  const datacenter = datacenters.find(candidate => candidate.nodes.includes(node))
+  if (datacenter?.nodes.length !== 1) return undefined
+  const command = `foretell plan remove-datacenter --dc ${quoteShellWord(datacenter.name)}${options}`
+  return `Node ${node.name} is the last node of datacenter ${datacenter.name}. Use ${code(command)} instead.`
 }
 
-/** Creates the step that removes the nodes from every seed list. */
-export const createSeedRemovalStep = (nodes: readonly Node[]): PlanStep => ({
-  title: msg`Remove [node|nodes] ${nodes} from the seed lists`,
-  guarantee: 'as before',
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    removeFromSeedLists(drafts, state, findCurrentNodes(state, nodes))
-    return drafts.contents
-  },
-  actions: buildSeedReloadActions,
-  outOfOrder: joinSentences(
-    'Without this step, the seed lists will name nodes that no longer exist.',
-    'A node that starts later will fail to start unless it reaches at least one running node.',
-  ),
-})
-
-/** The additional work when a whole datacenter is decommissioned. */
-interface DatacenterRemoval {
-  /**
-   * Whether the last node must leave although it holds a replica of a keyspace, which nodetool rejects without
-   * `--force`. Other datacenters have replicas of that data.
-   */
-  readonly isForced: boolean
-  readonly edit: (drafts: PlanFileDrafts, state: PlanClusterState) => void
-  readonly actions: (after: PlanClusterState) => readonly PlanStepAction[]
+/** Lists the keyspaces that lose a replica, because too few nodes remain for their replication factor. */
+function listShrinkingKeyspaces(cluster: Cluster, node: Node): readonly string[] {
+  const datacenter = cluster.datacenters.find(({ nodes }) => nodes.includes(node))
+  return [
+    ...cluster.keyspaces.flatMap(keyspace =>
+      datacenter && getRfIn(keyspace, datacenter.name) >= datacenter.nodes.length ? keyspace.name : [],
+    ),
+    ...listOversizedSimpleKeyspaces(cluster, cluster.nodes.length - 1),
+  ]
 }
 
-export const createDecommissionStep = (nodes: readonly Node[], removal?: DatacenterRemoval): PlanStep => ({
-  title: msg`Decommission [node|nodes] ${nodes}`,
+/** Since 4.0, a decommission is rejected if any keyspace has more replicas than nodes remain, system keyspaces too. */
+function checkSimpleKeyspaces(cluster: Cluster): readonly PlanPrecondition[] {
+  const remaining = cluster.nodes.length - 1
+  const oversized = listOversizedSimpleKeyspaces(cluster, remaining)
+  const requirement = msg`No keyspace may have more replicas than the ${remaining} [node that remains|nodes that remain].`
+  if (oversized.length > 0)
+    return [
+      {
+        description: joinSentences(requirement, msg`[Keyspace|Keyspaces] ${oversized.map(code)} [has|have] more.`),
+        isMet: false,
+      },
+    ]
+  if (remaining >= 3 || findKeyspace(cluster, 'system_distributed') || !isSince(cluster.version.series, '4.0'))
+    return []
+  const description = `${requirement} By default, \`system_distributed\` has RF 3 and \`system_traces\` has RF 2.`
+  return [{ description, verifyWith: listKeyspacesCommand }]
+}
+
+const createDecommissionStep = (node: Node): PlanStep => ({
+  title: `Decommission node ${node.name}`,
   guarantee: 'any one node',
   preconditions: state => [
-    {
-      description: 'Every node is up, and no node is joining, leaving or moving.',
-      verifyWith: nodetoolCommands.status,
-    },
-    ...checkRemainingNodes(state.cluster, findCurrentNodes(state, nodes)),
+    stableRingPrecondition,
+    noRepairPrecondition,
+    ...checkRemainingNodes(state.cluster, findCurrentNodes(state, [node])),
+    ...checkSimpleKeyspaces(state.cluster),
+    ...listCmsPreconditions(state.cluster, node.name),
     {
       description: 'The remaining nodes have enough disk space for the data that they take over.',
       verifyWith: nodetoolCommands.status,
     },
   ],
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    removeNodeFiles(drafts, state, findCurrentNodes(state, nodes))
-    removeTunnels(drafts, state, new Set(nodes.map(({ name }) => name)))
-    removal?.edit(drafts, state)
-    return drafts.contents
-  },
-  actions: after => [
-    ...buildDecommissionCommands(nodes, removal?.isForced === true),
-    {
-      kind: 'do',
-      instruction: joinSentences(
-        msg`Wait until ${code('nodetool status')} no longer lists [node|nodes] ${nodes}.`,
-        'Only then stop Cassandra on each decommissioned node and remove its configuration files.',
-      ),
-    },
-    ...buildTunnelSyncActions(after.cluster.mesh?.interfaces ?? [], 'each remaining host'),
-    ...(removal?.actions(after) ?? []),
-  ],
-  outOfOrder: joinSentences(
-    'If you remove the configuration files and tunnels of a node before you decommission it,',
-    'the node will keep running but cannot hand over its data.',
-  ),
+  edit: state => draftNodeRemoval(state, [node]).contents,
+  actions: after => [buildDecommissionAction([node], false), ...listRetireActions(after, [node], false)],
+  outOfOrder: earlyFileRemovalWarning,
 })
-
-function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): readonly PlanStepAction[] {
-  const unforced = isForced ? nodes.slice(0, -1) : nodes
-  const last = isForced ? nodes.at(-1) : undefined
-  const command = nodetoolCommands.decommission
-  return [
-    ...(unforced.length > 0
-      ? [{ kind: 'run' as const, on: msg`[node|nodes] ${unforced}[|, one at a time]`, command }]
-      : []),
-    ...(last ? [{ kind: 'run' as const, on: `the last node, ${last.name}`, command: `${command} --force` }] : []),
-  ]
-}
-
-/** Checks that each datacenter keeps at least as many nodes as the highest replication factor in it. */
-function checkRemainingNodes(
-  { datacenters, keyspaces }: Cluster,
-  leaving: readonly Node[],
-): readonly PlanPrecondition[] {
-  const leavingSet = new Set(leaving)
-  return datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition[] => {
-    const remaining = nodes.filter(node => !leavingSet.has(node)).length
-    if (remaining === nodes.length || remaining === 0) return []
-    const maxRf = Math.max(0, ...keyspaces.map(keyspace => findRfByDatacenter(keyspace)?.get(name) ?? 0))
-    const description = joinSentences(
-      `Datacenter ${name} must keep at least as many nodes as its highest replication factor (RF ${maxRf}).`,
-      msg`${remaining} [node|nodes] will remain.`,
-    )
-    return [{ description, isMet: remaining >= maxRf }]
-  })
-}

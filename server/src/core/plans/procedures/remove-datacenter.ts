@@ -1,166 +1,182 @@
 /**
- * Procedure: removes a datacenter from a live cluster. Clients are moved first, then the replicas are dropped, and the
- * nodes are decommissioned last.
+ * Procedure: removes a datacenter from a live cluster. Keyspaces that only it has are copied first. Then the clients
+ * move, the replicas are repaired and dropped, and the nodes are decommissioned last.
  */
 
-import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { err, ok } from '../../control-flow/result.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
-import { createPlanFileDrafts, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { includesSeed } from '../node-removal.ts'
-import { getClientStatsCommand, nodetoolCommands } from '../operator-commands.ts'
-import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
-import { removeConfiguredDatacenterLinks, writeWorkloadClients } from '../project-config-edits.ts'
-import { buildAlterKeyspaceAction, findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
-import { createDecommissionStep, createSeedRemovalStep } from './decommission.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { findJoiningNodes } from '../../simulation/joining-nodes.ts'
+import { buildDecommissionAction, buildRebuildAction, listDatacenterNodes, listNames } from '../data-commands.ts'
+import { listOversizedSimpleKeyspaces, stableRingPrecondition } from '../data-preconditions.ts'
+import {
+  checkAllKeyspacesKnown,
+  createDropReplicasStep,
+  createLeaveStep,
+  createMoveClientsStep,
+  type DatacenterRemoval,
+  listCmsSteps,
+  listReplicatedKeyspaces,
+} from '../datacenter-removal.ts'
+import { validateNodesEditable } from '../file-drafts.ts'
+import { earlyFileRemovalWarning, listSeedRemovalSteps } from '../leaving-steps.ts'
+import type { PlanClusterState, PlanOutline, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
+import { findKeyspace, findRfByDatacenter, getRfIn } from '../replication-edits.ts'
+import {
+  buildAlterActions,
+  draftReplication,
+  type FactorsByKeyspace,
+  filterDurableKeyspaces,
+  listAssumedReadPreconditions,
+  listRepairSteps,
+} from '../replication-steps.ts'
+import { planDeadDatacenterRemoval } from './remove-dead-datacenter.ts'
 
 export const removeDatacenterProcedure: Procedure = {
   name: 'remove-datacenter',
-  summary: 'Move the clients of a datacenter away, and remove it',
-  usage: '--dc frankfurt',
-  plan({ datacenter, to }, state) {
-    const { datacenters } = state.cluster
-    if (datacenter === undefined) return err('remove-datacenter needs --dc NAME.')
-    const names = datacenters.map(({ name }) => name as string)
-    const nodes = datacenters.find(({ name }) => name === datacenter)?.nodes
-    if (!nodes) return err(formatUnknownName('datacenter', datacenter, names))
-    const others = names.filter(name => name !== datacenter)
-    const [successor = undefined] = to === undefined ? others : others.filter(name => name === to)
-    if (successor === undefined)
-      return err(
-        to === undefined
-          ? `There is no other datacenter for the clients of ${datacenter}.`
-          : `Invalid --to "${to}". Expected another datacenter of this cluster for the clients of ${datacenter}.`,
-      )
-    const problem = validateNodesEditable(state, nodes)
-    if (problem !== undefined) return err(problem)
-    return ok({
-      title: `Remove datacenter ${datacenter}`,
-      rationale: joinSentences(
-        'Remove the datacenter from the replication of every keyspace before you remove its nodes.',
-        'If you remove its nodes or their configuration first, QUORUM will wait for replicas that no longer exist.',
-      ),
-      steps: [
-        createMoveClientsStep(datacenter, successor),
-        createRepairStep(datacenter, successor),
-        createDropReplicasStep(datacenter),
-        ...(includesSeed(state, nodes) ? [createSeedRemovalStep(nodes)] : []),
-        createDecommissionStep(nodes, {
-          isForced: requiresAuthEverywhere(state),
-          edit(drafts, current) {
-            writeDatacenterRf(drafts, current, datacenter, () => 0)
-            removeConfiguredDatacenterLinks(drafts, current, datacenter)
-          },
-          actions: ({ cluster }) =>
-            requiresAuthEverywhere(state)
-              ? cluster.keyspaces.flatMap(keyspace =>
-                  keyspace.name === 'system_auth' ? (buildAlterKeyspaceAction(keyspace) ?? []) : [],
-                )
-              : [],
-        }),
-      ],
-    })
+  summary: 'Move the clients of a datacenter away, and remove it. Add --dead if its nodes are down for good',
+  usage: '--dc frankfurt [--to amsterdam] [--dead]',
+  plan(request, state) {
+    const removal = resolveRemoval(request, state)
+    if (!removal.ok) return removal
+    return request.isDead ? planDeadDatacenterRemoval(request, removal.value) : planLiveRemoval(removal.value)
   },
 }
 
-const createMoveClientsStep = (datacenter: string, successor: string): PlanStep => ({
-  title: `Move the clients of datacenter ${datacenter} to ${successor}`,
-  guarantee: 'as before',
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    writeWorkloadClients(drafts, state, ({ clients, failover }) => {
-      const remaining = clients.filter(name => name !== datacenter)
-      return {
-        clients: remaining.length > 0 || clients.length === 0 ? remaining : [successor],
-        failover: failover.filter(name => name !== datacenter),
-      }
-    })
-    return drafts.contents
-  },
-  actions: ({ cluster }) => {
-    const command = getClientStatsCommand(cluster.version.series)
-    const on = `each node of datacenter ${datacenter}, until only your own sessions are left`
-    return [
-      {
-        kind: 'do',
-        instruction: `In the drivers, set the local datacenter to ${successor} and use its nodes as contact points.`,
-      },
-      ...(command === undefined ? [] : [{ kind: 'run' as const, on, command }]),
-    ]
-  },
-  outOfOrder: `LOCAL_ONE and LOCAL_QUORUM requests in datacenter ${datacenter} will fail once it has no replicas.`,
-})
-
-const createRepairStep = (datacenter: string, successor: string): PlanStep => ({
-  title: `Repair, so that ${successor} has the last writes of datacenter ${datacenter}`,
-  guarantee: 'as before',
-  actions: state =>
-    listReplicatedKeyspaces(state, datacenter).map(({ name }) => ({
-      kind: 'run',
-      on: `each node of datacenter ${successor}, one at a time`,
-      command: nodetoolCommands.repair(name),
-    })),
-  outOfOrder: joinSentences(
-    `Without the repair, writes that reached only datacenter ${datacenter} will be lost.`,
-    'This includes writes whose hints have expired.',
-  ),
-})
-
-const listReplicatedKeyspaces = ({ cluster }: PlanClusterState, datacenter: string) =>
-  cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(datacenter) ?? 0) > 0)
-
-/** In 4.1 and later, system_auth must be replicated to every datacenter that has nodes. */
-const requiresAuthEverywhere = ({ cluster }: PlanClusterState) =>
-  hasReplicationBehavior('system-auth-names-every-datacenter', cluster.version.series)
-
-/**
- * Sets each keyspace's replication factor in the datacenter to the result of `getRf`. Zero removes the datacenter from
- * the replication map.
- */
-function writeDatacenterRf(
-  drafts: PlanFileDrafts,
-  state: PlanClusterState,
-  datacenter: string,
-  getRf: (name: string) => number,
-): void {
-  const changed = listReplicatedKeyspaces(state, datacenter).map(keyspace => {
-    const factors = [...findRfByDatacenter(keyspace)!].filter(([name]) => name !== datacenter)
-    const rf = getRf(keyspace.name)
-    return [keyspace, new Map(rf > 0 ? [...factors, [datacenter, rf]] : factors)] as const
-  })
-  writeReplicationFactors(drafts, state, new Map(changed))
-}
-
-const createDropReplicasStep = (datacenter: string): PlanStep => ({
-  title: `Remove datacenter ${datacenter} from the replication of the keyspaces`,
-  guarantee: 'any one node',
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    writeDatacenterRf(drafts, state, datacenter, name =>
-      name === 'system_auth' && requiresAuthEverywhere(state) ? 1 : 0,
+function resolveRemoval(
+  { datacenter, to, isDead = false }: PlanRequest,
+  start: PlanClusterState,
+): Result<DatacenterRemoval> {
+  const { cluster } = start
+  if (datacenter === undefined) return err('remove-datacenter needs --dc NAME.')
+  const names = listNames(cluster.datacenters)
+  if (!names.includes(datacenter)) return err(formatUnknownName('datacenter', datacenter, names))
+  const joining = findJoiningNodes(cluster).datacenters
+  const countShared = (name: string) =>
+    listReplicatedKeyspaces(cluster, datacenter).filter(keyspace => getRfIn(keyspace, name) > 0).length
+  const [successor] = names
+    .filter(name => name !== datacenter && !joining.has(name) && (to === undefined || name === to))
+    .toSorted((a, b) => countShared(b) - countShared(a))
+  if (successor === undefined)
+    return err(
+      to === undefined
+        ? `There is no other datacenter with data for the clients of ${datacenter}.`
+        : `Invalid --to "${to}". Expected another datacenter of this cluster, with data, for the clients of ${datacenter}.`,
     )
-    return drafts.contents
-  },
-  actions: state => [
-    ...state.cluster.keyspaces.flatMap(keyspace => buildAlterKeyspaceAction(keyspace) ?? []),
-    {
-      kind: 'do',
-      instruction: joinSentences(
-        `Also remove datacenter ${datacenter} from the replication of every other keyspace.`,
-        '`DESCRIBE SCHEMA` lists the keyspaces.',
-        requiresAuthEverywhere(state) &&
-          joinSentences(
-            `The exception is keyspace ${code('system_auth')}, which needs replicas in every datacenter with nodes.`,
-            `Keep its RF at 1 in ${datacenter}.`,
-          ),
+  const unknown = cluster.keyspaces.filter(
+    keyspace => !findRfByDatacenter(keyspace) && getRingReplication(keyspace)?.kind !== 'simple',
+  )
+  if (unknown.length > 0)
+    return err(
+      joinSentences(
+        msg`The replication of [keyspace|keyspaces] ${unknown.map(code)} is unknown or has transient replicas,`,
+        `so Foretell cannot tell whether datacenter ${datacenter} has the only replicas.`,
+        'Add an ALTER KEYSPACE statement with the current replication to your schema files.',
       ),
-    },
-  ],
-  outOfOrder: joinSentences(
-    `Without this step, keyspaces still have replicas in datacenter ${datacenter}.`,
-    'Each leaving node then streams its data to the remaining nodes of that datacenter.',
-    'In 4.0 and later, `nodetool decommission` fails once too few nodes would remain.',
-    'The error is "Not enough live nodes to maintain replication factor".',
-  ),
-})
+    )
+  const nodes = listDatacenterNodes(cluster, datacenter)
+  const problem = validateNodesEditable(start, nodes)
+  return problem === undefined ? ok({ start, datacenter, successor, nodes, isDead }) : err(problem)
+}
+
+function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
+  const { start, datacenter, successor, nodes } = removal
+  const { cluster } = start
+  const remaining = cluster.nodes.length - nodes.length
+  const oversized = listOversizedSimpleKeyspaces(cluster, remaining)
+  if (oversized.length > 0)
+    return err(
+      joinSentences(
+        msg`[Keyspace|Keyspaces] ${oversized.map(code)} [uses|use] SimpleStrategy with more replicas than the ${remaining} [node that remains|nodes that remain].`,
+        `Run ${code('foretell plan change-strategy')} first.`,
+      ),
+    )
+  return ok({
+    title: `Remove datacenter ${datacenter}`,
+    rationale: joinSentences(
+      'Remove the datacenter from the replication of every keyspace before you remove its nodes.',
+      'If you remove its nodes or their configuration first, QUORUM will wait for replicas that no longer exist.',
+    ),
+    steps: [
+      ...listCopySteps(removal),
+      createMoveClientsStep(removal),
+      ...listRepairSteps(
+        filterDurableKeyspaces(listNames(listReplicatedKeyspaces(cluster, datacenter))),
+        `Repair, so that ${successor} has the last writes of datacenter ${datacenter}`,
+        `Without the repair, writes that reached only datacenter ${datacenter} will be lost. This includes writes whose hints have expired.`,
+      ),
+      createDropReplicasStep(removal),
+      ...listCmsSteps(removal),
+      ...listSeedRemovalSteps(start, nodes),
+      createLeaveStep(removal, {
+        title: msg`Decommission [node|nodes] ${nodes}`,
+        buildAction: buildDecommissionAction,
+        outOfOrder: earlyFileRemovalWarning,
+      }),
+    ],
+  })
+}
+
+/** Adds the successor to the keyspaces that have no other replicas, or whose clients move there. */
+function chooseCopiedFactors({ start: { cluster }, datacenter, successor }: DatacenterRemoval): FactorsByKeyspace {
+  const joining = findJoiningNodes(cluster).datacenters
+  const entries = listReplicatedKeyspaces(cluster, datacenter).flatMap(keyspace => {
+    const isElsewhere = cluster.datacenters.some(
+      ({ name }) => name !== datacenter && !joining.has(name) && getRfIn(keyspace, name) > 0,
+    )
+    const clientsMove = cluster.config.workloads.some(
+      ({ keyspace: name, clients }) =>
+        name === keyspace.name && clients.length > 0 && clients.every(client => client === datacenter),
+    )
+    if (getRfIn(keyspace, successor) > 0 || (isElsewhere && !clientsMove)) return []
+    const rf = Math.min(getRfIn(keyspace, datacenter), listDatacenterNodes(cluster, successor).length)
+    return [[keyspace.name as string, new Map([...findRfByDatacenter(keyspace)!, [successor, rf]])] as const]
+  })
+  return new Map(entries)
+}
+
+function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
+  const { start, datacenter, successor } = removal
+  const factors = chooseCopiedFactors(removal)
+  const names = [...factors.keys()]
+  if (names.length === 0) return []
+  const copyStep: PlanStep = {
+    title: msg`Copy [keyspace|keyspaces] ${names} to datacenter ${successor}`,
+    guarantee: 'any one node',
+    preconditions: () => [
+      stableRingPrecondition,
+      checkAllKeyspacesKnown(removal),
+      { description: `The nodes of datacenter ${successor} have enough disk space for the data.` },
+      {
+        description: msg`No client in datacenter ${successor} reads [keyspace|keyspaces] ${names.map(code)} before the rebuild is done.`,
+      },
+      ...listAssumedReadPreconditions(start.cluster, names),
+    ],
+    edit: state =>
+      draftReplication(
+        state,
+        new Map([...factors].filter(([name]) => getRfIn(findKeyspace(state.cluster, name), successor) === 0)),
+      ),
+    actions: ({ cluster }) => [
+      ...buildAlterActions(factors, start.cluster),
+      ...names.map(name => buildRebuildAction(cluster, successor, datacenter, name)),
+    ],
+    outOfOrder: msg`Datacenter ${successor} has no replicas of [keyspace|keyspaces] ${names.map(code)}. Data that only ${datacenter} has will be lost when you remove it.`,
+  }
+  const layout = getReplicaLayout(start.cluster)
+  return [
+    ...listRepairSteps(
+      filterDurableKeyspaces(names),
+      msg`Repair [keyspace|keyspaces] ${names} before [it is|they are] copied`,
+      'A rebuild copies each token range from only one replica. Without the repair, the copy lacks the writes that this replica has missed.',
+    ),
+    ...withRestrictedReads(
+      names.map(name => findReadSafeguard(layout, name, [factors.get(name)!])),
+      'the copy',
+      [copyStep],
+    ),
+  ]
+}

@@ -1,56 +1,95 @@
 /**
- * Procedure: replaces a dead node with an empty one, which takes over the same tokens and streams their data from the
- * other replicas.
+ * Procedure: replaces a dead node with an empty one, at the same address or a new one. The new node takes over the same
+ * tokens and streams their data from the other replicas.
  */
 
-import { err, ok } from '../../control-flow/result.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { prepareAddressRename } from '../../editor/rename/address.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { createPlanFileDrafts, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { includesSeed } from '../node-removal.ts'
+import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
+import { buildConfirmDeadAction, buildNodeRepairAction, buildStreamingStartAction } from '../data-commands.ts'
+import { listAssumedAuthPreconditions, listCmsPreconditions, noRepairPrecondition } from '../data-preconditions.ts'
+import { validateDeadNodes } from '../dead-nodes.ts'
+import { createPlanFileDrafts, draftSettingEdit, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { buildLiveSeedReloadAction, listSeedRemovalSteps } from '../leaving-steps.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
-import { buildOutagePrecondition, getOutageDeadlines } from '../step-outage.ts'
-import { createSeedRemovalStep } from './decommission.ts'
+import { writeSeeds } from '../seed-lists.ts'
+import { buildOutagePrecondition } from '../step-outage.ts'
+import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 
 const replaceFlag = '-Dcassandra.replace_address_first_boot='
 
+interface Replacement {
+  readonly node: Node
+  /** Undefined if the files do not state it. */
+  readonly oldAddress: string | undefined
+  /** Undefined if the new node keeps the address. */
+  readonly newAddress: string | undefined
+}
+
 export const replaceNodeProcedure: Procedure = {
   name: 'replace-node',
-  summary: 'Replace a dead node with an empty one',
-  usage: '--node db3',
-  plan({ node: name }, state) {
-    const { nodes } = state.cluster
+  summary: 'Replace a dead node with an empty one. Add --to if the new node has another address',
+  usage: '--node db3 [--to 10.20.1.33]',
+  plan(request, state) {
+    const { cluster } = state
+    const { node: name, to } = request
     if (name === undefined) return err('replace-node needs --node NAME.')
-    const node = nodes.find(candidate => candidate.name === name)
-    if (!node) return createUnknownNameError('node', name, nodes)
-    const address = knownValue(node.addresses.effectiveBroadcast)
-    const problem = validateNodesEditable(state, [node])
-    if (problem !== undefined || address === undefined) return err(problem ?? `The address of node ${name} is unknown.`)
+    const node = cluster.nodes.find(candidate => candidate.name === name)
+    if (!node) return createUnknownNameError('node', name, cluster.nodes)
+    const problem = validateDeadNodes(request, cluster, [node]) ?? validateNodesEditable(state, [node])
+    if (problem !== undefined) return err(problem)
+    const oldAddress = knownValue(node.addresses.effectiveBroadcast)
+    const replacement = { node, oldAddress, newAddress: to === oldAddress ? undefined : to }
+    const addressEdits = computeAddressEdits(state, replacement)
+    if (!addressEdits.ok) return addressEdits
+    const seedSteps = listSeedRemovalSteps(state, [node], seedWarning)
     return ok({
-      title: `Replace node ${name}`,
+      title: `Replace node ${name}${replacement.newAddress === undefined ? '' : ` at the new address ${to}`}`,
       rationale: joinSentences(
         'The new node takes over the tokens of the dead node and streams their data from the other replicas.',
         'Removing the dead node first would move the data twice.',
       ),
       steps: [
-        ...(includesSeed(state, [node]) ? [createSeedRemovalStep([node])] : []),
-        createReplaceStep(name, address),
+        ...seedSteps,
+        createReplaceStep(replacement),
+        createRepairStep(replacement),
         createRemoveFlagStep(name),
+        ...(seedSteps.length > 0 ? [createSeedRestoreStep(state, replacement)] : []),
       ],
     })
   },
 }
 
+const seedWarning = joinSentences(
+  'The new node will not start if it is in its own seed list.',
+  'It logs "Replacing a node without bootstrapping risks invalidating consistency guarantees".',
+)
+
 const findNode = ({ cluster }: PlanClusterState, name: string) => cluster.nodes.find(node => node.name === name)
 
+/** Computes the edits that replace the address of the dead node in all files. */
+function computeAddressEdits(state: PlanClusterState, { node, newAddress }: Replacement): Result<readonly TextEdit[]> {
+  const address = findNode(state, node.name)?.addresses.effectiveBroadcast
+  if (newAddress === undefined || (address && knownValue(address) === newAddress)) return ok([])
+  const span = address?.kind === 'known' ? address.span : undefined
+  const target = span && prepareAddressRename(state.snapshot, span.file.path, span.start)
+  if (!target) return err(`The files do not state the address of node ${node.name}. Run the plan without --to.`)
+  return target.ok ? target.value.rename(newAddress) : target
+}
+
 /** Finds the path of a JVM options file that no other node uses. */
-const findOwnOptionsPath = ({ cluster }: PlanClusterState, node: Node | undefined) =>
-  node?.jvmOptions.find(({ file }) =>
-    cluster.nodes.every(other => other === node || other.jvmOptions.every(options => options.file.path !== file.path)),
-  )?.file.path
+function findOwnOptionsPath(state: PlanClusterState, name: string): string | undefined {
+  const node = findNode(state, name)
+  const isShared = (path: string) =>
+    state.cluster.nodes.some(other => other !== node && other.jvmOptions.some(({ file }) => file.path === path))
+  return node?.jvmOptions.find(({ file }) => !isShared(file.path))?.file.path
+}
 
 function readWithoutFlag(drafts: PlanFileDrafts, path: string): string {
   return drafts
@@ -60,64 +99,114 @@ function readWithoutFlag(drafts: PlanFileDrafts, path: string): string {
     .join('\n')
 }
 
-const createReplaceStep = (name: string, address: string): PlanStep => ({
-  title: `Start an empty node in place of ${name}`,
-  guarantee: 'as before',
-  preconditions: state => [
-    {
-      description: `Node ${name} is down (DN), and will never be started from its old disk again.`,
-      verifyWith: nodetoolCommands.status,
+function createReplaceStep(replacement: Replacement): PlanStep {
+  const { node, oldAddress } = replacement
+  const { name } = node
+  return {
+    title: `Start an empty node in place of ${name}`,
+    guarantee: 'as before',
+    preconditions: state => [
+      buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
+      noRepairPrecondition,
+      ...listAssumedAuthPreconditions(state.cluster),
+      ...listCmsPreconditions(state.cluster, name),
+      { description: 'The new node has the same Cassandra version, datacenter and rack as the dead node.' },
+      { description: 'On the new node, the directories for data, commit log, hints and saved caches are empty.' },
+    ],
+    edit(state) {
+      const drafts = createPlanFileDrafts(state)
+      const edits = computeAddressEdits(state, replacement)
+      if (edits.ok)
+        for (const file of new Set(edits.value.map(({ span }) => span.file)))
+          drafts.write(file.path, applyEdits(file, edits.value))
+      const current = findNode(state, name)
+      if (current && knownValue(getBooleanSetting(current, 'auto_bootstrap', true)) === false)
+        draftSettingEdit(drafts, [current], ['auto_bootstrap'], undefined)
+      const path = findOwnOptionsPath(state, name)
+      if (path !== undefined && oldAddress !== undefined)
+        drafts.write(path, `${readWithoutFlag(drafts, path).trimEnd()}\n${replaceFlag}${oldAddress}\n`)
+      return drafts.contents
     },
-    buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
-    { description: 'On the new node, the directories for data, commit log, hints and saved caches are empty.' },
-  ],
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    const path = findOwnOptionsPath(state, findNode(state, name))
-    if (path !== undefined) drafts.write(path, `${readWithoutFlag(drafts, path).trimEnd()}\n${replaceFlag}${address}\n`)
-    return drafts.contents
-  },
-  actions: state => [
-    ...(findOwnOptionsPath(state, findNode(state, name)) === undefined
-      ? [
-          {
-            kind: 'do' as const,
-            instruction: `Start Cassandra on node ${name} with the JVM option ${code(replaceFlag + address)}.`,
-          },
-        ]
-      : [{ kind: 'do' as const, instruction: `Start Cassandra on node ${name}.` }]),
-    { kind: 'run', on: `node ${name}, until all streams have finished`, command: nodetoolCommands.netstats },
-    ...listRepairActions(state, name),
-  ],
-  outOfOrder: joinSentences(
-    'The new node will not start if it is in its own seed list or has `auto_bootstrap: false`.',
-    'In both cases, it logs "Replacing a node without bootstrapping risks invalidating consistency guarantees".',
-  ),
-})
+    actions: state => listReplaceActions(state, replacement),
+    outOfOrder: joinSentences(
+      'Without the JVM option, the new node will not take over the tokens of the dead node.',
+      'With `auto_bootstrap: false`, it will not start.',
+    ),
+  }
+}
+
+function listReplaceActions(
+  { cluster }: PlanClusterState,
+  { node, oldAddress, newAddress }: Replacement,
+): readonly PlanStepAction[] {
+  const peers =
+    newAddress === undefined ? [] : (cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== node.name)
+  const lookUp = `Look up ADDRESS, the address of the dead node, with \`${nodetoolCommands.status}\`.`
+  const tunnel = `Bring up WireGuard on the new host. If its key or endpoint is new, update its [Peer] section on the other hosts first.`
+  return [
+    buildConfirmDeadAction([node]),
+    ...(oldAddress === undefined ? [{ kind: 'do' as const, instruction: lookUp }] : []),
+    ...(node.wireguard.length > 0 ? [{ kind: 'do' as const, instruction: tunnel }] : []),
+    ...buildTunnelSyncActions(peers, 'each other host'),
+    buildStreamingStartAction('replace', node.name, replaceFlag + (oldAddress ?? 'ADDRESS')),
+  ]
+}
 
 /**
- * Lists the repair that is needed after a long outage. Only the other replicas have the writes made after the hint
- * window ended. A node that replaces another at the same address gets no writes while it streams, so that time counts.
+ * The repair is always needed, because each range is streamed from only one replica. A node that keeps the address also
+ * gets no writes while it streams (StorageService.prepareToJoin).
  */
-function listRepairActions(state: PlanClusterState, name: string): readonly PlanStepAction[] {
-  const { hintWindow } = getOutageDeadlines(state, [`node:${name}`])
-  if (hintWindow === undefined) return []
-  const on = `node ${name}, if more than ${hintWindow} passed between the failure and the end of streaming`
-  return [{ kind: 'run', on, command: 'nodetool repair -full' }]
-}
+const createRepairStep = ({ node: { name }, newAddress }: Replacement): PlanStep => ({
+  title: `Repair node ${name}`,
+  guarantee: 'as before',
+  preconditions: () => [
+    { description: `Every node is up (UN), including ${name}.`, verifyWith: nodetoolCommands.status },
+  ],
+  actions: () => [buildNodeRepairAction(name)],
+  outOfOrder: joinSentences(
+    'The new node streamed each range from only one replica, which may have missed writes.',
+    newAddress === undefined &&
+      'It also received no writes while it was streaming, because it has the address of the dead node.',
+    'Until the repair is done, reads can miss those writes.',
+  ),
+})
 
 const createRemoveFlagStep = (name: string): PlanStep => ({
   title: 'Remove the replace_address_first_boot option',
   guarantee: 'as before',
   edit(state) {
     const drafts = createPlanFileDrafts(state)
-    const path = findOwnOptionsPath(state, findNode(state, name))
+    const path = findOwnOptionsPath(state, name)
     if (path !== undefined) drafts.write(path, readWithoutFlag(drafts, path))
     return drafts.contents
   },
   actions: () => [
-    { kind: 'do', instruction: `From now on, start node ${name} without the JVM option replace_address_first_boot.` },
+    {
+      kind: 'do',
+      instruction: `From now on, start node ${name} without the JVM option replace_address_first_boot. No restart is needed.`,
+    },
   ],
   outOfOrder:
     'If you used the older option replace_address instead and leave it set, the node will fail at its next start.',
+})
+
+/** Gives each node the seed list that it has in `start`, with the new address in place of the old one. */
+const createSeedRestoreStep = (start: PlanClusterState, { node, oldAddress, newAddress }: Replacement): PlanStep => ({
+  title: `Add node ${node.name} to the seed lists again`,
+  guarantee: 'as before',
+  edit(state) {
+    const drafts = createPlanFileDrafts(state)
+    for (const current of state.cluster.nodes) {
+      const original = findNode(start, current.name)?.seeds
+      const seeds = (original && knownValue(original))?.map(({ value: { text, address } }) =>
+        newAddress !== undefined && address !== undefined && address === oldAddress
+          ? text.replace(address, newAddress)
+          : text,
+      )
+      if (seeds) writeSeeds(drafts, { ...state, cluster: { ...state.cluster, nodes: [current] } }, () => seeds)
+    }
+    return drafts.contents
+  },
+  actions: ({ cluster }) => [buildLiveSeedReloadAction(cluster)],
+  outOfOrder: seedWarning,
 })

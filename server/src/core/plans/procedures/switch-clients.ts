@@ -8,6 +8,7 @@ import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
+import { findJoiningNodes } from '../../simulation/joining-nodes.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
@@ -25,6 +26,10 @@ export const switchClientsProcedure: Procedure = {
     const unknown = [from, to].find(name => !names.includes(name))
     if (unknown !== undefined) return err(formatUnknownName('datacenter', unknown, names))
     if (from === to) return err(`--dc and --to must be different datacenters, but both are ${from}.`)
+    if (findJoiningNodes(state.cluster).datacenters.has(to))
+      return err(
+        `Datacenter ${to} is still joining, so its replicas are empty. Rebuild it before you send clients there.`,
+      )
     return ok({
       title: `Move the clients of datacenter ${from} to ${to} and back`,
       rationale: joinSentences(
@@ -56,6 +61,8 @@ const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
     {
       kind: 'do',
       instruction: `In the drivers, set the local datacenter to ${to} and use its nodes as contact points.`,
+      verify: `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${to}, and no longer in ${from}.`,
+      undo: `Set the local datacenter back to ${from}.`,
     },
     {
       kind: 'do',
@@ -102,7 +109,12 @@ const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[])
     return drafts.contents
   },
   actions: (): readonly PlanStepAction[] => [
-    { kind: 'do', instruction: `In the drivers, set the local datacenter back to ${from}.` },
+    {
+      kind: 'do',
+      instruction: `In the drivers, set the local datacenter back to ${from}.`,
+      verify: `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${from}.`,
+      undo: 'Move the clients to the other datacenter again.',
+    },
   ],
   outOfOrder: `Clients that return to datacenter ${from} too early will read stale data.`,
 })

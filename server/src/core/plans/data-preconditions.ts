@@ -1,0 +1,83 @@
+/** Preconditions that the procedures which move data have in common. */
+
+import { isSince } from '../catalog/cassandra-version.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { findLoginWorkload } from '../model/keyspace/logins.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import type { Node } from '../model/node/node.ts'
+import { nodetoolCommands } from './operator-commands.ts'
+import type { PlanPrecondition } from './procedure.ts'
+import { getRfIn } from './replication-edits.ts'
+
+export const stableRingPrecondition: PlanPrecondition = {
+  description: 'Every node is up (UN), and no node is joining, leaving or moving.',
+  verifyWith: nodetoolCommands.status,
+}
+
+/** `nodetool netstats` shows a repair only while it streams, and not while it compares the replicas. */
+export const noRepairPrecondition: PlanPrecondition = {
+  description: joinSentences(
+    'Scheduled repairs, such as those of Reaper or cron, are paused until the plan is finished.',
+    'No node runs a Validation compaction.',
+  ),
+  verifyWith: 'nodetool compactionstats',
+}
+
+export const listKeyspacesCommand = "cqlsh -e 'SELECT keyspace_name, replication FROM system_schema.keyspaces'"
+
+/** A plan can protect only the keyspaces that it knows. `which` selects those that matter. */
+export function checkKeyspacesKnown(which: string): PlanPrecondition {
+  return {
+    description: joinSentences(
+      `Your schema files have the current replication of every keyspace ${which}.`,
+      'If one is missing or differs, correct the files and run the plan again.',
+    ),
+    verifyWith: listKeyspacesCommand,
+  }
+}
+
+/** Lists the check for a cluster with authentication whose files do not state the replication of `system_auth`. */
+export function listAssumedAuthPreconditions(cluster: Cluster): readonly PlanPrecondition[] {
+  const logins = findLoginWorkload(cluster)
+  if (!logins || logins.keyspace) return []
+  const description = joinSentences(
+    'Keyspace `system_auth` has replicas on the live nodes. Your files do not state its replication.',
+    'With the default RF 1, the roles on a dead node are lost, and you must create them again.',
+  )
+  return [{ description, verifyWith: listKeyspacesCommand }]
+}
+
+/** Checks that each datacenter keeps as many nodes as its highest replication factor. */
+export function checkRemainingNodes(cluster: Cluster, leaving: readonly Node[]): readonly PlanPrecondition[] {
+  return cluster.datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition[] => {
+    const remaining = nodes.filter(node => !leaving.includes(node)).length
+    if (remaining === nodes.length || remaining === 0) return []
+    const maxRf = Math.max(0, ...cluster.keyspaces.map(keyspace => getRfIn(keyspace, name)))
+    const description = joinSentences(
+      `Datacenter ${name} must keep at least as many nodes as its highest replication factor (RF ${maxRf}).`,
+      msg`${remaining} [node|nodes] will remain.`,
+      remaining < maxRf && `Lower the RF first with ${code('foretell plan change-factor')}.`,
+    )
+    return maxRf === 0 ? [] : [{ description, isMet: remaining >= maxRf }]
+  })
+}
+
+/** Lists the SimpleStrategy keyspaces that have more replicas than `nodeCount`. */
+export function listOversizedSimpleKeyspaces({ keyspaces }: Cluster, nodeCount: number): readonly string[] {
+  return keyspaces.flatMap(keyspace => {
+    const replication = getRingReplication(keyspace)
+    return replication?.kind === 'simple' && replication.rf.total > nodeCount ? keyspace.name : []
+  })
+}
+
+/** A member of the cluster metadata service hands over its role before it leaves (ReconfigureCMS). */
+export function listCmsPreconditions({ version }: Cluster, node: string): readonly PlanPrecondition[] {
+  if (!isSince(version.series, '6.0')) return []
+  const description = joinSentences(
+    'A majority of the members of the cluster metadata service is up.',
+    `If node ${node} is a member, its datacenter has a live node that is not a member yet.`,
+    'Otherwise, lower the number of members there with `nodetool cms reconfigure`.',
+  )
+  return [{ description, verifyWith: 'nodetool cms describe' }]
+}

@@ -1,0 +1,245 @@
+/** The steps that the removal of a live datacenter and of a dead one have in common. */
+
+import { isSince } from '../catalog/cassandra-version.ts'
+import { hasReplicationBehavior } from '../catalog/cql-replication.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
+import type { Node } from '../model/node/node.ts'
+import { listCmsReplicationFactors } from '../rules/migration/upgrade-steps-table.ts'
+import { buildConfirmDeadAction, listDatacenterNodes, listNames } from './data-commands.ts'
+import { checkKeyspacesKnown, listAssumedAuthPreconditions, stableRingPrecondition } from './data-preconditions.ts'
+import { createPlanFileDrafts } from './file-drafts.ts'
+import { draftNodeRemoval, listRetireActions } from './leaving-steps.ts'
+import { getClientStatsCommand, nodetoolCommands, quoteShellWord } from './operator-commands.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
+import { removeConfiguredDatacenterLinks, writeWorkloadClients } from './project-config-edits.ts'
+import {
+  buildAlterAction,
+  findKeyspace,
+  findRfByDatacenter,
+  getRfIn,
+  writeReplicationMigration,
+} from './replication-edits.ts'
+import {
+  buildAlterActions,
+  chooseUndefinedSystemFactors,
+  draftReplication,
+  type FactorsByKeyspace,
+} from './replication-steps.ts'
+
+export interface DatacenterRemoval {
+  readonly start: PlanClusterState
+  readonly datacenter: string
+  /** The datacenter that takes over the clients. */
+  readonly successor: string
+  readonly nodes: readonly Node[]
+  readonly isDead: boolean
+}
+
+export const listReplicatedKeyspaces = ({ keyspaces }: Cluster, datacenter: string): readonly Keyspace[] =>
+  keyspaces.filter(keyspace => getRfIn(keyspace, datacenter) > 0)
+
+const listRemainingDatacenters = ({ start, datacenter }: DatacenterRemoval) =>
+  start.cluster.datacenters.filter(({ name }) => name !== datacenter)
+
+/** In 4.1 and later, Cassandra rejects a replication of system_auth that omits a datacenter with nodes. */
+const keepsAuthReplica = ({ start: { cluster }, datacenter }: DatacenterRemoval) =>
+  hasReplicationBehavior('system-auth-names-every-datacenter', cluster.version.series) &&
+  getRfIn(findKeyspace(cluster, authKeyspaceName), datacenter) > 0
+
+export const checkAllKeyspacesKnown = ({ datacenter }: DatacenterRemoval): PlanPrecondition =>
+  checkKeyspacesKnown(`that names datacenter ${datacenter}, including system keyspaces`)
+
+export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
+  const { datacenter, successor, nodes, isDead } = removal
+  return {
+    title: `Move the clients of datacenter ${datacenter} to ${successor}`,
+    guarantee: 'as before',
+    preconditions: ({ cluster }) => checkSuccessorReplicas(cluster, removal),
+    edit(state) {
+      const drafts = createPlanFileDrafts(state)
+      writeWorkloadClients(drafts, state, ({ clients, failover }) => {
+        const remaining = clients.filter(name => name !== datacenter)
+        return {
+          clients: remaining.length > 0 || clients.length === 0 ? remaining : [successor],
+          failover: failover.filter(name => name !== datacenter),
+        }
+      })
+      return drafts.contents
+    },
+    actions({ cluster }) {
+      const command = getClientStatsCommand(cluster.version.series)
+      const move: PlanStepAction = {
+        kind: 'do',
+        instruction: `In the drivers, set the local datacenter to ${successor} and use its nodes as contact points.`,
+      }
+      if (isDead) return [move, buildConfirmDeadAction(nodes)]
+      const verify =
+        command === undefined
+          ? `No client is connected to the native transport port of any node of datacenter ${datacenter}.`
+          : `On each node of datacenter ${datacenter}, ${code(command)} shows only your own sessions.`
+      return [{ ...move, verify, undo: `Set the local datacenter back to ${datacenter}.` }]
+    },
+    outOfOrder: `LOCAL_ONE and LOCAL_QUORUM requests in datacenter ${datacenter} will fail once it has no replicas.`,
+  }
+}
+
+function checkSuccessorReplicas(
+  cluster: Cluster,
+  { datacenter, successor }: DatacenterRemoval,
+): readonly PlanPrecondition[] {
+  const missing = listReplicatedKeyspaces(cluster, datacenter).filter(
+    keyspace => !keyspace.isSystem && getRfIn(keyspace, successor) === 0,
+  )
+  if (missing.length === 0) return []
+  return [
+    {
+      description: msg`No client that you move uses [keyspace|keyspaces] ${missing.map(code)}, which [has|have] no replicas in datacenter ${successor}.`,
+    },
+  ]
+}
+
+/**
+ * Computes the replication of the keyspaces without the datacenter. A keyspace that would have no replicas left starts
+ * empty in the successor, which only happens if the operator has accepted the loss.
+ */
+function computeFactorsWithout(
+  cluster: Cluster,
+  removal: DatacenterRemoval,
+  names: readonly string[],
+): FactorsByKeyspace {
+  const { datacenter, successor } = removal
+  const entries = names.flatMap(name => {
+    const current = findRfByDatacenter(findKeyspace(cluster, name))
+    if (!current) return []
+    const factors = new Map([...current].filter(([other, rf]) => other !== datacenter && rf > 0))
+    if (factors.size === 0)
+      factors.set(successor, Math.min(current.get(datacenter) ?? 1, listDatacenterNodes(cluster, successor).length))
+    return [[name, factors] as const]
+  })
+  return new Map(entries)
+}
+
+export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
+  const { start, datacenter, nodes, isDead } = removal
+  const computeFactors = (cluster: Cluster, keyspaces: readonly Keyspace[]): FactorsByKeyspace => {
+    const factors = new Map(computeFactorsWithout(cluster, removal, listNames(keyspaces)))
+    const auth = factors.get(authKeyspaceName)
+    if (auth && keepsAuthReplica(removal)) factors.set(authKeyspaceName, new Map([...auth, [datacenter, 1]]))
+    return factors
+  }
+  // By default these keyspaces have up to 3 replicas anywhere in the ring, which would block the last decommissions.
+  const blocking = start.cluster.nodes.length - nodes.length < 3 ? ['system_distributed', 'system_traces'] : []
+  const systemFactors = chooseUndefinedSystemFactors(start.cluster, blocking, listRemainingDatacenters(removal))
+  return {
+    title: `Remove datacenter ${datacenter} from the replication of the keyspaces`,
+    guarantee: 'any one node',
+    preconditions: () => [
+      checkAllKeyspacesKnown(removal),
+      ...(isDead ? listDeadPreconditions(removal) : [stableRingPrecondition]),
+    ],
+    edit: state =>
+      draftReplication(state, computeFactors(state.cluster, listReplicatedKeyspaces(state.cluster, datacenter))),
+    actions: ({ cluster }) => [
+      ...buildAlterActions(computeFactors(cluster, listReplicatedKeyspaces(start.cluster, datacenter)), start.cluster),
+      ...buildAlterActions(systemFactors, start.cluster),
+      ...(isDead ? listRejectedAlterActions(cluster) : []),
+    ],
+    outOfOrder: joinSentences(
+      isDead
+        ? 'Until this step is done, QUORUM, EACH_QUORUM and ALL still count the dead replicas.'
+        : joinSentences(
+            `Without this step, each leaving node streams its data to the remaining nodes of datacenter ${datacenter}.`,
+            'In 4.0 and later, `nodetool decommission` then fails with "Not enough live nodes to maintain replication factor".',
+          ),
+      keepsAuthReplica(removal) &&
+        `Keyspace \`system_auth\` must keep a replica in ${datacenter} until its nodes have left.`,
+    ),
+  }
+}
+
+function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): readonly PlanPrecondition[] {
+  const login = 'You can log in as a superuser other than `cassandra`, whose login needs a QUORUM of all datacenters.'
+  const cms =
+    'A majority of the members of the cluster metadata service is up. Without it, no schema or ring change can be committed.'
+  return [
+    ...(findLoginWorkload(cluster) ? [{ description: login }] : []),
+    ...listAssumedAuthPreconditions(cluster),
+    ...(isSince(cluster.version.series, '6.0') ? [{ description: cms, verifyWith: 'nodetool cms describe' }] : []),
+  ]
+}
+
+/** From 4.0 to 5.0, a node that announced its shutdown blocks ALTER KEYSPACE (validateNoRangeMovements). */
+function listRejectedAlterActions({ version: { series } }: Cluster): readonly PlanStepAction[] {
+  if (!isSince(series, '4.0') || isSince(series, '6.0')) return []
+  const instruction = joinSentences(
+    'If the nodes were shut down cleanly, these statements fail with "Cannot alter RF while some endpoints are not in normal state".',
+    'In that case, run the `nodetool removenode` commands of this plan first, and then these statements.',
+  )
+  return [{ kind: 'do', instruction }]
+}
+
+/** Creates the step that moves the cluster metadata service out of the datacenter, in versions that have one. */
+export function listCmsSteps(removal: DatacenterRemoval): readonly PlanStep[] {
+  const { start, datacenter } = removal
+  if (!isSince(start.cluster.version.series, '6.0')) return []
+  const factors = listCmsReplicationFactors({ ...start.cluster, datacenters: listRemainingDatacenters(removal) })
+  return [
+    {
+      title: `Move the cluster metadata service out of datacenter ${datacenter}`,
+      guarantee: 'as before',
+      actions: () => [
+        {
+          kind: 'run',
+          on: `one node of datacenter ${removal.successor}`,
+          command: `nodetool cms reconfigure ${factors.map(quoteShellWord).join(' ')}`,
+          verify: `\`nodetool cms describe\` lists no member in datacenter ${datacenter}.`,
+          undo: 'Run `nodetool cms reconfigure` with the previous replication factors.',
+        },
+      ],
+      outOfOrder: `Without this step, a member of the service cannot leave once datacenter ${datacenter} has too few nodes. The error is "There are not enough nodes in ${datacenter} datacenter".`,
+    },
+  ]
+}
+
+interface LeaveStep extends Pick<PlanStep, 'title' | 'outOfOrder'> {
+  /** `isForced` is set for the last node, if it still has a replica of system_auth. */
+  readonly buildAction: (nodes: readonly Node[], isForced: boolean) => PlanStepAction
+}
+
+export function createLeaveStep(removal: DatacenterRemoval, { buildAction, ...step }: LeaveStep): PlanStep {
+  const { datacenter, nodes, isDead } = removal
+  const isForced = keepsAuthReplica(removal)
+  const computeAuthFactors = (cluster: Cluster) =>
+    computeFactorsWithout(cluster, removal, isForced ? [authKeyspaceName] : [])
+  const forcesLastNode = isForced && (!isDead || isSince(removal.start.cluster.version.series, '6.0'))
+  const unforced = forcesLastNode ? nodes.slice(0, -1) : nodes
+  return {
+    ...step,
+    guarantee: 'any one node',
+    preconditions: () => [
+      isDead
+        ? {
+            description: `Every node outside datacenter ${datacenter} is up (UN).`,
+            verifyWith: nodetoolCommands.status,
+          }
+        : stableRingPrecondition,
+    ],
+    edit(state) {
+      const drafts = draftNodeRemoval(state, nodes)
+      writeReplicationMigration(drafts, state, computeAuthFactors(state.cluster))
+      removeConfiguredDatacenterLinks(drafts, state, datacenter)
+      return drafts.contents
+    },
+    actions: after => [
+      ...(unforced.length > 0 ? [buildAction(unforced, false)] : []),
+      ...(forcesLastNode ? [buildAction(nodes.slice(-1), true)] : []),
+      ...[...computeAuthFactors(after.cluster)].map(([name, factors]) => ({
+        ...buildAlterAction(name, factors),
+        undo: `There is nothing to undo, because datacenter ${datacenter} no longer has nodes.`,
+      })),
+      ...listRetireActions(after, nodes, isDead),
+    ],
+  }
+}

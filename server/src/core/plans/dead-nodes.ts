@@ -1,0 +1,38 @@
+/** What the procedures for dead nodes have in common: the check for lost data, and the final repair. */
+
+import { getReplicaLayout } from '../changes/replica-layout.ts'
+import { advanceReplicaStates, createReplicaStates } from '../changes/replica-states.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Node } from '../model/node/node.ts'
+import { buildRepairAction, listNames } from './data-commands.ts'
+import { stableRingPrecondition } from './data-preconditions.ts'
+import type { PlanRequest, PlanStep } from './procedure.ts'
+
+/** Returns an error message if the dead nodes have the only replica of some data, and the operator has not agreed. */
+export function validateDeadNodes(request: PlanRequest, cluster: Cluster, dead: readonly Node[]): string | undefined {
+  if (dead.length === cluster.nodes.length)
+    return 'No node would be left to stream the data from. Restore the cluster from its disks or from a backup.'
+  const layout = getReplicaLayout(cluster)
+  const { risks } = advanceReplicaStates(createReplicaStates(layout), layout, [
+    { kind: 'replace', nodes: listNames(dead) },
+  ])
+  const lost = risks.flatMap(({ kind, keyspace }) => (kind === 'data-lost' ? code(keyspace) : []))
+  if (lost.length === 0 || request.acceptsDataLoss) return undefined
+  return joinSentences(
+    msg`This would lose data, because [keyspace|keyspaces] ${lost} [has|have] token ranges with no replica except on ${dead}.`,
+    'If the disks are intact, start Cassandra on them again instead.',
+    'Otherwise, add --accept-data-loss to get the plan, and restore the data from a backup afterward.',
+  )
+}
+
+export const repairAfterRemovalStep: PlanStep = {
+  title: 'Repair the remaining nodes',
+  guarantee: 'as before',
+  preconditions: () => [stableRingPrecondition],
+  actions: ({ cluster }) => [buildRepairAction(cluster)],
+  outOfOrder: joinSentences(
+    'A write that a dead node acknowledged may now be on too few replicas.',
+    'Until the repair is done, a quorum read can miss it.',
+  ),
+}

@@ -1,0 +1,137 @@
+/** Validates the request for a new datacenter, and decides which keyspaces it gets and where it streams them from. */
+
+import { err, ok, type Result } from '../control-flow/result.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
+import { createUnknownNameError } from '../help/unknown-name.ts'
+import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import type { Node } from '../model/node/node.ts'
+import { findJoiningNodes } from '../simulation/joining-nodes.ts'
+import { listDatacenterNodes, listNames } from './data-commands.ts'
+import { type NewNode, validateNodeCopyable } from './new-node-files.ts'
+import type { PlanClusterState, PlanRequest } from './procedure.ts'
+import { listSimpleKeyspaces, spreadFactors, validateDatacentersKnown } from './procedures/change-strategy.ts'
+import { findKeyspace, findRfByDatacenter, getRfIn, type RfByDatacenter } from './replication-edits.ts'
+import type { FactorsByKeyspace } from './replication-steps.ts'
+
+export interface NewDatacenter {
+  readonly start: Cluster
+  readonly datacenter: string
+  /** The nodes to add. If the plan is partly done, only those that do not exist yet. */
+  readonly hosts: readonly NewNode[]
+  /** The names of all nodes of the new datacenter. */
+  readonly nodeNames: readonly string[]
+  readonly reference: Node
+  /** The SimpleStrategy keyspaces, with the replication that they get before the first new node starts. */
+  readonly converted: FactorsByKeyspace
+  /** The keyspaces that the new datacenter gets, with their replication in the existing datacenters. */
+  readonly replicated: FactorsByKeyspace
+  /** The keyspaces that it does not get. */
+  readonly omitted: readonly string[]
+  /** The datacenters to rebuild from, the one with the most keyspaces first. */
+  readonly sources: readonly string[]
+}
+
+export function resolveNewDatacenter(request: PlanRequest, state: PlanClusterState): Result<NewDatacenter> {
+  const { datacenter, hosts } = request
+  const { cluster } = state
+  if (datacenter === undefined) return err('add-datacenter needs --dc NAME.')
+  const existing = listNames(listDatacenterNodes(cluster, datacenter))
+  if (existing.length === 0 && hosts.length === 0)
+    return err('add-datacenter needs --new NAME=ADDRESS,RACK for each node.')
+  const sources = listSources(cluster, datacenter)
+  const reference = sources[0]?.nodes[0]
+  if (!reference) return err('There is no existing datacenter to rebuild the new one from.')
+  const newHosts = hosts.filter(({ name }) => !existing.includes(name))
+  const problem = validateHosts(state, { ...request, hosts: newHosts }, reference)
+  if (problem !== undefined) return err(problem)
+  const simple = new Map(listSimpleKeyspaces(cluster))
+  if (request.ignoresAssumptions && !findKeyspace(cluster, authKeyspaceName)) simple.delete(authKeyspaceName)
+  const unknownDatacenters = simple.size > 0 ? validateDatacentersKnown(cluster) : undefined
+  if (unknownDatacenters !== undefined) return err(unknownDatacenters)
+  // Nodes that have joined may already own data of a SimpleStrategy keyspace, so their datacenter needs replicas too.
+  const converted = spreadFactors(simple, cluster.datacenters)
+  const known = cluster.keyspaces.flatMap(keyspace => {
+    const factors = findRfByDatacenter(keyspace)
+    return factors && sources.some(({ name }) => factors.get(name)) ? [[keyspace.name as string, factors] as const] : []
+  })
+  const candidates = new Map([...known, ...converted])
+  const replicated = selectKeyspaces(request, cluster, candidates, sources)
+  if (!replicated.ok) return replicated
+  return ok({
+    start: cluster,
+    datacenter,
+    reference,
+    hosts: newHosts.map((host, index) => ({
+      ...host,
+      datacenter,
+      rack: host.rack ?? `r${index + 1}`,
+      bootstraps: false,
+    })),
+    nodeNames: [...existing, ...listNames(newHosts)],
+    converted,
+    replicated: replicated.value,
+    omitted: listNames(cluster.keyspaces).filter(name => !replicated.value.has(name)),
+    sources: listNames(sources),
+  })
+}
+
+function listSources(cluster: Cluster, excluded: string): readonly Datacenter[] {
+  const joining = findJoiningNodes(cluster).datacenters
+  const countKeyspaces = ({ name }: Datacenter) =>
+    cluster.keyspaces.filter(keyspace => getRfIn(keyspace, name) > 0).length
+  return cluster.datacenters
+    .filter(({ name, nodes }) => name !== excluded && nodes.length > 0 && !joining.has(name))
+    .toSorted((a, b) => countKeyspaces(b) - countKeyspaces(a))
+}
+
+function validateHosts(
+  state: PlanClusterState,
+  { datacenter = '', hosts }: PlanRequest,
+  reference: Node,
+): string | undefined {
+  if (hosts.length === 0) return undefined
+  const { cluster } = state
+  const conflicting = hosts.find(({ name, address }) =>
+    cluster.nodes.some(node => node.name === name || node.knownAddresses.includes(address)),
+  )
+  if (conflicting) return `Another node already has the name or address of the new node ${conflicting.name}.`
+  const hasData =
+    listDatacenterNodes(cluster, datacenter).length > 0 &&
+    !findJoiningNodes(cluster).datacenters.has(datacenter) &&
+    cluster.keyspaces.some(keyspace => getRfIn(keyspace, datacenter) > 0)
+  if (hasData)
+    return `Datacenter ${datacenter} already has data, and its new nodes must stream it. Use ${code('foretell plan add-node')} instead.`
+  return validateNodeCopyable(state, reference)
+}
+
+/**
+ * Selects the system keyspaces, and those of `--keyspace`. The default is the keyspaces that every datacenter has,
+ * because the others may be kept out of some regions on purpose.
+ */
+function selectKeyspaces(
+  { keyspace: option, datacenter = '' }: PlanRequest,
+  cluster: Cluster,
+  candidates: FactorsByKeyspace,
+  sources: readonly Datacenter[],
+): Result<FactorsByKeyspace> {
+  const requested = option?.split(',')
+  const unknown = requested?.find(name => !candidates.has(name))
+  if (unknown !== undefined)
+    return findKeyspace(cluster, unknown)
+      ? err(`The files do not show which datacenters have replicas of keyspace ${code(unknown)}.`)
+      : createUnknownNameError('keyspace', unknown, cluster.keyspaces)
+  const isSystem = (name: string) => findKeyspace(cluster, name)?.isSystem ?? true
+  const isWanted = (name: string, factors: RfByDatacenter) =>
+    Boolean(factors.get(datacenter)) ||
+    (requested ? requested.includes(name) : sources.every(source => factors.get(source.name)))
+  const selected = new Map([...candidates].filter(([name, factors]) => isSystem(name) || isWanted(name, factors)))
+  const choices = [...candidates.keys()].filter(name => !isSystem(name))
+  if (choices.length === 0 || choices.some(name => selected.has(name))) return ok(selected)
+  return err(
+    joinSentences(
+      `No keyspace is in every datacenter, so choose the keyspaces for ${datacenter} with --keyspace NAME,NAME.`,
+      msg`The files define ${choices.map(code)}.`,
+    ),
+  )
+}

@@ -1,0 +1,158 @@
+/**
+ * Procedure: moves keyspaces from SimpleStrategy to NetworkTopologyStrategy. With several racks or datacenters, the
+ * statement assigns token ranges to other nodes without streaming them.
+ */
+
+import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { err, ok } from '../../control-flow/result.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { createUnknownNameError } from '../../help/unknown-name.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { buildCleanupAction, buildRepairAction } from '../data-commands.ts'
+import { listKeyspacesCommand, stableRingPrecondition } from '../data-preconditions.ts'
+import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
+import { findKeyspace, findRfByDatacenter } from '../replication-edits.ts'
+import {
+  buildAlterActions,
+  draftReplication,
+  type FactorsByKeyspace,
+  filterDurableKeyspaces,
+  listAssumedReadPreconditions,
+  listRepairSteps,
+} from '../replication-steps.ts'
+
+export const changeStrategyProcedure: Procedure = {
+  name: 'change-strategy',
+  summary: 'Move keyspaces from SimpleStrategy to NetworkTopologyStrategy. --to sets the RF per datacenter',
+  usage: '[--keyspace shop] [--to 3]',
+  plan({ keyspace, to }, { cluster }) {
+    const simple = listSimpleKeyspaces(cluster)
+    if (keyspace !== undefined && !simple.has(keyspace))
+      return findKeyspace(cluster, keyspace)
+        ? err(`Keyspace ${code(keyspace)} does not use SimpleStrategy with a known replication factor.`)
+        : createUnknownNameError('keyspace', keyspace, cluster.keyspaces)
+    if (simple.size === 0) return err('No keyspace in the files uses SimpleStrategy.')
+    if (to !== undefined && !/^[1-9]\d{0,2}$/.test(to))
+      return err(`Invalid --to "${to}". Expected a replication factor from 1 to 999.`)
+    const problem = validateDatacentersKnown(cluster)
+    if (problem !== undefined) return err(problem)
+    const selected = [...simple].filter(([name]) => keyspace === undefined || name === keyspace)
+    const factors = spreadFactors(new Map(selected.map(([name, rf]) => [name, Number(to ?? rf)])), cluster.datacenters)
+    const moved = listMovedKeyspaces(cluster, factors)
+    return ok({
+      title: msg`Move [keyspace|keyspaces] ${[...factors.keys()]} to NetworkTopologyStrategy`,
+      rationale:
+        moved.length === 0
+          ? 'In this cluster, both strategies choose the same replicas, so no data moves.'
+          : joinSentences(
+              'NetworkTopologyStrategy chooses replicas by datacenter and rack, so other nodes become replicas.',
+              'They are empty until you run a repair.',
+              'Every datacenter gets replicas, because any of them may hold the only replica of some data now.',
+            ),
+      steps: [...listStrategySteps(cluster, factors), ...(moved.length > 0 ? [createCleanupStep(moved)] : [])],
+    })
+  },
+}
+
+/** Returns the RF to keep for each SimpleStrategy keyspace. A `system_auth` that the files do not define gets RF 3. */
+export function listSimpleKeyspaces(cluster: Cluster): ReadonlyMap<string, number> {
+  const entries = cluster.keyspaces.flatMap(keyspace => {
+    const replication = getRingReplication(keyspace)
+    return replication?.kind === 'simple' ? [[keyspace.name as string, replication.rf.total] as const] : []
+  })
+  return new Map([...entries, ...(isAuthAssumed(cluster) ? [[authKeyspaceName, 3] as const] : [])])
+}
+
+const isAuthAssumed = (cluster: Cluster) =>
+  getReplicaLayout(cluster).keyspaces.get(authKeyspaceName)?.isAssumed === true
+
+/** A datacenter that the new replication omits would take its data with it. */
+export function validateDatacentersKnown({
+  nodesWithoutDatacenter: unknown,
+  datacenters,
+}: Cluster): string | undefined {
+  if (unknown.length === 0 && datacenters.length > 0) return undefined
+  return msg`Cannot choose the replication for NetworkTopologyStrategy, because the datacenter of [node|nodes] ${unknown} is unknown.`
+}
+
+/** Gives each keyspace its RF in every datacenter, limited by the number of nodes. */
+export function spreadFactors(
+  rfByKeyspace: ReadonlyMap<string, number>,
+  datacenters: readonly Datacenter[],
+): FactorsByKeyspace {
+  const spread = (rf: number) =>
+    new Map(datacenters.map(({ name, nodes }) => [name as string, Math.min(rf, nodes.length)]))
+  return new Map([...rfByKeyspace].map(([name, rf]) => [name, spread(rf)]))
+}
+
+/** Lists the keyspaces whose replicas may be on other nodes afterward. */
+function listMovedKeyspaces(cluster: Cluster, factors: FactorsByKeyspace): readonly string[] {
+  const layout = getReplicaLayout(cluster)
+  return filterDurableKeyspaces(factors.keys()).filter(name => {
+    const { replication, isAssumed } = layout.keyspaces.get(name) ?? {}
+    const [rf, ...others] = factors.get(name)!.values()
+    if (isAssumed || replication?.kind !== 'simple' || others.length > 0 || !layout.isComplete) return true
+    const { length } = cluster.nodes
+    const keepsPlacement = layout.isPlacementSameInBothStrategies || rf === 1 || rf === length
+    return !keepsPlacement || rf !== Math.min(replication.rf.total, length) || cluster.datacenters.length > 1
+  })
+}
+
+/** Lists the steps that change the strategy of the keyspaces. The old replicas keep their data until a cleanup. */
+export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): readonly PlanStep[] {
+  if (factors.size === 0) return []
+  const moved = listMovedKeyspaces(start, factors)
+  const safeguards = moved.map(name => findReadSafeguard(getReplicaLayout(start), name, [factors.get(name)!]))
+  const alterStep: PlanStep = {
+    title: msg`Switch [keyspace|keyspaces] ${[...factors.keys()]} to NetworkTopologyStrategy`,
+    guarantee: 'any one node',
+    preconditions: () => [
+      stableRingPrecondition,
+      ...(factors.has(authKeyspaceName) && isAuthAssumed(start) ? [assumedAuthPrecondition] : []),
+      ...listAssumedReadPreconditions(start, moved),
+    ],
+    edit(state) {
+      const pending = [...factors].filter(([name]) => !findRfByDatacenter(findKeyspace(state.cluster, name)))
+      return draftReplication(state, new Map(pending))
+    },
+    actions: ({ cluster }) => [
+      ...buildAlterActions(factors, start),
+      // Logins wait for the repair of system_auth, so it comes first.
+      ...moved
+        .toSorted((a, b) => Number(b === authKeyspaceName) - Number(a === authKeyspaceName))
+        .map(name => buildRepairAction(cluster, name)),
+    ],
+    outOfOrder: joinSentences(
+      'SimpleStrategy ignores datacenters, so the nodes of a new datacenter would become replicas without having the data.',
+      moved.length > 0 && 'Between the statement and the end of the repair, some replicas are empty.',
+    ),
+  }
+  return [
+    ...listRepairSteps(
+      moved,
+      'Repair before the strategy changes',
+      'Only one replica of each token range is certain to stay. Without the repair, the writes that it has missed will be lost.',
+    ),
+    ...withRestrictedReads(safeguards, 'the strategy change', [alterStep]),
+  ]
+}
+
+const assumedAuthPrecondition: PlanPrecondition = {
+  description: joinSentences(
+    'Keyspace `system_auth` still uses SimpleStrategy, which is assumed because your files do not state its replication.',
+    'If it does not, add its ALTER KEYSPACE statement to your schema files and run the plan again.',
+  ),
+  verifyWith: listKeyspacesCommand,
+}
+
+const createCleanupStep = (keyspaces: readonly string[]): PlanStep => ({
+  title: 'Clean up the old replicas',
+  guarantee: 'as before',
+  preconditions: () => [{ description: 'The repair has succeeded on every node.' }],
+  actions: ({ cluster }) => keyspaces.map(name => buildCleanupAction(cluster.nodes, 'each node of the cluster', name)),
+  outOfOrder:
+    'A cleanup before the repair can leave some data on a single replica. Without it, no disk space is freed.',
+})

@@ -1,0 +1,43 @@
+/**
+ * The variant of remove-datacenter for nodes that are down for good. They cannot be repaired or decommissioned, so the
+ * replicas are dropped first, which also makes QUORUM available again.
+ */
+
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { buildRemoveNodeAction } from '../data-commands.ts'
+import {
+  createDropReplicasStep,
+  createLeaveStep,
+  createMoveClientsStep,
+  type DatacenterRemoval,
+  listCmsSteps,
+} from '../datacenter-removal.ts'
+import { repairAfterRemovalStep, validateDeadNodes } from '../dead-nodes.ts'
+import { listSeedRemovalSteps } from '../leaving-steps.ts'
+import type { PlanOutline, PlanRequest } from '../procedure.ts'
+
+export function planDeadDatacenterRemoval(request: PlanRequest, removal: DatacenterRemoval): Result<PlanOutline> {
+  const { start, datacenter, nodes } = removal
+  const problem = validateDeadNodes(request, start.cluster, nodes)
+  if (problem !== undefined) return err(problem)
+  return ok({
+    title: `Remove the dead datacenter ${datacenter}`,
+    rationale: joinSentences(
+      `Writes that reached only datacenter ${datacenter} before it failed cannot be recovered by this plan.`,
+      'If its nodes can be started again within gc_grace_seconds, do that and run a repair instead.',
+    ),
+    steps: [
+      createMoveClientsStep(removal),
+      createDropReplicasStep(removal),
+      ...listCmsSteps(removal),
+      ...listSeedRemovalSteps(start, nodes),
+      createLeaveStep(removal, {
+        title: msg`Remove [node|nodes] ${nodes} from the ring`,
+        buildAction: (group, isForced) => buildRemoveNodeAction(start.cluster, group, isForced),
+        outOfOrder: 'While the dead nodes are in the ring, other nodes cannot join, and TRUNCATE fails.',
+      }),
+      repairAfterRemovalStep,
+    ],
+  })
+}

@@ -1,0 +1,71 @@
+/** Procedure: removes a dead node without a replacement. The other nodes take over its token ranges. */
+
+import { err, ok } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { createUnknownNameError } from '../../help/unknown-name.ts'
+import type { Node } from '../../model/node/node.ts'
+import { buildConfirmDeadAction, buildRemoveNodeAction } from '../data-commands.ts'
+import {
+  checkRemainingNodes,
+  listAssumedAuthPreconditions,
+  listCmsPreconditions,
+  noRepairPrecondition,
+} from '../data-preconditions.ts'
+import { repairAfterRemovalStep, validateDeadNodes } from '../dead-nodes.ts'
+import { validateNodesEditable } from '../file-drafts.ts'
+import { draftNodeRemoval, findCurrentNodes, listRetireActions, listSeedRemovalSteps } from '../leaving-steps.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
+import type { PlanStep, Procedure } from '../procedure.ts'
+import { validateNotLastNode } from './decommission.ts'
+
+export const removeNodeProcedure: Procedure = {
+  name: 'remove-node',
+  summary: 'Remove a dead node without replacing it',
+  usage: '--node db3',
+  plan(request, state) {
+    const { cluster } = state
+    const { node: name } = request
+    if (name === undefined) return err('remove-node needs --node NAME.')
+    const node = cluster.nodes.find(candidate => candidate.name === name)
+    if (!node) return createUnknownNameError('node', name, cluster.nodes)
+    const problem =
+      validateNotLastNode(cluster, node, ' --dead') ??
+      validateDeadNodes(request, cluster, [node]) ??
+      validateNodesEditable(state, [node])
+    if (problem !== undefined) return err(problem)
+    return ok({
+      title: `Remove the dead node ${name}`,
+      rationale: joinSentences(
+        'The other nodes take over the token ranges of the dead node, and stream them from the surviving replicas.',
+        `If a new node will take its place, use ${code('foretell plan replace-node')} instead, which moves the data only once.`,
+      ),
+      steps: [...listSeedRemovalSteps(state, [node]), createRemoveStep(node), repairAfterRemovalStep],
+    })
+  },
+}
+
+const createRemoveStep = (node: Node): PlanStep => ({
+  title: `Remove node ${node.name} from the ring`,
+  guarantee: 'any one node',
+  preconditions: state => [
+    {
+      description: `Every node except ${node.name} is up (UN). A node that is down will not receive the ranges that it takes over.`,
+      verifyWith: nodetoolCommands.status,
+    },
+    noRepairPrecondition,
+    ...checkRemainingNodes(state.cluster, findCurrentNodes(state, [node])),
+    ...listAssumedAuthPreconditions(state.cluster),
+    ...listCmsPreconditions(state.cluster, node.name),
+    { description: 'The remaining nodes have enough disk space for the data that they take over.' },
+  ],
+  edit: state => draftNodeRemoval(state, [node]).contents,
+  actions: after => [
+    buildConfirmDeadAction([node]),
+    buildRemoveNodeAction(after.cluster, [node], false),
+    ...listRetireActions(after, [node], true),
+  ],
+  outOfOrder: joinSentences(
+    'Until it is removed, the dead node stays in the ring, and consistency levels still count its replicas.',
+    'Do not use `nodetool assassinate` instead, because it streams no data.',
+  ),
+})
