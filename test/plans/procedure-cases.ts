@@ -1,6 +1,7 @@
 /** Test cases for every procedure: a request, run on the two-datacenter sample or on a cluster derived from it. */
 import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import type { PlanClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
+import { buildCluster } from './cluster-sketch.ts'
 import { createClusterState, loadTwoDatacenters, requirePlan } from './plan-fixtures.ts'
 
 export interface ProcedureCase {
@@ -64,7 +65,9 @@ export const procedureCases: readonly ProcedureCase[] = [
     remainingRules: ['topology/uneven-racks'],
   },
   { name: 'decommission', request: { node: 'db1' }, createStart: withFourthAmsterdamNode },
-  { name: 'replace-node', request: { node: 'db1' } },
+  { name: 'remove-node', request: { node: 'db1' }, createStart: withFourthAmsterdamNode },
+  { name: 'replace-node', request: { node: 'db1' }, isRoundTrip: true },
+  { name: 'change-strategy', request: {}, createStart: () => buildCluster({ nodes: [3], keyspaces: { shop: 3 } }) },
   {
     name: 'change-factor',
     request: { keyspace: 'shop', datacenter: 'amsterdam', to: '4' },

@@ -8,6 +8,7 @@ import { describe, expect, test } from 'vitest'
 import { parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
+import { buildRebuildAction } from '../../server/src/core/plans/data-commands.ts'
 import { nodetoolCommands } from '../../server/src/core/plans/operator-commands.ts'
 import { buildPlanPage } from '../../server/src/core/plans/plan-page.ts'
 import recordedCommands from '../conformance/nodetool/commands.json' with { type: 'json' }
@@ -83,7 +84,7 @@ test('the summary reports a step that reduces availability, and is never positiv
     loadTwoDatacenters(),
   )
   const { summary } = buildPlanPage(plan)
-  expect(plan.steps[0]!.result.guarantee.isMet).toBe(false)
+  expect(plan.steps[1]!.result.guarantee.isMet).toBe(false)
   expect(summary.map(({ kind }) => kind)).toContain('bad')
   expect(summary.map(({ kind }) => kind)).not.toContain('good')
 })
@@ -98,7 +99,9 @@ test('wg syncconf keeps a private key that a hook sets', () => {
 })
 
 test('shell-quotes names from files in commands', () => {
-  expect(nodetoolCommands.rebuildFrom("a';reboot;'")).toBe("nodetool rebuild -- 'a'\\'';reboot;'\\'''")
+  expect(buildRebuildAction(loadTwoDatacenters().cluster, 'frankfurt', "a';reboot;'")).toMatchObject({
+    command: "nodetool rebuild -- 'a'\\'';reboot;'\\'''",
+  })
   expect(nodetoolCommands.repair('shop')).toBe('nodetool repair -full shop')
 })
 

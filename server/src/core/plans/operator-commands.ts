@@ -25,7 +25,6 @@ export const nodetoolCommands = {
   decommission: 'nodetool decommission',
   cleanup: 'nodetool cleanup',
   upgradeSstables: 'nodetool upgradesstables',
-  rebuildFrom: (datacenter: string) => `nodetool rebuild -- ${quoteShellWord(datacenter)}`,
   repair: (keyspace: string) => `nodetool repair -full ${quoteShellWord(keyspace)}`,
 } as const
 
