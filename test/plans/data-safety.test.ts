@@ -100,7 +100,7 @@ test.each(drawn)('every plan is safe or declined: %j', sketch => {
       const label = `${name} ${JSON.stringify(request)} on ${JSON.stringify(sketch)}`
       const plan = requestPlan(name, request, start)
       if (!plan.ok) {
-        expect(plan.error, label).toMatch(/\w+ \w+ \w+/)
+        expect(plan.error, label).toMatch(/^\S+ \S+ \S+/)
         continue
       }
       const risks = plan.value.steps.flatMap(({ title, result }) => result.dataRisks.map(risk => `${title}: ${risk}`))

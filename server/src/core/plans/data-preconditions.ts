@@ -6,22 +6,16 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { Node } from '../model/node/node.ts'
-import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanPrecondition } from './procedure.ts'
 import { getRfIn } from './replication-edits.ts'
-
-export const stableRingPrecondition: PlanPrecondition = {
-  description: 'Every node is up (UN), and no node is joining, leaving or moving.',
-  verifyWith: nodetoolCommands.status,
-}
 
 /** `nodetool netstats` shows a repair only while it streams, and not while it compares the replicas. */
 export const noRepairPrecondition: PlanPrecondition = {
   description: joinSentences(
-    'Scheduled repairs, such as those of Reaper or cron, are paused until the plan is finished.',
-    'No node runs a Validation compaction.',
+    'Scheduled repairs, such as those of Reaper or cron, are paused until this plan is finished.',
+    'No node has active or pending tasks in `ValidationExecutor`.',
   ),
-  verifyWith: 'nodetool compactionstats',
+  verifyWith: 'nodetool tpstats',
 }
 
 export const listKeyspacesCommand = "cqlsh -e 'SELECT keyspace_name, replication FROM system_schema.keyspaces'"

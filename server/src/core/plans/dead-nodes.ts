@@ -5,8 +5,8 @@ import { advanceReplicaStates, createReplicaStates } from '../changes/replica-st
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildRepairAction, listNames } from './data-commands.ts'
-import { stableRingPrecondition } from './data-preconditions.ts'
 import type { PlanRequest, PlanStep } from './procedure.ts'
 
 /** Returns an error message if the dead nodes have the only replica of some data, and the operator has not agreed. */

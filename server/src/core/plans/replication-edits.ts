@@ -103,9 +103,3 @@ function describeAlterUndo(name: string, factors: RfByDatacenter, before: Keyspa
   const removesReplicas = [...oldFactors].some(([datacenter, rf]) => rf > (factors.get(datacenter) ?? 0))
   return joinSentences(`Run ${code(formatAlterKeyspace(name, formatFactors(oldFactors)))}`, removesReplicas && repair)
 }
-
-/** Builds the ALTER KEYSPACE statement to run on the cluster, from the keyspace as it is after the step. */
-export function buildAlterKeyspaceAction(keyspace: Keyspace): PlanStepAction | undefined {
-  const factors = findRfByDatacenter(keyspace)
-  return factors && buildAlterAction(keyspace.name, factors)
-}

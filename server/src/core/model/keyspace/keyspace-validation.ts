@@ -71,21 +71,30 @@ export function findKeyspaceErrors(
   const otherErrorKeys = version.candidates
     .filter(series => series !== version.series)
     .map(series => new Set(validate(series).map(getErrorKey)))
+  const isSuperseded = execution.statement.span.file !== keyspace.statement.file
   return validate(version.series).filter(
-    error => !predatesDatacenter(error, keyspace.cluster) && otherErrorKeys.every(keys => keys.has(getErrorKey(error))),
+    error =>
+      !predatesDatacenter(error, keyspace.cluster, isSuperseded) &&
+      otherErrorKeys.every(keys => keys.has(getErrorKey(error))),
   )
 }
 
 /**
- * Checks whether the error concerns a datacenter that is only just joining. The statement ran before that datacenter
- * existed, so nothing was missing from it at the time.
+ * Checks whether the statement ran before a datacenter existed, so that nothing was missing from it at the time. This
+ * holds if the datacenter is only just joining, or if a later migration has replaced the statement.
  */
-function predatesDatacenter({ kind, text }: KeyspaceError, cluster: Cluster | undefined): boolean {
+function predatesDatacenter(
+  { kind, text }: KeyspaceError,
+  cluster: Cluster | undefined,
+  isSuperseded: boolean,
+): boolean {
   const datacenter = cluster?.datacenters.find(({ name }) => name === text)
   return (
     kind === 'system-auth-without-datacenter' &&
     datacenter !== undefined &&
-    (datacenter.config?.state !== undefined || datacenter.nodes.every(({ config }) => config.state !== undefined))
+    (isSuperseded ||
+      datacenter.config?.state !== undefined ||
+      datacenter.nodes.every(({ config }) => config.state !== undefined))
   )
 }
 

@@ -10,8 +10,9 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findJoiningNodes } from '../../simulation/joining-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
+import { schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import { buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
-import { checkKeyspacesKnown, stableRingPrecondition } from '../data-preconditions.ts'
+import { checkKeyspacesKnown } from '../data-preconditions.ts'
 import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../file-drafts.ts'
 import { buildLiveSeedReloadAction } from '../leaving-steps.ts'
 import { type NewDatacenter, resolveNewDatacenter } from '../new-datacenter.ts'
@@ -157,7 +158,7 @@ function createReplicationStep(params: NewDatacenter): PlanStep {
     guarantee: 'any one node',
     preconditions: () => [
       stableRingPrecondition,
-      { description: 'All nodes have the same schema version.', verifyWith: nodetoolCommands.describeCluster },
+      schemaAgreementPrecondition,
       ...listAssumedReadPreconditions(start, replicated.keys()),
     ],
     edit(state) {

@@ -9,6 +9,7 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildDecommissionAction } from '../data-commands.ts'
 import {
   checkRemainingNodes,
@@ -16,7 +17,6 @@ import {
   listKeyspacesCommand,
   listOversizedSimpleKeyspaces,
   noRepairPrecondition,
-  stableRingPrecondition,
 } from '../data-preconditions.ts'
 import { validateNodesEditable } from '../file-drafts.ts'
 import {

@@ -3,6 +3,7 @@
  * before any client is required to log in.
  */
 
+import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -22,7 +23,9 @@ import type {
   PlanStepAction,
   Procedure,
 } from '../procedure.ts'
+import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
 import { findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import { listRepairSteps } from '../replication-steps.ts'
 import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 
@@ -45,7 +48,7 @@ export const enableAuthProcedure: Procedure = {
         'Until then it ignores credentials, so clients can start sending them early.',
       ),
       steps: [
-        createReplicationStep(state),
+        ...listReplicationSteps(state),
         ...(state.cluster.nodes.every(hasAuthenticator)
           ? []
           : [createRolesStep, configureClientsStep, enableAuthenticationStep]),
@@ -77,6 +80,20 @@ function draftAuthReplication(state: PlanClusterState): FileTextByPath {
   if (keyspace && [...factors].some(([name, rf]) => current?.get(name) !== rf))
     writeReplicationFactors(drafts, state, new Map([[keyspace, factors]]))
   return drafts.contents
+}
+
+/** If authentication is already enabled, logins read the keyspace while its replicas change. */
+function listReplicationSteps(state: PlanClusterState): readonly PlanStep[] {
+  const { cluster } = state
+  const safeguard = findReadSafeguard(getReplicaLayout(cluster), authKeyspaceName, [computeAuthFactors(cluster)])
+  return [
+    ...listRepairSteps(
+      safeguard.needsRepairFirst ? [authKeyspaceName] : [],
+      'Repair system_auth',
+      'Without the repair, a role can be lost when its replicas move to other nodes.',
+    ),
+    ...withRestrictedReads([safeguard], 'the replication change', [createReplicationStep(state)]),
+  ]
 }
 
 /** The files do not show whether the statement and the repair have run, so the step always has both. */

@@ -9,8 +9,9 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../../simulation/joining-nodes.ts'
+import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildDecommissionAction, buildRebuildAction, listDatacenterNodes, listNames } from '../data-commands.ts'
-import { listOversizedSimpleKeyspaces, stableRingPrecondition } from '../data-preconditions.ts'
+import { listOversizedSimpleKeyspaces } from '../data-preconditions.ts'
 import {
   checkAllKeyspacesKnown,
   createDropReplicasStep,
