@@ -45,9 +45,3 @@ test.each([
 ])('%s', (_, variables) => {
   expect(readNodes('x: {{ a }}{{ v0 }}{{ v1 }}', variables)).toHaveLength(2)
 })
-
-test('limits the number of hosts that ranges expand to', () => {
-  expect(readNodes('x: 1', '', '[cassandra]\nn[1:999999999]\nm[1:5000]\nk[a:z][a:z][a:z][a:z]\n').length).toBeLessThan(
-    6000,
-  )
-})

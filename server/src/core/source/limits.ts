@@ -39,6 +39,11 @@ export const inputLimits = {
   operatorSettings: { max: 50_000, counted: 'values in the settings of an operator resource' },
 
   // Ansible
+  ansibleHosts: { max: 50_000, counted: 'hosts in one Ansible inventory' },
+  ansibleGroupDepth: { max: 100, counted: 'levels of nested Ansible groups' },
+  ansibleIncludeDepth: { max: 100, counted: 'levels of Ansible roles, includes and imported playbooks' },
+  ansibleTasks: { max: 100_000, counted: 'tasks in one run of an Ansible playbook' },
+  ansibleEvaluationSteps: { max: 100_000_000, counted: 'Jinja evaluation steps in one run of an Ansible playbook' },
 } as const satisfies Record<string, InputLimit>
 
 /** Returns a phrase such as "more than 10,000 declared nodes". */

@@ -36,11 +36,16 @@ const maxSupportFileLength = 1_000_000
 /** Returns whether a YAML text has a top-level key of a Compose file. An override need not mention Cassandra. */
 export const hasComposeStructure = (text: string): boolean => /^["']?(?:services|include)["']?[ \t]*:/m.test(text)
 
+/** Returns whether a YAML text configures one of Ansible's inventory plugins. */
+export const hasInventoryPluginKey = (text: string): boolean =>
+  /^plugin:[ \t]*["']?(?:\w+\.\w+\.\w+|aws_ec2|azure_rm|gcp_compute|openstack|hcloud|constructed)\b/m.test(text)
+
 /** Returns whether a file may concern a cluster or a mesh, based on its path and text. */
 export function mayConcernClusterOrMesh(path: string, text: string): boolean {
   const name = baseName(path)
   const hasKnownPath =
     ansibleDirectoryPattern.test(path) ||
+    /(?:^|\/)(?:tasks|defaults|meta)\/[^/]+\.ya?ml$/.test(path) ||
     variableFilePattern.test(name) ||
     name.includes('rackdc') ||
     isOtherJvmServerConfig(path)
@@ -49,6 +54,7 @@ export function mayConcernClusterOrMesh(path: string, text: string): boolean {
     isVariableFile ||
     keywordPattern.test(text) ||
     hostsKeyPattern.test(text) ||
-    (text.length <= maxSupportFileLength && (podResourcePattern.test(text) || hasComposeStructure(text)))
+    (text.length <= maxSupportFileLength &&
+      (podResourcePattern.test(text) || hasComposeStructure(text) || hasInventoryPluginKey(text)))
   )
 }

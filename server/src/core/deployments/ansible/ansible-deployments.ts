@@ -1,97 +1,180 @@
 /**
- * Reads Ansible inventories, and the templates that plays render for their hosts, as deployments. Each inventory is a
+ * Reads Ansible inventories, and the files that playbooks write to their hosts, as deployments. Each inventory is a
  * separate cluster.
  */
 
 import { isRendered } from '../../source/rendered-file.ts'
-import { dirName } from '../../source/source-file.ts'
+import { dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
-import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
+import { mapOrThrowAtNodeLimit } from '../node-limit.ts'
+import { createSkippedDeployments, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
 import { buildAnsibleHostNode } from './host-nodes.ts'
-import { type AnsibleFiles, collectAnsibleFiles, getAnsibleTemplateRoot } from './inventory/ansible-files.ts'
-import { matchHostPattern } from './inventory/host-patterns.ts'
-import type { Inventory, InventoryHost } from './inventory/inventory.ts'
-import { type InventorySource, listInventorySources, readInventory } from './inventory/inventory-sources.ts'
-import { type AnsibleVariableStore, createAnsibleVariableStore } from './inventory/variable-store.ts'
-import { jinjaUndefinedValue } from './jinja/value.ts'
-import { renderJinjaValue } from './jinja/value-rendering.ts'
-import { guessCassandraInventoryHosts, inferAnsibleFileTasks } from './plays/conventions.ts'
-import { type AnsibleFileTask, collectAnsibleFileTasks } from './plays/file-tasks.ts'
-import { type Play, parsePlaybook } from './plays/playbooks.ts'
-import type { AnsibleRepository } from './plays/roles.ts'
+import { parseAnsibleConfig } from './inventory/ansible-config.ts'
+import {
+  type AnsibleFiles,
+  collectAnsibleFiles,
+  getAnsibleTemplateRoot,
+  isNodeConfigTemplate,
+} from './inventory/ansible-files.ts'
+import { assembleInventory } from './inventory/inventory.ts'
+import {
+  type InventorySource,
+  isInventoryFile,
+  listInventorySources,
+  readInventory,
+} from './inventory/inventory-sources.ts'
+import { type ProbedPlaybook, probePlaybooks, runPlaybooksOnInventory } from './inventory-runs.ts'
+import type { JinjaValue } from './jinja/value.ts'
+import type { PlaybookRun } from './plays/playbook-run.ts'
+import type { AnsibleRepository } from './plays/repository.ts'
 
-export function readAnsibleDeployments(sources: DeploymentSources): readonly Deployment[] {
-  const files = collectAnsibleFiles(sources)
-  if (!files || files.inventories.length === 0) return []
-  return sources.cache.getOrCompute('inventories of Ansible', files.all, () => {
-    const repository: AnsibleRepository = { ...files, byPath: sources.byPath, cache: sources.cache }
-    const plays = files.playbooks
-      .flatMap(parsePlaybook)
-      .map(play => ({ play, tasks: collectAnsibleFileTasks(play, repository) }))
-      .filter(({ tasks }) => tasks.length > 0)
-    return readDeploymentsWithinNodeLimit(listInventorySources(files.inventories), source =>
-      readDeployment(source, plays, repository),
-    )
+export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): readonly Deployment[] {
+  const files = collectAnsibleFiles({ byPath })
+  if (!files) return []
+  const compute = () => {
+    const reads = new Map<string, SourceFile | undefined>()
+    const allPaths = files.all.map(({ path }) => path).sort()
+    const paths = cache.getOrCompute('paths of Ansible', allPaths, () => allPaths)
+    const readFile = (path: string) => reads.set(path, byPath.get(path)).get(path)
+    return { reads, deployments: readDeployments({ ...files, cache, paths, readFile }) }
+  }
+  return cache.getOrCompute('inventories of Ansible', files.all, compute, ({ reads }) =>
+    [...reads].every(([path, file]) => byPath.get(path) === file),
+  ).deployments
+}
+
+interface InventoryResult {
+  readonly source: InventorySource
+  readonly runs: readonly PlaybookRun[]
+  readonly nodes: readonly DeployedNode[]
+  readonly gaps: readonly SkippedInput[]
+  /** The files of the inventory that Ansible cannot read. */
+  readonly inventoryGaps: readonly SkippedInput[]
+}
+
+function readDeployments(repository: AnsibleRepository): readonly Deployment[] {
+  const playbooks = probePlaybooks(repository)
+  const hasWritingPlay = playbooks.some(({ probe }) => probe.writingPlays.size > 0)
+  if (playbooks.length === 0 && !repository.templates.some(isNodeConfigTemplate)) return []
+  const sources = listInventorySources(
+    repository.inventories,
+    repository.configs.map(file => listConfiguredInventory(file, repository)),
+  )
+  const results = mapOrThrowAtNodeLimit(
+    sources,
+    source => readInventoryNodes(source, playbooks, repository),
+    ({ nodes }) => nodes,
+  )
+  const deployments = results.flatMap(result =>
+    result.nodes.length + result.gaps.length > 0 ? [createDeployment(result, repository)] : [],
+  )
+  const hasCassandraTemplate = repository.templates.some(({ path }) => /cassandra\.ya?ml/.test(path))
+  if (!hasWritingPlay && !hasCassandraTemplate) return deployments
+  const inventoryGaps = [...results.flatMap(result => result.inventoryGaps), ...listDynamicInventories(repository)]
+  const gaps = inventoryGaps.length > 0 ? inventoryGaps : listPlaysWithoutHosts(playbooks, results)
+  return [...deployments, ...createSkippedDeployments('ansible', gaps)]
+}
+
+/** Lists the static inventory files that an ansible.cfg names, directly or by their folder. */
+function listConfiguredInventory(
+  config: SourceFile,
+  { readFile, inventories }: AnsibleRepository,
+): readonly SourceFile[] {
+  return (parseAnsibleConfig(config).inventory?.paths ?? []).flatMap(path => {
+    const file = readFile(path)
+    if (file) return isInventoryFile(file) ? [file] : []
+    return inventories.filter(inventory => dirName(inventory.path) === path)
   })
 }
 
-/** A play and the file tasks that it runs on its hosts. */
-interface PlayTasks {
-  readonly play: Play
-  readonly tasks: readonly AnsibleFileTask[]
+function listDynamicInventories({ dynamicInventories, configs, readFile }: AnsibleRepository): readonly SkippedInput[] {
+  const reason =
+    'This dynamic inventory lists its hosts at run time, so they are not analyzed. To check them, save them as a static inventory.'
+  const isScript = (path: string) => /\.(?:py|sh|rb)$/.test(path) || readFile(path)?.text.startsWith('#!')
+  const scripts = configs
+    .flatMap(file => parseAnsibleConfig(file).inventory ?? [])
+    .filter(({ paths }) => paths.some(isScript))
+  return [...dynamicInventories.map(file => createSpan(file, 0, 0)), ...scripts.map(({ span }) => span)].map(span => ({
+    span,
+    reason,
+  }))
 }
 
-/** File tasks with the hosts they run on. The playbook's folder supplies additional `group_vars` and `host_vars`. */
-interface PlayRun {
-  readonly playbook: string
-  readonly playbookFolder: string
-  readonly hosts: readonly InventoryHost[]
-  readonly tasks: readonly AnsibleFileTask[]
+/** Lists the plays that write the files of nodes, but whose hosts are in no inventory. */
+function listPlaysWithoutHosts(
+  playbooks: readonly ProbedPlaybook[],
+  results: readonly InventoryResult[],
+): readonly SkippedInput[] {
+  const runs = results.flatMap(result => result.runs)
+  const reason =
+    'No inventory in the workspace has a host for this play, so the nodes that it configures are not analyzed.'
+  return playbooks
+    .flatMap(({ probe }) => [...probe.writingPlays])
+    .filter(play => !runs.some(run => run.matchedPlays.has(play) || isEmptyGroup(play.hosts, run)))
+    .map(({ span }) => ({ span, reason }))
 }
 
-function readDeployment(
+/** An empty group is deliberate if other hosts of the inventory are nodes. */
+const isEmptyGroup = (hosts: JinjaValue, { inventory, files }: PlaybookRun): boolean =>
+  hosts.kind === 'text' && inventory.groups.has(hosts.text) && files.size > 0
+
+function readInventoryNodes(
   source: InventorySource,
-  plays: readonly PlayTasks[],
+  playbooks: readonly ProbedPlaybook[],
   repository: AnsibleRepository,
-): Deployment | undefined {
-  const inventory = readInventory(source, repository.cache)
-  if (inventory.hosts.size === 0) return undefined
-  const storesByFolder = new Map<string, AnsibleVariableStore>()
-  const getVariableStore = (playbookFolder: string): AnsibleVariableStore => {
-    const cached = storesByFolder.get(playbookFolder)
-    if (cached) return cached
-    const folders = [...new Set([source.folder, playbookFolder])].map(
-      folder => (kind: string, name: string) => repository.variables.get(`${folder}/${kind}/${name}`) ?? [],
-    )
-    const store = createAnsibleVariableStore(source.path, inventory, folders, repository.cache)
-    storesByFolder.set(playbookFolder, store)
-    return store
+): InventoryResult {
+  const { cache } = repository
+  const { entries, gaps: inventoryGaps } = readInventory(source, cache)
+  const inventory = assembleInventory(entries)
+  const runs =
+    inventory.hosts.size === 0 ? [] : runPlaybooksOnInventory({ repository, source, entries, inventory }, playbooks)
+  const hosts = [...inventory.hosts.values()].map(host => {
+    const files = runs.flatMap(run => [...(run.files.get(host.name)?.values() ?? [])])
+    return buildAnsibleHostNode(host, files, source.path, cache)
+  })
+  const gaps = [
+    ...runs.flatMap(run => [...run.gaps, ...(run.writingPlays.size > 0 ? run.hostGaps : [])]),
+    ...hosts.flatMap(host => host.gaps),
+  ]
+  return { source, runs, inventoryGaps, gaps, nodes: hosts.flatMap(({ node }) => node ?? []) }
+}
+
+function createDeployment({ source, nodes, gaps }: InventoryResult, repository: AnsibleRepository): Deployment {
+  const mayHaveOtherNodes = repository.dynamicInventories.some(({ path }) =>
+    source.folders.some(folder => folder !== '' && isInFolder(path, folder)),
+  )
+  return {
+    kind: 'ansible',
+    scope: source.path,
+    nodes,
+    nonNodes: [],
+    schemas: [],
+    usedPaths: nodes.length > 0 ? listUsedPaths(source, nodes, repository) : new Set(),
+    ...(gaps.length > 0 ? { notAnalyzed: listNotAnalyzed([...new Set(gaps)]) } : {}),
+    ...(mayHaveOtherNodes ? { mayHaveOtherNodes } : {}),
   }
-  const buildNodes = (runs: readonly PlayRun[]) =>
-    [...inventory.hosts.values()].flatMap(host => {
-      const hostRuns = runs.filter(({ hosts }) => hosts.includes(host))
-      const first = hostRuns[0]
-      if (!first) return []
-      const tasksByPlaybook = [...new Set(hostRuns.map(run => run.playbook))].map(playbook =>
-        hostRuns.filter(run => run.playbook === playbook).flatMap(run => run.tasks),
-      )
-      const store = getVariableStore(first.playbookFolder)
-      return buildAnsibleHostNode({ store, host, playHosts: first.hosts, repository }, tasksByPlaybook) ?? []
-    })
-  const nodesFromPlays = buildNodes(listPlayRuns(source, inventory, plays))
-  const nodes = nodesFromPlays.length > 0 ? nodesFromPlays : buildNodes(inferPlayRuns(source, inventory, repository))
-  return nodes.length === 0 ? undefined : createDeployment(source, nodes, repository)
 }
 
-function createDeployment(source: InventorySource, nodes: readonly DeployedNode[], files: AnsibleFiles): Deployment {
-  const usedPaths = new Set([...files.variableFiles, ...files.playbooks, ...source.files].map(({ path }) => path))
-  const templateRoots = new Set(nodes.flatMap(listTemplates).map(({ path }) => getAnsibleTemplateRoot(path)))
-  for (const { path } of files.templates) if (templateRoots.has(getAnsibleTemplateRoot(path))) usedPaths.add(path)
-  for (const root of templateRoots) for (const { path } of files.roles.get(root) ?? []) usedPaths.add(path)
-  return { kind: 'ansible', scope: source.path, nodes, nonNodes: [], schemas: [], usedPaths }
+function listUsedPaths(
+  source: InventorySource,
+  nodes: readonly DeployedNode[],
+  files: AnsibleFiles,
+): ReadonlySet<string> {
+  const usedPaths = new Set(
+    [...files.variableFiles, ...files.playbooks, ...files.configs, ...source.files].map(({ path }) => path),
+  )
+  const sourcePaths = new Set(nodes.flatMap(listTemplates).map(({ path }) => path))
+  const roots = new Set(
+    [...sourcePaths].map(path => getAnsibleTemplateRoot(path.replace(/(^|\/)(?:tasks|files)\//, '$1templates/'))),
+  )
+  for (const path of sourcePaths) usedPaths.add(path)
+  for (const { path } of files.templates) if (roots.has(getAnsibleTemplateRoot(path))) usedPaths.add(path)
+  for (const root of roots) for (const { path } of files.roles.get(root) ?? []) usedPaths.add(path)
+  return usedPaths
 }
 
-/** Lists the templates that a node's files are rendered from. */
+/** Lists the templates that a node's files are rendered from. For an unknown file, that is the file of its task. */
 function listTemplates({
   cassandraYaml,
   rackdc,
@@ -103,54 +186,4 @@ function listTemplates({
   return [cassandraYaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].flatMap(file =>
     file && isRendered(file) ? (file.segments[0]?.origins[0].file ?? []) : [],
   )
-}
-
-/** The number of leading folders that two folders share, plus one if they are the same folder. */
-function scoreProximity(a: string, b: string): number {
-  const [partsA, partsB] = [a.split('/'), b.split('/')]
-  let depth = 0
-  while (depth < partsA.length && partsA[depth] !== '' && partsA[depth] === partsB[depth]) depth++
-  return a === b ? depth + 1 : depth
-}
-
-/** Matches plays to the hosts of an inventory. Only the playbooks closest to the inventory are applied to it. */
-function listPlayRuns(source: InventorySource, inventory: Inventory, plays: readonly PlayTasks[]): readonly PlayRun[] {
-  const runs = plays.flatMap(({ play, tasks }) => {
-    const hosts = resolvePlayHosts(play, inventory)
-    const playbook = play.playbook.path
-    return hosts.length > 0 ? [{ playbook, playbookFolder: dirName(playbook), hosts, tasks }] : []
-  })
-  const maxProximity = Math.max(0, ...runs.map(({ playbookFolder }) => scoreProximity(playbookFolder, source.folder)))
-  return runs.filter(({ playbookFolder }) => scoreProximity(playbookFolder, source.folder) === maxProximity)
-}
-
-/**
- * Resolves the host pattern of a play. Variables in the pattern are rendered with the play's variables; a part that is
- * only known at run time may match any host.
- */
-function resolvePlayHosts(play: Play, inventory: Inventory): readonly InventoryHost[] {
-  const pattern = renderJinjaValue(play.hosts, {
-    budget: { steps: 1000, depth: 0 },
-    lookup: name => play.variables.get(name) ?? jinjaUndefinedValue,
-  })
-  const items = pattern.kind === 'list' ? pattern.items : [pattern]
-  const patterns = items.flatMap(item => (item.kind === 'text' ? [item.text] : []))
-  if (patterns.length > 0) return matchHostPattern(patterns.join(','), inventory)
-  const fallbackPattern = play.hosts.kind === 'template' ? play.hosts.text.replace(/\{\{[^{}]*\}\}/g, 'all') : 'all'
-  return fallbackPattern === 'all'
-    ? guessCassandraInventoryHosts(inventory, [])
-    : matchHostPattern(fallbackPattern, inventory)
-}
-
-function inferPlayRuns(
-  source: InventorySource,
-  inventory: Inventory,
-  repository: AnsibleRepository,
-): readonly PlayRun[] {
-  const inferred = inferAnsibleFileTasks(repository, folder => scoreProximity(folder, source.folder))
-  if (!inferred) return []
-  const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
-  return hosts.length === 0
-    ? []
-    : [{ playbook: '', playbookFolder: inferred.projectFolder, hosts, tasks: inferred.tasks }]
 }

@@ -1,14 +1,17 @@
 /**
  * Finds the Ansible files of a workspace and classifies them by path. Each file is classified once, and only if the
- * workspace has a template for a Cassandra or WireGuard file.
+ * workspace has a playbook, or a template for a Cassandra or WireGuard file.
  */
 
 import { memoize } from '../../../cache/memoize.ts'
 import { addToGroup } from '../../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, getCommonFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
+import { hasInventoryPluginKey } from '../../../syntax/deployment-candidates.ts'
+import { detectFileEncryption } from '../../../syntax/encrypted-file.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { parsePlaybook } from '../plays/playbooks.ts'
+import { mentionsNodeSoftware } from '../plays/target-file.ts'
 import { isInventoryFile } from './inventory-sources.ts'
 
 export interface AnsibleFiles {
@@ -17,6 +20,10 @@ export interface AnsibleFiles {
   /** Group and host variable files, keyed by parent folder, kind and name: `inventory/group_vars/all`. */
   readonly variables: ReadonlyMap<string, readonly SourceFile[]>
   readonly variableFiles: readonly SourceFile[]
+  /** The ansible.cfg files. */
+  readonly configs: readonly SourceFile[]
+  /** Inventory plugins and scripts, which list their hosts at run time. */
+  readonly dynamicInventories: readonly SourceFile[]
   /** The files of each role, keyed by the role's folder. */
   readonly roles: ReadonlyMap<string, readonly SourceFile[]>
   /** Files that are in a `templates` folder or have a template extension. */
@@ -65,7 +72,7 @@ const isTemplatePath = (path: string): boolean => path.endsWith('.j2') || /(?:^|
 
 type FileCategory =
   | { readonly kind: 'variables' | 'role'; readonly key: string }
-  | { readonly kind: 'template' | 'inventory' | 'playbook' | 'nothing' }
+  | { readonly kind: 'template' | 'inventory' | 'dynamic-inventory' | 'playbook' | 'config' | 'support' | 'nothing' }
 
 const classifyFile = memoize((file: SourceFile): FileCategory => {
   const { path } = file
@@ -76,9 +83,23 @@ const classifyFile = memoize((file: SourceFile): FileCategory => {
   const role = rolePathPattern.exec(path)
   if (role) return { kind: 'role', key: role[1]! }
   if (isTemplatePath(path)) return { kind: 'template' }
+  if (baseName(path) === 'ansible.cfg') return { kind: 'config' }
+  if (isDynamicInventory(file)) return { kind: 'dynamic-inventory' }
   if (mayBeInventory(path) && isInventoryFile(file)) return { kind: 'inventory' }
-  return yamlFilePattern.test(path) && parsePlaybook(file).length > 0 ? { kind: 'playbook' } : { kind: 'nothing' }
+  if (isPlaybook(file)) return { kind: 'playbook' }
+  return /(?:^|\/)(?:vars|defaults|tasks|files)\//.test(path) ? { kind: 'support' } : { kind: 'nothing' }
 })
+
+const isPlaybook = (file: SourceFile): boolean => yamlFilePattern.test(file.path) && parsePlaybook(file).length > 0
+
+function isDynamicInventory({ path, text }: SourceFile): boolean {
+  if (yamlFilePattern.test(path)) return !path.endsWith('cassandra.yaml') && hasInventoryPluginKey(text)
+  return mayBeInventory(path) && text.startsWith('#!')
+}
+
+const mentionsNodes = memoize(
+  ({ path, text }: SourceFile): boolean => mentionsNodeSoftware(path) || mentionsNodeSoftware(text),
+)
 
 /**
  * Drops files in hidden folders, which belong to tools: Vagrant's own state, downloaded collections. For a workspace
@@ -92,30 +113,38 @@ function excludeHiddenFiles(files: readonly SourceFile[]): readonly SourceFile[]
 
 export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'>): AnsibleFiles | undefined {
   const templates = [...byPath.values()].filter(({ path }) => isTemplatePath(path))
-  if (!templates.some(isNodeConfigTemplate)) return undefined
+  const hasNodeTemplate = templates.some(isNodeConfigTemplate)
+  // A workspace can have thousands of cassandra.yaml files, so they are not searched for plays.
+  if (
+    !hasNodeTemplate &&
+    ![...byPath.values()].some(file => !file.path.endsWith('/cassandra.yaml') && isPlaybook(file))
+  )
+    return undefined
   const [variables, roles] = [new Map<string, SourceFile[]>(), new Map<string, SourceFile[]>()]
-  const [inventories, playbooks, all]: SourceFile[][] = [[], [], []]
+  const all: SourceFile[] = []
   for (const file of excludeHiddenFiles([...byPath.values()])) {
     const category = classifyFile(file)
     if (category.kind === 'nothing') continue
-    all!.push(file)
+    all.push(file)
     if (category.kind === 'variables') addToGroup(variables, category.key, file)
     else if (category.kind === 'role') addToGroup(roles, category.key, file)
-    else if (category.kind === 'inventory') inventories!.push(file)
-    else if (category.kind === 'playbook') playbooks!.push(file)
   }
+  if (!hasNodeTemplate && !all.some(mentionsNodes)) return undefined
+  const listFiles = (kind: FileCategory['kind']) => all.filter(file => classifyFile(file).kind === kind)
   for (const folder of new Set(templates.map(({ path }) => getAnsibleTemplateRoot(path)))) {
     const files = listRoleMainFiles(folder, byPath)
     if (files.length > 0 && !roles.has(folder)) roles.set(folder, files)
   }
   return {
-    all: [...new Set([...all!, ...[...roles.values()].flat()])],
+    all: [...new Set([...all, ...[...roles.values()].flat()])],
     variableFiles: [...variables.values()].flat(),
     variables: new Map([...variables].map(([name, files]) => [name, selectVariableFiles(name, files)])),
     roles,
     templates,
-    inventories: inventories!,
-    playbooks: playbooks!,
+    configs: listFiles('config'),
+    inventories: listFiles('inventory'),
+    dynamicInventories: listFiles('dynamic-inventory'),
+    playbooks: listFiles('playbook'),
   }
 }
 
@@ -138,14 +167,23 @@ function selectVariableFiles(name: string, files: readonly SourceFile[]): readon
   const getSuffix = (file: SourceFile) => file.path.slice(file.path.lastIndexOf(kindAndName) + kindAndName.length)
   const inFolder = files.filter(file => getSuffix(file).startsWith('/') && !/\/\.|~$/.test(getSuffix(file)))
   if (inFolder.length > 0)
-    return inFolder
-      .filter(({ path }) => /^[^.]+$|\.(?:ya?ml|json)$/.test(baseName(path)))
-      .sort((a, b) => (a.path < b.path ? -1 : 1))
+    return sortVariableFiles(inFolder.filter(({ path }) => /^[^.]+$|\.(?:ya?ml|json)$/.test(baseName(path))))
   for (const extension of ['', '.yml', '.yaml', '.json']) {
     const match = files.find(file => getSuffix(file) === extension)
     if (match) return [match]
   }
   return []
+}
+
+/**
+ * Sorts the files of a folder from lowest to highest precedence. By Ansible's convention, a vault holds only `vault_`
+ * variables that a plain file beside it refers to. Such a vault does not override that file.
+ */
+function sortVariableFiles(files: readonly SourceFile[]): readonly SourceFile[] {
+  const sorted = [...files].sort((a, b) => (a.path < b.path ? -1 : 1))
+  const plain = sorted.filter(({ text }) => !detectFileEncryption(text))
+  const followsConvention = plain.length < sorted.length && plain.some(({ text }) => /\{\{ ?vault_/.test(text))
+  return followsConvention ? [...sorted.filter(file => !plain.includes(file)), ...plain] : sorted
 }
 
 function mayBeInventory(path: string): boolean {

@@ -1,26 +1,31 @@
 /**
  * Variable lookup for one host, following Ansible's variable precedence and including magic variables such as `groups`
- * and `hostvars`. Ansible facts are unknown. A variable that no file sets is undefined, unless an unreadable file may
- * set it.
+ * and `hostvars`. Facts that Ansible gathers are unknown. A variable that no file sets is undefined.
  */
 
-import type { JinjaEvaluationBudget, JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
+import { evaluateNamedValue, isSecretName } from '../jinja/coverage-gaps.ts'
+import {
+  exhaustJinjaBudget,
+  type JinjaEvaluationBudget,
+  type JinjaEvaluationContext,
+} from '../jinja/evaluation-context.ts'
 import {
   createJinjaInteger,
   createJinjaList,
   createJinjaString,
   type JinjaValue,
+  jinjaNoneValue,
   jinjaUndefinedValue,
   jinjaUnknownValue,
 } from '../jinja/value.ts'
 import { renderJinjaValue } from '../jinja/value-rendering.ts'
+import type { AnsibleConfig } from './ansible-config.ts'
+import type { FactStore } from './fact-store.ts'
 import type { InventoryHost } from './inventory.ts'
 import type { AnsibleVariableStore } from './variable-store.ts'
+import { type AnsibleVariableSet, findVariable } from './variables-file.ts'
 
-/**
- * The variables that were read to render a host's files. The files are rendered again when one of these is a different
- * object.
- */
+/** The variables that were read to run a task for a host. The task runs again when one of them is another object. */
 export interface AnsibleVariableReads {
   /** Variables of the host itself. */
   readonly local: Map<string, JinjaValue | undefined>
@@ -28,21 +33,29 @@ export interface AnsibleVariableReads {
   readonly crossHost: Map<string, unknown>
 }
 
-/** The variables of a play: those of its roles, its own, and those that are only known at run time. */
-export interface PlayVariables {
-  readonly defaults: ReadonlyMap<string, JinjaValue>
-  readonly overrides: ReadonlyMap<string, JinjaValue>
-  /** A source that cannot be read may set any variable. */
-  readonly hasUnknownVariables: boolean
+/** The variables that a playbook gives to a task. Each list is ordered from highest to lowest precedence. */
+export interface TaskVariables {
+  /** The parameters of roles and includes, which override facts. */
+  readonly parameters: readonly AnsibleVariableSet[]
+  /** The variables of the task, its blocks, roles and play, which override the inventory. */
+  readonly overrides: readonly AnsibleVariableSet[]
+  /** Role defaults. */
+  readonly defaults: readonly AnsibleVariableSet[]
 }
 
-export interface AnsibleHostScope {
+/** Everything that determines the variables of a host at one task. */
+export interface HostVariableSources {
   readonly store: AnsibleVariableStore
+  readonly facts: FactStore
+  readonly config: AnsibleConfig
   readonly host: InventoryHost
   /** Undefined for a lookup through `hostvars`, which does not include role and play variables. */
-  readonly play: PlayVariables | undefined
-  /** All hosts of the play, in order. Empty if they are unknown. */
-  readonly playHosts: readonly InventoryHost[]
+  readonly task: TaskVariables | undefined
+}
+
+export interface AnsibleHostScope extends HostVariableSources {
+  /** Values that the task itself computes, such as the loop item. They override all others. */
+  readonly locals: ReadonlyMap<string, JinjaValue>
   readonly budget: JinjaEvaluationBudget
   readonly reads: AnsibleVariableReads
 }
@@ -51,77 +64,100 @@ const maxLookupDepth = 25
 
 /** Creates the context in which a host's templates look up variables. */
 export function createAnsibleHostContext(scope: AnsibleHostScope): JinjaEvaluationContext {
+  const { budget } = scope
   let depth = 0
+  const resolve = (name: string): JinjaValue => {
+    const value = scope.locals.get(name) ?? readRawVariable(scope, name)
+    if (value === undefined) return resolveUnsetVariable(scope, name)
+    if (value.kind === 'unknown') budget.gaps.push(...(value.gaps ?? []))
+    if (depth > maxLookupDepth || --budget.steps < 0) return exhaustJinjaBudget(budget)
+    depth++
+    const rendered = renderJinjaValue(value, context)
+    depth--
+    // A variable defined from Ansible facts counts as defined, because its author relies on those facts.
+    return rendered.kind === 'unknown' && rendered.maybeUndefined === 'fact'
+      ? { ...jinjaUnknownValue, span: value.span }
+      : rendered
+  }
   const context: JinjaEvaluationContext = {
-    budget: scope.budget,
+    budget,
     lookup(name) {
       const magic = Object.hasOwn(magicVariables, name) ? magicVariables[name] : undefined
-      if (magic) return magic(scope, context)
-      const value = readRawVariable(scope, name)
-      if (value === undefined) return resolveUnsetVariable(scope, name)
-      if (depth > maxLookupDepth || --scope.budget.steps < 0) return jinjaUnknownValue
-      depth++
-      const rendered = renderJinjaValue(value, context)
-      depth--
-      // A variable defined from Ansible facts counts as defined, because its author relies on those facts.
-      return rendered.kind === 'unknown' && rendered.maybeUndefined === 'fact'
-        ? { ...jinjaUnknownValue, span: value.span }
-        : rendered
+      return magic ? magic(scope, context) : evaluateNamedValue(name, budget, () => resolve(name))
     },
   }
   return context
 }
 
 /** Returns the unrendered value of a variable, and records the read. */
-function readRawVariable({ store, host, play, reads }: AnsibleHostScope, name: string): JinjaValue | undefined {
-  if (!play) {
-    if (!reads.crossHost.has(name)) reads.crossHost.set(name, store.getChangeToken(name))
-    return store.getVariable(host, name)
-  }
-  const value = play.overrides.get(name) ?? store.getVariable(host, name) ?? play.defaults.get(name)
-  reads.local.set(name, value)
+function readRawVariable(scope: AnsibleHostScope, name: string): JinjaValue | undefined {
+  const { task, reads } = scope
+  const value = findRawVariable(scope, name)
+  if (task) reads.local.set(name, value)
+  else if (!reads.crossHost.has(name)) reads.crossHost.set(name, getChangeToken(scope, name))
   return value
 }
+
+function findRawVariable(
+  { store, facts, config, host, task }: HostVariableSources,
+  name: string,
+): JinjaValue | undefined {
+  const value =
+    findVariable(task?.parameters ?? [], name) ??
+    facts.get(host.name, name) ??
+    findVariable(task?.overrides ?? [], name) ??
+    store.getVariable(host, name) ??
+    findVariable(task?.defaults ?? [], name)
+  // Files do not set the facts that Ansible gathers, so an unreadable file hides nothing about them.
+  const isHiddenFact = value?.kind === 'unknown' && value.maybeUndefined === 'file' && isRuntimeVariable(name)
+  return value === undefined || isHiddenFact ? undefined : config.maskValue(value)
+}
+
+const getChangeToken = ({ store, facts }: HostVariableSources, name: string): unknown =>
+  facts.getChangeToken(name, store.getChangeToken(name))
 
 /** Checks whether all variables that were read for a host are still the same objects. */
 export function areVariableReadsUnchanged(
   { local, crossHost }: AnsibleVariableReads,
-  { store, host, play }: Pick<AnsibleHostScope, 'store' | 'host' | 'play'>,
+  sources: HostVariableSources,
 ): boolean {
-  for (const [name, value] of local) {
-    if ((play?.overrides.get(name) ?? store.getVariable(host, name) ?? play?.defaults.get(name)) !== value) return false
-  }
-  for (const [name, token] of crossHost) if (store.getChangeToken(name) !== token) return false
+  for (const [name, value] of local) if (findRawVariable(sources, name) !== value) return false
+  for (const [name, token] of crossHost) if (getChangeToken(sources, name) !== token) return false
   return true
 }
 
-function resolveUnsetVariable({ store, host, play }: AnsibleHostScope, name: string): JinjaValue {
-  if (name === 'ansible_host' && play) return createJinjaString(host.name, host.span)
-  // Ansible facts and run-time variables are unknown. Through `hostvars`, `ansible_host` is only what the inventory
-  // sets.
-  if ((name.startsWith('ansible_') && name !== 'ansible_host') || runtimeVariables.has(name))
-    return { ...jinjaUnknownValue, maybeUndefined: 'fact' }
-  return play?.hasUnknownVariables || store.hasUnknownVariables(host)
-    ? { ...jinjaUnknownValue, maybeUndefined: 'file' }
-    : jinjaUndefinedValue
+function resolveUnsetVariable({ host, task }: AnsibleHostScope, name: string): JinjaValue {
+  // Through `hostvars`, `ansible_host` is only what the inventory sets.
+  if (name === 'ansible_host' && task) return createJinjaString(host.name, host.span)
+  return isRuntimeVariable(name) ? { ...jinjaUnknownValue, maybeUndefined: 'fact' } : jinjaUndefinedValue
 }
+
+const isRuntimeVariable = (name: string): boolean =>
+  (name.startsWith('ansible_') && name !== 'ansible_host') || runtimeVariables.has(name)
 
 const runtimeVariables: ReadonlySet<string> = new Set(
   [
     'playbook_dir role_path role_name inventory_dir inventory_file environment template_path template_fullpath',
-    'template_host template_uid template_mtime template_destpath template_run_date',
+    'template_host template_uid template_mtime template_destpath template_run_date play_hosts',
   ].flatMap(names => names.split(' ')),
 )
 
 type MagicVariable = (scope: AnsibleHostScope, context: JinjaEvaluationContext) => JinjaValue
 
-const toHostNameList = (hosts: readonly InventoryHost[]): JinjaValue =>
-  createJinjaList(hosts.map(({ name, span }) => createJinjaString(name, span)))
+/** Lookup plugins that fetch or generate secrets. */
+const secretPluginPattern = /vault|ssm|sops|keyring|bitwarden|lastpass|conjur/
 
-const getPlayHosts: MagicVariable = ({ store, playHosts, reads }) => {
-  reads.crossHost.set('groups', store.getChangeToken('groups'))
-  return playHosts.length > 0 ? toHostNameList(playHosts) : jinjaUnknownValue
-}
+const createLookupFunction: MagicVariable = (_, { lookup }) => ({
+  kind: 'routine',
+  call: ({ positional: [plugin, name], named }) => {
+    if (plugin?.kind !== 'text') return jinjaUnknownValue
+    // A new object, because the shared unknown value would count as an unsupported call.
+    if (secretPluginPattern.test(plugin.text) || isSecretName(plugin.text)) return { kind: 'unknown' }
+    if (!/^(?:ansible\.builtin\.)?vars$/.test(plugin.text) || name?.kind !== 'text') return jinjaUnknownValue
+    const value = lookup(name.text)
+    return value.kind === 'undefined' ? (named.get('default') ?? value) : value
+  },
+})
 
 const magicVariables: { readonly [name: string]: MagicVariable } = {
   inventory_hostname: ({ host }) => createJinjaString(host.name, host.span),
@@ -129,51 +165,53 @@ const magicVariables: { readonly [name: string]: MagicVariable } = {
     const isAddress = /^[\d.]+$|:/.test(host.name)
     return isAddress ? createJinjaString(host.name, host.span) : createJinjaString(host.name.split('.')[0]!, host.span)
   },
-  group_names: ({ host }) =>
-    createJinjaList(
-      host.groups
-        .map(({ name }) => name)
-        .sort()
-        .map(name => createJinjaString(name)),
-    ),
-  groups: ({ store, reads }) => {
-    reads.crossHost.set('groups', store.getChangeToken('groups'))
-    return store.groups
+  group_names: scope => {
+    scope.reads.crossHost.set('groups', getChangeToken(scope, 'groups'))
+    const names = scope.host.groups.map(({ name }) => name).sort()
+    return createJinjaList(names.map(name => createJinjaString(name)))
+  },
+  groups: scope => {
+    scope.reads.crossHost.set('groups', getChangeToken(scope, 'groups'))
+    return scope.store.groups
   },
   hostvars: scope => createHostvars(scope),
-  ansible_play_hosts: getPlayHosts,
-  ansible_play_hosts_all: getPlayHosts,
-  ansible_play_batch: getPlayHosts,
-  play_hosts: getPlayHosts,
   ansible_managed: scope => readRawVariable(scope, 'ansible_managed') ?? createJinjaString('Ansible managed'),
   omit: () => jinjaUnknownValue,
-  vars: (_, { lookup }) => ({ kind: 'thing', names: () => [], get: lookup }),
+  vars: (_, { lookup }) => createVariablesObject(lookup),
   range: () => ({ kind: 'routine', call: ({ positional }) => evaluateRange(positional) }),
-  lookup: (_, { lookup }) => ({
+  lookup: createLookupFunction,
+}
+
+/** Creates `vars` or `hostvars[name]`. */
+function createVariablesObject(lookup: JinjaEvaluationContext['lookup']): JinjaValue {
+  const getMethod: JinjaValue = {
     kind: 'routine',
-    call: ({ positional: [plugin, name], named }) => {
-      const isVariable = plugin?.kind === 'text' && /^(?:ansible\.builtin\.)?vars$/.test(plugin.text)
-      if (!isVariable || name?.kind !== 'text') return jinjaUnknownValue
-      const value = lookup(name.text)
-      return value.kind === 'undefined' ? (named.get('default') ?? value) : value
+    call: ({ positional: [name, fallback = jinjaNoneValue] }) => {
+      const value = name?.kind === 'text' ? lookup(name.text) : jinjaUnknownValue
+      return value.kind === 'undefined' ? fallback : value
     },
-  }),
+  }
+  return { kind: 'thing', get: name => (name === 'get' ? getMethod : lookup(name)) }
 }
 
 /** Creates `hostvars`. Each `hostvars[name].variable` is rendered with the variables of the named host. */
-function createHostvars({ store, budget, reads }: AnsibleHostScope): JinjaValue {
-  const { hosts } = store.inventory
+function createHostvars(scope: AnsibleHostScope): JinjaValue {
+  const { hosts } = scope.store.inventory
+  scope.reads.crossHost.set('groups', getChangeToken(scope, 'groups'))
   return {
     kind: 'thing',
     names: () => [...hosts.keys()],
     get(name) {
       const host = hosts.get(name)
       if (!host) return jinjaUndefinedValue
-      const { lookup } = createAnsibleHostContext({ store, host, play: undefined, playHosts: [], budget, reads })
-      return { kind: 'thing', names: () => [], get: lookup }
+      return createVariablesObject(
+        createAnsibleHostContext({ ...scope, host, task: undefined, locals: noLocals }).lookup,
+      )
     },
   }
 }
+
+const noLocals: AnsibleHostScope['locals'] = new Map()
 
 const maxRangeLength = 10_000
 

@@ -29,10 +29,8 @@ const lineValidators: { readonly [sectionKind: string]: (line: string) => boolea
 export function looksLikeIniInventory(text: string): boolean {
   let sectionKind = 'hosts'
   let hostCount = 0
-  for (const line of text
-    .slice(0, 100_000)
-    .split('\n')
-    .map(line => line.trim())) {
+  for (const match of text.matchAll(/[^\r\n]+/g)) {
+    const line = match[0].trim()
     if (line === '' || /^[#;]/.test(line)) continue
     const header = sectionPattern.exec(line)
     if (header) sectionKind = header[2] ?? 'hosts'
@@ -90,8 +88,8 @@ function parseHostLine(line: SourceFile, cache: GenerationalCache): Omit<Invento
     const [first, ...assignments] = splitShellWords(line)
     if (!first) return undefined
     const excerpt = createExcerptFactory(line, cache, first.text)
-    const { names, port } = parseHostRange(first.text)
     const span = getExcerptSpan(excerpt(first.start, first.end))
+    const { names, port } = parseHostRange(first.text, span)
     const variables = new Map<string, JinjaValue>(
       port === undefined ? [] : [['ansible_port', createJinjaInteger(port, span)]],
     )

@@ -4,20 +4,24 @@
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
-import { addToGroup } from '../../../collections/group-by.ts'
+import { groupBy } from '../../../collections/group-by.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
+import { createSpan } from '../../../source/span.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
 import { looksLikeIniInventory, parseIniInventory } from './ini-inventory.ts'
-import { assembleInventory, type Inventory } from './inventory.ts'
+import type { InventoryEntry } from './inventory-entries.ts'
+import { isUtf16 } from './variables-file.ts'
 import { findYamlInventoryRoot, parseYamlInventory } from './yaml-inventory.ts'
 
 export interface InventorySource {
   /** The path of the inventory file or folder. */
   readonly path: string
-  readonly folder: string
+  /** The folders that hold its `group_vars` and `host_vars`, from lowest to highest precedence. */
+  readonly folders: readonly string[]
   readonly files: readonly SourceFile[]
 }
 
-const isYaml = ({ path, text }: SourceFile): boolean => /\.ya?ml$/.test(path) || /^---/.test(text)
+const isYaml = ({ path, text }: SourceFile): boolean => /\.(?:ya?ml|json)$/.test(path) || /^---/.test(text)
 
 export function isInventoryFile(file: SourceFile): boolean {
   return isYaml(file) ? findYamlInventoryRoot(file) !== undefined : looksLikeIniInventory(file.text)
@@ -26,23 +30,58 @@ export function isInventoryFile(file: SourceFile): boolean {
 const environmentNamePattern =
   /(?:^|[._-])(?:dev\w*|test\w*|qa|uat|stag\w*|stg|pre-?prod|prod\w*|prd|live|lab|local|vagrant|sandbox|demo|ci|example|sample|docker|aws|gcp|azure)(?:[._-]|$)/i
 
-export function listInventorySources(files: readonly SourceFile[]): readonly InventorySource[] {
-  const byFolder = new Map<string, SourceFile[]>()
-  for (const file of files) {
-    const folder = dirName(file.path)
-    addToGroup(byFolder, folder, file)
+/** Groups inventory files. Each list in `configured` holds the files that an ansible.cfg names as one inventory. */
+export function listInventorySources(
+  files: readonly SourceFile[],
+  configured: readonly (readonly SourceFile[])[],
+): readonly InventorySource[] {
+  const sources = new Map<string, InventorySource>()
+  for (const named of configured) {
+    const folders = [...new Set(named.map(({ path }) => dirName(path)))]
+    const isFolder = named.length > 1 && folders.length === 1 && isInventoryFolder(folders[0]!)
+    const path = isFolder ? folders[0]! : named[0]?.path
+    if (path !== undefined) sources.set(path, { path, folders, files: named })
   }
-  return [...byFolder].flatMap(([folder, folderFiles]) => {
-    const isInventoryFolder =
-      folderFiles.length > 1 && /(?:^|\/)(?:inventory|hosts)$|\/inventories\/[^/]+$/.test(folder)
-    if (isInventoryFolder && !folderFiles.some(({ path }) => environmentNamePattern.test(baseName(path))))
-      return [{ path: folder, folder, files: folderFiles }]
-    return folderFiles.map(file => ({ path: file.path, folder, files: [file] }))
+  const configuredFiles = new Set(configured.flat())
+  const byFolder = groupBy(
+    files.filter(file => !configuredFiles.has(file)),
+    file => dirName(file.path),
+  )
+  const found = [...byFolder].flatMap(([folder, folderFiles]): readonly InventorySource[] => {
+    const isOneInventory =
+      folderFiles.length > 1 &&
+      isInventoryFolder(folder) &&
+      !sources.has(folder) &&
+      !folderFiles.some(({ path }) => environmentNamePattern.test(baseName(path)))
+    if (isOneInventory) return [{ path: folder, folders: [folder], files: folderFiles }]
+    return folderFiles.map(file => ({ path: file.path, folders: [folder], files: [file] }))
   })
+  return [...sources.values(), ...found]
 }
 
-export function readInventory({ files }: InventorySource, cache: GenerationalCache): Inventory {
-  return assembleInventory(
-    files.flatMap(file => (isYaml(file) ? parseYamlInventory(file, cache) : parseIniInventory(file, cache))),
-  )
+const isInventoryFolder = (folder: string): boolean => /(?:^|\/)(?:inventory|hosts)$|\/inventories\/[^/]+$/.test(folder)
+
+export interface InventoryContents {
+  readonly entries: readonly InventoryEntry[]
+  /** The files that Ansible cannot read. It skips them with a warning. */
+  readonly gaps: readonly SkippedInput[]
+}
+
+export function readInventory({ files }: InventorySource, cache: GenerationalCache): InventoryContents {
+  const contents = files.map(file => readInventoryFile(file, cache))
+  return { entries: contents.flatMap(({ entries }) => entries), gaps: contents.flatMap(({ gaps }) => gaps) }
+}
+
+function readInventoryFile(file: SourceFile, cache: GenerationalCache): InventoryContents {
+  const hasBomBeforeGroup = file.encoding === 'utf-8-bom' && file.text.startsWith('[')
+  if (isUtf16(file) || hasBomBeforeGroup) {
+    const encoding = hasBomBeforeGroup ? 'UTF-8 with a byte order mark' : 'UTF-16'
+    const reason = `Ansible will find no hosts in this inventory because it is saved as ${encoding}. Save it as plain UTF-8.`
+    return { entries: [], gaps: [{ span: createSpan(file, 0, 0), reason }] }
+  }
+  const entries = isYaml(file) ? parseYamlInventory(file, cache) : parseIniInventory(file, cache)
+  const invalid = entries.find(entry => entry.kind === 'hosts' && entry.names.length === 0)
+  if (invalid?.kind !== 'hosts') return { entries, gaps: [] }
+  const reason = 'This host range is invalid, so the hosts of this inventory are unknown. Write it like `db[01:10]`.'
+  return { entries: [], gaps: [{ span: invalid.span, reason }] }
 }

@@ -1,9 +1,9 @@
 /** The hosts and groups of an Ansible inventory, assembled from its files in the order that Ansible uses. */
 
 import { addToGroup } from '../../../collections/group-by.ts'
+import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from '../jinja/value.ts'
-import { maxInventoryHosts } from './host-range.ts'
 import type { InventoryEntry, InventoryHostEntry } from './inventory-entries.ts'
 
 export interface InventoryHost {
@@ -101,26 +101,25 @@ function addEntry(builder: InventoryBuilder, entry: InventoryEntry): void {
 function addHosts(builder: InventoryBuilder, { names, group, variables, span }: InventoryHostEntry): void {
   const { hosts } = builder
   for (const name of names) {
-    if (hosts.size >= maxInventoryHosts && !hosts.has(name)) return
     const host = hosts.get(name) ?? { name, span, variables: [], groups: [] }
     hosts.set(name, host)
+    throwIfOverLimit(inputLimits.ansibleHosts, hosts.size, span)
     if (variables.size > 0) host.variables.push(variables)
     getOrCreateGroup(builder, group).directHosts.add(host)
   }
 }
 
-const maxGroupDepth = 100
-
 /** Adds a child group, unless that would create a cycle. */
 function addChild(parent: Group, child: Group): void {
-  if (parent.depth >= maxGroupDepth || parent.children.includes(child) || listSubtree(child).includes(parent)) return
+  if (parent.children.includes(child) || listSubtree(child).includes(parent)) return
   parent.children.push(child)
   child.parents.push(parent)
   propagateDepth(child, parent.depth + 1)
 }
 
 function propagateDepth(group: Group, depth: number): void {
-  if (group.depth >= depth || depth > maxGroupDepth) return
+  if (group.depth >= depth) return
+  if (group.span) throwIfOverLimit(inputLimits.ansibleGroupDepth, depth, group.span)
   group.depth = depth
   for (const child of group.children) propagateDepth(child, depth + 1)
 }

@@ -6,18 +6,14 @@ import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createJinjaDict, createJinjaList, createJinjaString, type JinjaValue } from '../jinja/value.ts'
 import type { Inventory, InventoryGroup, InventoryHost } from './inventory.ts'
-import { type AnsibleVariableSet, readVariablesFile } from './variables-file.ts'
+import { type AnsibleVariableSet, findVariable, readVariablesFile } from './variables-file.ts'
 
 export interface AnsibleVariableStore {
-  /** The path of the inventory. */
-  readonly path: string
   readonly inventory: Inventory
   /**
    * Returns the unrendered value. Host variables take precedence over group variables. Undefined if neither sets it.
    */
   readonly getVariable: (host: InventoryHost, name: string) => JinjaValue | undefined
-  /** Checks whether encrypted files set variables of the host. */
-  readonly hasUnknownVariables: (host: InventoryHost) => boolean
   /** The magic variable `groups`. */
   readonly groups: JinjaValue
   /** Returns a token that stays the same object until the named variable changes for any host. */
@@ -27,13 +23,8 @@ export interface AnsibleVariableStore {
 /** Returns the variable files of a group or host, from lowest to highest precedence. */
 export type VariableFileLookup = (kind: 'group_vars' | 'host_vars', name: string) => readonly SourceFile[]
 
-interface Layer {
-  readonly values: ReadonlyMap<string, JinjaValue>
-  readonly hasUnknownVariables: boolean
-}
-
 /**
- * Creates the variable store of an inventory. In `folders`, the inventory's folder comes first, then the playbook's
+ * Creates the variable store of an inventory. `path` must be unique for the inventory and folders. In `folders`, the inventory's folder comes first, then the playbook's
  * folder, which takes precedence.
  */
 export function createAnsibleVariableStore(
@@ -42,12 +33,12 @@ export function createAnsibleVariableStore(
   folders: readonly VariableFileLookup[],
   cache: GenerationalCache,
 ): AnsibleVariableStore {
-  const groupLayers = new Map<string, Layer>()
-  const hostLayers = new Map<InventoryHost, readonly [Layer, Layer]>()
+  const groupLayers = new Map<string, AnsibleVariableSet>()
+  const hostLayers = new Map<InventoryHost, readonly [AnsibleVariableSet, AnsibleVariableSet]>()
   const readFiles = (kind: 'group_vars' | 'host_vars', owner: string) =>
     folders.map(lookup => lookup(kind, owner).map(file => readVariablesFile(file, cache)))
   const allGroupFiles = readFiles('group_vars', 'all')
-  const getGroupLayer = (groups: readonly InventoryGroup[]): Layer => {
+  const getGroupLayer = (groups: readonly InventoryGroup[]): AnsibleVariableSet => {
     const key = groups.map(group => group.name).join(' ')
     const cached = groupLayers.get(key)
     if (cached) return cached
@@ -60,7 +51,7 @@ export function createAnsibleVariableStore(
     groupLayers.set(key, layer)
     return layer
   }
-  const getHostLayers = (host: InventoryHost): readonly [Layer, Layer] => {
+  const getHostLayers = (host: InventoryHost): readonly [AnsibleVariableSet, AnsibleVariableSet] => {
     const cached = hostLayers.get(host)
     if (cached) return cached
     const hostLayer = mergeLayers(`host ${host.name} of ${path}`, cache, [
@@ -71,18 +62,13 @@ export function createAnsibleVariableStore(
     hostLayers.set(host, pair)
     return pair
   }
-  const getVariable = (host: InventoryHost, variableName: string) => {
-    const [hostLayer, groupLayer] = getHostLayers(host)
-    return hostLayer.values.get(variableName) ?? groupLayer.values.get(variableName)
-  }
+  const getVariable = (host: InventoryHost, variableName: string) => findVariable(getHostLayers(host), variableName)
   const groups = createGroupsValue(path, inventory, cache)
   const changeTokens = new Map<string, unknown>([['groups', groups]])
   return {
-    path,
     inventory,
     getVariable,
     groups,
-    hasUnknownVariables: host => getHostLayers(host).some(layer => layer.hasUnknownVariables),
     getChangeToken(variableName) {
       const cached = changeTokens.get(variableName)
       if (cached) return cached
@@ -94,21 +80,20 @@ export function createAnsibleVariableStore(
   }
 }
 
-const toVariables = (values: ReadonlyMap<string, JinjaValue>): AnsibleVariableSet => ({
-  values,
-  hasUnknownVariables: false,
-})
+const toVariables = (values: ReadonlyMap<string, JinjaValue>): AnsibleVariableSet => ({ values })
 
-/** Merges layers of variables. A later layer replaces a variable as a whole. */
-function mergeLayers(key: string, cache: GenerationalCache, layers: readonly AnsibleVariableSet[]): Layer {
+/** Merges layers of variables. A later layer replaces a variable as a whole, and an unreadable one hides all earlier layers. */
+function mergeLayers(key: string, cache: GenerationalCache, layers: readonly AnsibleVariableSet[]): AnsibleVariableSet {
   if (layers.length === 1) return layers[0]!
   return cache.getOrCompute(
     `variables of ${key}`,
-    layers.flatMap(layer => [layer.values, layer.hasUnknownVariables]),
+    layers.flatMap(layer => [layer.values, layer.fallback]),
     () => {
       const values = new Map<string, JinjaValue>()
-      for (const layer of layers) for (const [name, value] of layer.values) values.set(name, value)
-      return { values, hasUnknownVariables: layers.some(layer => layer.hasUnknownVariables) }
+      const unreadableIndex = layers.findLastIndex(layer => layer.fallback)
+      for (const layer of layers.slice(unreadableIndex + 1))
+        for (const [name, value] of layer.values) values.set(name, value)
+      return { values, fallback: layers[unreadableIndex]?.fallback }
     },
   )
 }

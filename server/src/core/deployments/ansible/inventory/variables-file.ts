@@ -8,15 +8,18 @@ import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, type ExcerptFactory } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
+import { detectFileEncryption } from '../../../syntax/encrypted-file.ts'
 import { parseYamlBoolean, parseYamlInteger } from '../../../syntax/yaml/snake-yaml.ts'
 import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
 import { resolvePyYamlType } from '../jinja/pyyaml-types.ts'
 import {
   createJinjaDict,
   createJinjaInteger,
   createJinjaList,
   createJinjaString,
+  type JinjaUnknownValue,
   type JinjaValue,
   jinjaBooleanValue,
   jinjaNoneValue,
@@ -25,22 +28,62 @@ import {
 
 export interface AnsibleVariableSet {
   readonly values: ReadonlyMap<string, JinjaValue>
-  /** The file is encrypted or is not a mapping, so it may set any variable. */
-  readonly hasUnknownVariables: boolean
+  /** The value of every other variable, if the source cannot be read and so may set any variable. */
+  readonly fallback?: JinjaUnknownValue | undefined
 }
 
-const isEncrypted = (file: SourceFile): boolean => file.text.startsWith('$ANSIBLE_VAULT')
+export const noVariables: AnsibleVariableSet = { values: new Map() }
+
+/** Looks up a variable in sets that are ordered from highest to lowest precedence. */
+export function findVariable(sets: readonly AnsibleVariableSet[], name: string): JinjaValue | undefined {
+  for (const { values, fallback } of sets) {
+    const value = values.get(name) ?? fallback
+    if (value) return value
+  }
+  return undefined
+}
+
+/** Creates the value of a variable that a source may or may not set. */
+export const createUncertainValue = (gaps: readonly SkippedInput[]): JinjaUnknownValue => ({
+  kind: 'unknown',
+  maybeUndefined: 'file',
+  gaps,
+})
+
+/** Creates the variables of a source that cannot be read. `cause` is a clause that says why. */
+export function createUnreadableVariables(span: Span, cause: string): AnsibleVariableSet {
+  const reason = `${cause}, so every Ansible variable that it could override is unknown.`
+  return { values: new Map(), fallback: createUncertainValue([{ span, reason }]) }
+}
+
+/** Converts the value of a `vars` keyword. */
+export function toVariableSet(node: YamlNode | undefined): AnsibleVariableSet {
+  if (!node || isNull(node)) return noVariables
+  // Older versions of Ansible also accept a list of mappings.
+  const mappings = node.kind === 'sequence' ? node.items : [node]
+  if (!mappings.every(item => item?.kind === 'mapping'))
+    return createUnreadableVariables(node.span, '`vars` is not a mapping here')
+  const entries = mappings.flatMap(mapping => mapping.entries)
+  return { values: new Map(entries.map(({ key, value }) => [key.text, toJinjaValue(value)])) }
+}
+
+export const isUtf16 = ({ encoding }: SourceFile): boolean => encoding?.startsWith('utf-16') === true
 
 export function readVariablesFile(file: SourceFile, cache: GenerationalCache): AnsibleVariableSet {
   return cache.getOrCompute(`variables ${file.path}`, [file], () => {
-    if (isEncrypted(file)) return { values: new Map(), hasUnknownVariables: true }
-    const { root } = parseAnsibleYaml(file)
-    if (root?.kind !== 'mapping') return { values: new Map(), hasUnknownVariables: root !== undefined && !isNull(root) }
-    return { values: readVariableMapping(root, createExcerptFactory(file, cache)), hasUnknownVariables: false }
+    const start = createSpan(file, 0, 0)
+    if (detectFileEncryption(file.text)) return createUnreadableVariables(start, 'This file is encrypted')
+    if (isUtf16(file))
+      return createUnreadableVariables(start, 'This file is saved as UTF-16, which Ansible cannot read')
+    const { root, problem } = parseAnsibleYaml(file)
+    if (problem) return createUnreadableVariables(problem.span, 'This file has a syntax error')
+    if (!root || isNull(root)) return noVariables
+    if (root.kind !== 'mapping') return createUnreadableVariables(start, 'This file is not a mapping of variables')
+    return { values: readVariableMapping(root, createExcerptFactory(file, cache)) }
   })
 }
 
-const isNull = (node: YamlNode): boolean => node.kind === 'scalar' && node.text.trim() === ''
+const isNull = (node: YamlNode): boolean => node.kind === 'scalar' && /^(?:|~|null)$/.test(node.text.trim())
 
 /** Reads the variables of a mapping. The last of several entries with the same name wins. */
 export function readVariableMapping(mapping: YamlMapping, excerpt: ExcerptFactory): ReadonlyMap<string, JinjaValue> {
@@ -68,6 +111,12 @@ export function toJinjaValue(node: YamlNode | undefined): JinjaValue {
 
 /** Memoized, so that a collection is converted once however many aliases refer to it. */
 const convertCollection = memoize((node: YamlMapping | YamlSequence): JinjaValue => {
+  const value = convertItems(node)
+  const reason = 'This value is too large or too deeply nested to evaluate, so it is unknown.'
+  return value.kind === 'unknown' ? { ...value, gaps: [{ span: node.span, reason }] } : value
+})
+
+function convertItems(node: YamlMapping | YamlSequence): JinjaValue {
   if (node.kind === 'sequence') return createJinjaList(node.items.map(toJinjaValue), node.span)
   const entries = new Map<string, JinjaValue>()
   const keys = new Map<string, JinjaValue>()
@@ -76,7 +125,7 @@ const convertCollection = memoize((node: YamlMapping | YamlSequence): JinjaValue
     entries.set(key.text, toJinjaValue(value))
   }
   return createJinjaDict(entries, keys, node.span)
-})
+}
 
 function convertScalar(scalar: YamlScalar): JinjaValue {
   const { style, tag, span } = scalar

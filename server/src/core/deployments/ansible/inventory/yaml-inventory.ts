@@ -5,7 +5,7 @@ import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, type ExcerptFactory, getExcerptSpan } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
-import type { YamlEntry, YamlMapping, YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
+import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import { createJinjaInteger, type JinjaValue } from '../jinja/value.ts'
 import { parseHostRange } from './host-range.ts'
 import type { InventoryEntry, InventoryHostEntry } from './inventory-entries.ts'
@@ -34,25 +34,23 @@ interface Reader {
   readonly cache: GenerationalCache
 }
 
-const maxGroupDepth = 30
-
 export function parseYamlInventory(file: SourceFile, cache: GenerationalCache): readonly InventoryEntry[] {
   const reader: Reader = { entries: [], excerpt: createExcerptFactory(file, cache), cache }
-  for (const entry of findYamlInventoryRoot(file)?.entries ?? []) readGroup(reader, entry, 0)
+  for (const entry of findYamlInventoryRoot(file)?.entries ?? []) readGroup(reader, entry)
   return reader.entries
 }
 
-function readGroup(reader: Reader, { key, value }: YamlEntry, depth: number): void {
+function readGroup(reader: Reader, { key, value }: YamlEntry): void {
   const group = key.text
   const span = getExcerptSpan(reader.excerpt(key.span.start, key.span.end))
   reader.entries.push({ kind: 'group', name: group, span })
-  if (value?.kind !== 'mapping' || depth > maxGroupDepth) return
+  if (value?.kind !== 'mapping') return
   for (const { key: sectionKey, value: body } of value.entries) {
-    if (body?.kind === 'mapping') readGroupSection(reader, group, { name: sectionKey.text, body, depth })
+    if (body?.kind === 'mapping') readGroupSection(reader, group, { name: sectionKey.text, body })
     // A single host or group may be given as a string.
     else if (body?.kind !== 'scalar' || isEmpty(body)) continue
     else if (sectionKey.text === 'hosts')
-      reader.entries.push({ kind: 'hosts', group, ...expandHosts(body.text), span: body.span })
+      reader.entries.push({ kind: 'hosts', group, ...expandHosts(body), span: body.span })
     else if (sectionKey.text === 'children') reader.entries.push({ kind: 'child', group, name: body.text })
   }
 }
@@ -60,23 +58,22 @@ function readGroup(reader: Reader, { key, value }: YamlEntry, depth: number): vo
 interface GroupSection {
   readonly name: string
   readonly body: YamlMapping
-  readonly depth: number
 }
 
-function readGroupSection(reader: Reader, group: string, { name, body, depth }: GroupSection): void {
+function readGroupSection(reader: Reader, group: string, { name, body }: GroupSection): void {
   const { entries, excerpt, cache } = reader
   if (name === 'vars') entries.push({ kind: 'variables', group, variables: readVariableMapping(body, excerpt) })
   else if (name === 'hosts')
     for (const host of body.entries) entries.push({ kind: 'hosts', group, ...readHost(host, excerpt, cache) })
   else
     for (const child of body.entries) {
-      readGroup(reader, child, depth + 1)
+      readGroup(reader, child)
       entries.push({ kind: 'child', group, name: child.key.text })
     }
 }
 
-function expandHosts(text: string): Pick<InventoryHostEntry, 'names' | 'variables'> {
-  const { names, port } = parseHostRange(text)
+function expandHosts({ text, span }: YamlScalar): Pick<InventoryHostEntry, 'names' | 'variables'> {
+  const { names, port } = parseHostRange(text, span)
   return {
     names,
     variables:
@@ -105,7 +102,7 @@ function readHost(
 }
 
 function createHostEntry({ key, value }: YamlEntry, excerpt: ExcerptFactory): Omit<InventoryHostEntry, 'group'> {
-  const { names, variables } = expandHosts(key.text)
+  const { names, variables } = expandHosts(key)
   const inlineVariables =
     value?.kind === 'mapping' ? readVariableMapping(value, excerpt) : new Map<string, JinjaValue>()
   return {

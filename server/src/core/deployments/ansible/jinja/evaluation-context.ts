@@ -1,4 +1,5 @@
 /** The context in which Jinja expressions are evaluated, and the building blocks for filters. */
+import type { SkippedInput } from '../../skipped-input.ts'
 import {
   isIndeterminateJinjaValue,
   type JinjaCallArguments,
@@ -19,6 +20,16 @@ export interface JinjaEvaluationBudget {
   steps: number
   /** The current nesting depth of evaluation. */
   depth: number
+  /** The reasons for the unknown results so far (see `coverage-gaps.ts`). */
+  readonly gaps: SkippedInput[]
+}
+
+export const createJinjaBudget = (steps: number): JinjaEvaluationBudget => ({ steps, depth: 0, gaps: [] })
+
+/** Gives up on an evaluation that exceeds a limit. The caller reports an exhausted budget as not analyzed. */
+export function exhaustJinjaBudget(budget: JinjaEvaluationBudget): JinjaValue {
+  budget.steps = -1
+  return jinjaUnknownValue
 }
 
 export type JinjaFilter = (value: JinjaValue, args: JinjaCallArguments, context: JinjaEvaluationContext) => JinjaValue
@@ -44,5 +55,5 @@ export function chargeForJinjaValueSize(value: JinjaValue, budget: JinjaEvaluati
   if (value.kind === 'list' || value.kind === 'dictionary') budget.steps -= value.size >> 6
   if (value.kind !== 'text') return value
   budget.steps -= (value.text.length >> 6) + ((value.parts?.length ?? 0) >> 3)
-  return value.text.length > maxJinjaStringLength ? jinjaUnknownValue : value
+  return value.text.length > maxJinjaStringLength ? exhaustJinjaBudget(budget) : value
 }

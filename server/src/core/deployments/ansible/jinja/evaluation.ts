@@ -4,7 +4,8 @@
  * throws.
  */
 
-import { chargeForJinjaValueSize, type JinjaEvaluationContext } from './evaluation-context.ts'
+import { reportIfUnsupported, settleGaps } from './coverage-gaps.ts'
+import { chargeForJinjaValueSize, exhaustJinjaBudget, type JinjaEvaluationContext } from './evaluation-context.ts'
 import type { JinjaArgument, JinjaExpression } from './expression-ast.ts'
 import { jinjaFilters } from './filters.ts'
 import { evaluateJinjaAttribute, evaluateJinjaSubscript, toJinjaDictKey } from './member-access.ts'
@@ -45,9 +46,11 @@ function evaluateTarget(expression: JinjaExpression, context: JinjaEvaluationCon
 
 function evaluateStep(expression: JinjaExpression, context: JinjaEvaluationContext): JinjaValue {
   const { budget } = context
-  if (--budget.steps < 0 || budget.depth > maxDepth) return jinjaUnknownValue
+  if (--budget.steps < 0 || budget.depth > maxDepth) return exhaustJinjaBudget(budget)
   budget.depth++
+  const gapCount = budget.gaps.length
   const value = computeValue(expression, context)
+  settleGaps(expression, value, budget, gapCount)
   budget.depth--
   return value
 }
@@ -75,7 +78,7 @@ function computeValue(expression: JinjaExpression, context: JinjaEvaluationConte
         expression.bounds.map(bound => bound && evaluateJinjaExpression(bound, context)),
       )
     case 'call':
-      return evaluateCall(expression.target, evaluateJinjaArguments(expression.arguments, context), context)
+      return evaluateCall(expression, context)
     case 'filter':
       return applyFilter(expression, context)
     case 'binary':
@@ -83,7 +86,9 @@ function computeValue(expression: JinjaExpression, context: JinjaEvaluationConte
     case 'condition':
       return evaluateConditional(expression, context)
     default:
-      return toBooleanOrUnknown(evaluateJinjaCondition(expression, context))
+      return expression.kind === 'unary' && expression.operator !== 'not'
+        ? evaluateSign(expression, context)
+        : toBooleanOrUnknown(evaluateJinjaCondition(expression, context))
   }
 }
 
@@ -93,9 +98,11 @@ export function evaluateJinjaCondition(
   context: JinjaEvaluationContext,
 ): boolean | undefined {
   const { budget } = context
-  if (--budget.steps < 0 || budget.depth > maxDepth) return undefined
+  if (--budget.steps < 0 || budget.depth > maxDepth) return isJinjaTruthy(exhaustJinjaBudget(budget))
   budget.depth++
+  const gapCount = budget.gaps.length
   const result = computeTruth(expression, context)
+  if (result !== undefined) budget.gaps.length = gapCount
   budget.depth--
   return result
 }
@@ -122,7 +129,6 @@ function computeTruth(expression: JinjaExpression, context: JinjaEvaluationConte
     case 'comparison':
       return evaluateComparison(expression, context)
   }
-  if (expression.kind === 'unary') return isJinjaTruthy(evaluateSign(expression, context))
   return isJinjaTruthy(evaluateJinjaExpression(expression, context))
 }
 
@@ -198,9 +204,25 @@ export function evaluateJinjaArguments(
   return { positional, named }
 }
 
-function evaluateCall(callee: JinjaExpression, args: JinjaCallArguments, context: JinjaEvaluationContext): JinjaValue {
-  const fn = evaluateJinjaExpression(callee, context)
-  return fn.kind === 'routine' ? fn.call(args) : jinjaUnknownValue
+const listOperands = ({ positional, named }: JinjaCallArguments): readonly JinjaValue[] => [
+  ...positional,
+  ...named.values(),
+]
+
+function evaluateCall(
+  { target, arguments: argumentExpressions, span }: JinjaExpression & { readonly kind: 'call' },
+  context: JinjaEvaluationContext,
+): JinjaValue {
+  const { budget } = context
+  const args = evaluateJinjaArguments(argumentExpressions, context)
+  const gapCount = budget.gaps.length
+  const callee = evaluateJinjaExpression(target, context)
+  if (callee.kind === 'unknown') return jinjaUnknownValue
+  // A function that Foretell does not know is not an undefined variable.
+  budget.gaps.length = gapCount
+  const result = callee.kind === 'routine' ? callee.call(args) : jinjaUnknownValue
+  const feature = 'name' in target ? `this call of \`${target.name}\`` : 'this call'
+  return reportIfUnsupported(result, listOperands(args), { span, feature }, budget)
 }
 
 /** Strips the prefix of a fully qualified name, which Ansible's built-in filters and tests may be called by. */
@@ -212,9 +234,14 @@ function applyFilter(
 ): JinjaValue {
   const name = stripBuiltinPrefix(expression.name)
   const filter = Object.hasOwn(jinjaFilters, name) ? jinjaFilters[name] : undefined
+  const { budget } = context
+  const gapCount = budget.gaps.length
   const value = evaluateJinjaExpression(expression.target, context)
-  if (!filter) return jinjaUnknownValue
-  return filter(value, evaluateJinjaArguments(expression.arguments, context), context)
+  if (value.kind === 'undefined' && filter === jinjaFilters.default) budget.gaps.length = gapCount
+  const args = evaluateJinjaArguments(expression.arguments, context)
+  const result = filter?.(value, args, context) ?? jinjaUnknownValue
+  const source = { span: expression.span, feature: `the filter \`${name}\` here` }
+  return reportIfUnsupported(result, [value, ...listOperands(args)], source, budget)
 }
 
 function applyTest(
@@ -223,10 +250,12 @@ function applyTest(
 ): boolean | undefined {
   const name = stripBuiltinPrefix(expression.name)
   const test = Object.hasOwn(jinjaTests, name) ? jinjaTests[name] : undefined
-  return test?.(
-    evaluateJinjaExpression(expression.target, context),
-    evaluateJinjaArguments(expression.arguments, context),
-  )
+  const value = evaluateJinjaExpression(expression.target, context)
+  const args = evaluateJinjaArguments(expression.arguments, context)
+  const result = test?.(value, args)
+  const source = { span: expression.span, feature: `the test \`${name}\` here` }
+  reportIfUnsupported(toBooleanOrUnknown(result), [value, ...listOperands(args)], source, context.budget)
+  return result
 }
 
 function evaluateComparison(
@@ -261,7 +290,12 @@ function evaluateBinary(
     return isLeftTruthy === (operator === 'or') ? left : evaluateJinjaExpression(expression.right, context)
   }
   const right = evaluateJinjaExpression(expression.right, context)
-  if (operator !== '~') return applyJinjaArithmetic(operator, left, right)
+  const result = operator === '~' ? concatenate(left, right) : applyJinjaArithmetic(operator, left, right)
+  const source = { span: expression.span, feature: `the operator \`${operator}\` here` }
+  return reportIfUnsupported(result, [left, right], source, context.budget)
+}
+
+function concatenate(left: JinjaValue, right: JinjaValue): JinjaValue {
   const parts = [toJinjaString(left), toJinjaString(right)]
   return parts.every(part => part !== undefined) ? concatJinjaStrings(parts) : jinjaUnknownValue
 }

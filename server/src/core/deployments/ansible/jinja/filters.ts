@@ -101,7 +101,7 @@ const length = defineJinjaFilter(value => {
   if (value.kind === 'text') return createJinjaInteger([...value.text].length)
   if (value.kind === 'list') return createJinjaInteger(value.items.length)
   if (value.kind === 'dictionary') return createJinjaInteger(value.entries.size)
-  return value.kind === 'thing' ? createJinjaInteger(value.names().length) : jinjaUnknownValue
+  return value.kind === 'thing' && value.names ? createJinjaInteger(value.names().length) : jinjaUnknownValue
 })
 
 /** Replaces `%s` and `%d` with the filter's arguments. */

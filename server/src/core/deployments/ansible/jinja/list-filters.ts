@@ -37,7 +37,7 @@ export function getIterableItems(value: JinjaValue): readonly JinjaValue[] | und
   if (value.kind === 'text') return [...value.text].map(char => createJinjaString(char, value.span))
   if (value.kind === 'dictionary')
     return [...value.entries.keys()].map(key => value.keys?.get(key) ?? createJinjaString(key))
-  return value.kind === 'thing' ? value.names().map(name => createJinjaString(name)) : undefined
+  return value.kind === 'thing' ? value.names?.().map(name => createJinjaString(name)) : undefined
 }
 
 export const defineJinjaListFilter =
@@ -148,7 +148,7 @@ const createMinMaxFilter =
     const sorted = sortItems(
       items,
       { positional: [], named: new Map() },
-      { lookup: () => jinjaUnknownValue, budget: { steps: 0, depth: 0 } },
+      { lookup: () => jinjaUnknownValue, budget: { steps: 0, depth: 0, gaps: [] } },
     )
     return sorted.kind === 'list' ? (sorted.items.at(sign === 1 ? -1 : 0) ?? jinjaUndefinedValue) : jinjaUnknownValue
   }

@@ -9,6 +9,7 @@ import {
   createJinjaList,
   createJinjaString,
   isIndeterminateJinjaValue,
+  isJinjaDefined,
   type JinjaValue,
   jinjaUnknownValue,
   maxJinjaStringLength,
@@ -156,7 +157,7 @@ export function evaluateJinjaIn(container: JinjaValue, part: JinjaValue): boolea
         ? container.entries.has(part.kind === 'text' ? part.text : String(part.value))
         : undefined
     case 'thing':
-      return part.kind === 'text' ? container.names().includes(part.text) : undefined
+      return part.kind === 'text' ? isJinjaDefined(container.get(part.text)) : undefined
     case 'list': {
       let result: boolean | undefined = false
       for (const item of container.items) {

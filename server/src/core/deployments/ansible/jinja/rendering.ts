@@ -3,6 +3,7 @@
  * output verbatim, so that parsers of the output know that its content may or may not be present.
  */
 import type { Span } from '../../../source/span.ts'
+import { describeUnsupported, evaluateNamedValue, isSecretName } from './coverage-gaps.ts'
 import { evaluateJinjaCondition, evaluateJinjaExpression, toJinjaOutputString } from './evaluation.ts'
 import { chargeForJinjaValueSize, type JinjaEvaluationContext } from './evaluation-context.ts'
 import type { JinjaExpression } from './expression-ast.ts'
@@ -99,7 +100,11 @@ function renderStatement(statement: JinjaStatement, context: RenderContext): voi
       assign(
         context,
         statement.names,
-        applyMutations(statement.value, context) ?? evaluateJinjaExpression(statement.value, context),
+        evaluateNamedValue(
+          statement.names.join(),
+          context.budget,
+          () => applyMutations(statement.value, context) ?? evaluateJinjaExpression(statement.value, context),
+        ),
       )
       return
     case 'set-attribute':
@@ -109,6 +114,7 @@ function renderStatement(statement: JinjaStatement, context: RenderContext): voi
       assign(context, [statement.name], renderToString(statement.body, context))
       return
     case 'other':
+      reportUnsupported(statement, 'this Jinja statement', context)
       output.undecided(statement)
       markUnknown(context, statement.assignedNames)
   }
@@ -121,9 +127,28 @@ function renderExpression(
 ): void {
   // A mutating call returns None, so it outputs nothing.
   if (expression && applyMutations(expression, context)) return
+  const { gaps } = context.budget
+  const gapCount = gaps.length
   const value = expression && toJinjaOutputString(evaluateJinjaExpression(expression, context))
+  if (!expression) reportUnsupported(range, 'this Jinja expression', context)
+  if (gaps.length > gapCount && isCommentOrSecret(context.source.text, range.start)) gaps.length = gapCount
   if (value) context.output.value(value, expression.span)
   else context.output.undecided(range)
+}
+
+/** Checks whether the line of an offset is a comment or sets a secret, so that its value does not affect the analysis. */
+function isCommentOrSecret(text: string, offset: number): boolean {
+  const before = text.slice(Math.max(0, offset - 200), offset)
+  const linePrefix = before.slice(before.lastIndexOf('\n') + 1)
+  return linePrefix.trimStart().startsWith('#') || isSecretName(linePrefix)
+}
+
+function reportUnsupported(
+  { start, end }: JinjaTemplateRange,
+  feature: string,
+  { source, budget }: RenderContext,
+): void {
+  budget.gaps.push({ span: source.getSpan(start, end), reason: describeUnsupported(feature) })
 }
 
 /**
@@ -133,6 +158,8 @@ function renderExpression(
 function applyMutations(expression: JinjaExpression, context: RenderContext): JinjaValue | undefined {
   const mutations = findJinjaMutations(expression)
   for (const { name, appended } of mutations) {
+    if (!appended)
+      context.budget.gaps.push({ span: expression.span, reason: describeUnsupported(`this change to \`${name}\``) })
     const { scopes, lookup } = context
     const scope = scopes.findLast(scope => scope.has(name)) ?? scopes[0]!
     const previous = chargeForJinjaValueSize(lookup(name), context.budget)

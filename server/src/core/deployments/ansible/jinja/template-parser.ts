@@ -23,7 +23,14 @@ import {
 } from './expression-parser.ts'
 import { findJinjaMutations } from './mutations.ts'
 import type { JinjaIfBranch, JinjaStatement, JinjaTemplateRange } from './template-ast.ts'
-import { findNextJinjaTag, type JinjaTag, type JinjaTemplateOptions, parseJinjaOptionsHeader } from './template-tags.ts'
+import {
+  defaultJinjaWhitespace,
+  findNextJinjaTag,
+  type JinjaTag,
+  type JinjaTemplateOptions,
+  type JinjaWhitespaceOptions,
+  parseJinjaOptionsHeader,
+} from './template-tags.ts'
 
 interface TemplateParser {
   readonly source: JinjaSource
@@ -37,8 +44,11 @@ interface TemplateParser {
 const maxDepth = 50
 
 /** Parses a template into its statements, in order. */
-export function parseJinjaTemplate(source: JinjaSource): readonly JinjaStatement[] {
-  const options = parseJinjaOptionsHeader(source.text)
+export function parseJinjaTemplate(
+  source: JinjaSource,
+  whitespace: JinjaWhitespaceOptions = defaultJinjaWhitespace,
+): readonly JinjaStatement[] {
+  const options = parseJinjaOptionsHeader(source.text, whitespace)
   const parser: TemplateParser = { source, options, offset: options.start, depth: 0, closingTag: undefined }
   const statements: JinjaStatement[] = []
   for (;;) {

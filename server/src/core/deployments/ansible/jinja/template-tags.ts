@@ -15,19 +15,24 @@ export interface JinjaTag {
   readonly contentEnd: number
 }
 
-export interface JinjaTemplateOptions {
-  /** The offset after the line that sets the options. */
-  readonly start: number
+export interface JinjaWhitespaceOptions {
   readonly trimBlocks: boolean
   readonly lstripBlocks: boolean
 }
+
+export interface JinjaTemplateOptions extends JinjaWhitespaceOptions {
+  /** The offset after the line that sets the options. */
+  readonly start: number
+}
+
+export const defaultJinjaWhitespace: JinjaWhitespaceOptions = { trimBlocks: true, lstripBlocks: false }
 
 /**
  * Parses a first line such as `#jinja2: trim_blocks:False, lstrip_blocks: True`, which configures Ansible and is not
  * part of the output.
  */
-export function parseJinjaOptionsHeader(text: string): JinjaTemplateOptions {
-  if (!text.startsWith('#jinja2:')) return { start: 0, trimBlocks: true, lstripBlocks: false }
+export function parseJinjaOptionsHeader(text: string, defaults: JinjaWhitespaceOptions): JinjaTemplateOptions {
+  if (!text.startsWith('#jinja2:')) return { start: 0, ...defaults }
   const end = text.indexOf('\n')
   const line = end < 0 ? text : text.slice(0, end)
   const readOption = (name: string, defaultValue: boolean) => {
@@ -37,8 +42,8 @@ export function parseJinjaOptionsHeader(text: string): JinjaTemplateOptions {
   }
   return {
     start: end < 0 ? text.length : end + 1,
-    trimBlocks: readOption('trim_blocks', true),
-    lstripBlocks: readOption('lstrip_blocks', false),
+    trimBlocks: readOption('trim_blocks', defaults.trimBlocks),
+    lstripBlocks: readOption('lstrip_blocks', defaults.lstripBlocks),
   }
 }
 

@@ -6,6 +6,7 @@ import { matchesPythonRegex } from './python-regex.ts'
 import {
   areJinjaValuesEqual,
   isIndeterminateJinjaValue,
+  isJinjaDefined,
   isJinjaTruthy,
   type JinjaCallArguments,
   type JinjaValue,
@@ -20,11 +21,6 @@ const defineTest =
   (predicate: (value: JinjaValue, args: JinjaCallArguments) => boolean | undefined): JinjaTest =>
   (value, args) =>
     isIndeterminateJinjaValue(value) || value.kind === 'thing' ? undefined : predicate(value, args)
-
-const isDefined: JinjaTest = value => {
-  if (value.kind === 'unknown') return value.maybeUndefined ? undefined : true
-  return value.kind !== 'undefined'
-}
 
 const createComparisonTest = (operator: '==' | '!=' | '<' | '<=' | '>' | '>='): JinjaTest =>
   defineTest((value, { positional: [other] }) => other && applyJinjaComparison(operator, value, other))
@@ -43,9 +39,9 @@ const version = defineTest((value, { positional: [other, operator], named }) => 
 const inTest = defineTest((value, { positional: [container] }) => container && evaluateJinjaIn(container, value))
 
 export const jinjaTests: { readonly [name: string]: JinjaTest } = {
-  defined: isDefined,
+  defined: isJinjaDefined,
   undefined(value) {
-    const result = isDefined(value, { positional: [], named: new Map() })
+    const result = isJinjaDefined(value)
     return result === undefined ? undefined : !result
   },
   none: defineTest(value => value.kind === 'nothing'),

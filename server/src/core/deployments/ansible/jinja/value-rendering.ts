@@ -1,9 +1,16 @@
 /** Renders the templates inside a variable's value, as Ansible does each time the variable is read. */
 import { memoize } from '../../../cache/memoize.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
-import { evaluateJinjaExpression } from './evaluation.ts'
+import { evaluateNamedValue } from './coverage-gaps.ts'
+import { evaluateJinjaExpression, toJinjaOutputString } from './evaluation.ts'
 import type { JinjaEvaluationContext } from './evaluation-context.ts'
-import { createJinjaStringCollector, type JinjaTemplate, renderJinjaTemplate } from './rendering.ts'
+import {
+  createJinjaStringCollector,
+  type JinjaOutputSink,
+  type JinjaTemplate,
+  renderJinjaTemplate,
+} from './rendering.ts'
+import type { JinjaTemplateRange } from './template-ast.ts'
 import { countTrailingNewlines, stripFinalNewline } from './template-file.ts'
 import { parseJinjaTemplate } from './template-parser.ts'
 import {
@@ -11,6 +18,7 @@ import {
   createJinjaDict,
   createJinjaList,
   createJinjaString,
+  type JinjaStringValue,
   type JinjaTemplateValue,
   type JinjaValue,
   jinjaNoneValue,
@@ -34,7 +42,12 @@ export function renderJinjaValue(value: JinjaValue, context: JinjaEvaluationCont
     )
   if (value.kind === 'dictionary')
     return createJinjaDict(
-      new Map([...value.entries].map(([key, item]) => [key, renderJinjaValue(item, context)])),
+      new Map(
+        [...value.entries].map(([key, item]) => [
+          key,
+          evaluateNamedValue(key, context.budget, () => renderJinjaValue(item, context)),
+        ]),
+      ),
       value.keys,
       value.span,
     )
@@ -55,11 +68,8 @@ const parseTemplateValue = memoize(({ text, span, isExact }: JinjaTemplateValue)
 function renderTemplateValue(template: JinjaTemplateValue, context: JinjaEvaluationContext): JinjaValue {
   const { source, statements } = parseTemplateValue(template)
   const [first] = statements
-  if (statements.length === 1 && first?.kind === 'output')
-    return restoreTrailingNewlines(
-      first.expression ? evaluateJinjaExpression(first.expression, context) : jinjaUnknownValue,
-      template,
-    )
+  if (statements.length === 1 && first?.kind === 'output' && first.expression)
+    return restoreTrailingNewlines(evaluateJinjaExpression(first.expression, context), template)
   const { output, getValue } = createJinjaStringCollector(({ start, end }) =>
     createJinjaString(source.text.slice(start, end), source.getSpan(start, end)),
   )
@@ -67,6 +77,26 @@ function renderTemplateValue(template: JinjaTemplateValue, context: JinjaEvaluat
   const rendered = getValue()
   // Empty output is None, not an empty string.
   return rendered.kind === 'text' && rendered.text === '' ? jinjaNoneValue : restoreTrailingNewlines(rendered, template)
+}
+
+/**
+ * Renders a value as text in which each unknown part stays as it is written, so that parsers see a placeholder. Returns
+ * undefined for a value that has no text form.
+ */
+export function renderJinjaText(value: JinjaValue, context: JinjaEvaluationContext): JinjaStringValue | undefined {
+  if (value.kind !== 'template') return toJinjaOutputString(renderJinjaValue(value, context))
+  const template = parseTemplateValue(value)
+  const { text, getSpan } = template.source
+  const parts: JinjaStringValue[] = []
+  const copy = ({ start, end }: JinjaTemplateRange) => createJinjaString(text.slice(start, end), getSpan(start, end))
+  const output: JinjaOutputSink = {
+    data: range => parts.push(copy(range)),
+    value: part => parts.push(part),
+    undecided: range => parts.push({ ...copy(range), isPartial: true }),
+  }
+  renderJinjaTemplate(template, output, context)
+  const rendered = restoreTrailingNewlines(concatJinjaStrings(parts), value)
+  return rendered.kind === 'text' ? rendered : undefined
 }
 
 function restoreTrailingNewlines(value: JinjaValue, { text }: JinjaTemplateValue): JinjaValue {

@@ -3,7 +3,9 @@
  * mapped to its source. `undefined` means that no file sets the value; `unknown` means that the files cannot determine
  * it, as for facts, secrets and task results.
  */
+
 import type { Span } from '../../../source/span.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
 
 interface BaseValue {
   /** The location in a variables file, inventory or template. Undefined for a computed value. */
@@ -64,7 +66,8 @@ export interface JinjaDictValue extends BaseValue, CollectionSize {
 export interface JinjaObjectValue extends BaseValue {
   readonly kind: 'thing'
   readonly get: (name: string) => JinjaValue
-  readonly names: () => readonly string[]
+  /** Absent if the attributes cannot be listed, as for the variables of a host. */
+  readonly names?: () => readonly string[]
 }
 export interface JinjaFunctionValue extends BaseValue {
   readonly kind: 'routine'
@@ -77,6 +80,8 @@ export interface JinjaUnknownValue extends BaseValue {
   readonly kind: 'unknown'
   /** Why the value may be undefined: a machine may lack the fact, or an unreadable file may not set the variable. */
   readonly maybeUndefined?: 'fact' | 'file'
+  /** Reported when the variable with this value is read. */
+  readonly gaps?: readonly SkippedInput[]
 }
 
 export type JinjaValue =
@@ -165,6 +170,12 @@ export function replaceJinjaSubstring(value: JinjaStringValue, old: string, repl
 /** Checks whether a value is unknown, undefined or only partly known, so that nothing may be concluded from it. */
 export function isIndeterminateJinjaValue(value: JinjaValue): boolean {
   return value.kind === 'unknown' || value.kind === 'undefined' || (value.kind === 'text' && value.isPartial === true)
+}
+
+/** Evaluates `is defined`. Returns undefined if the result is unknown. */
+export function isJinjaDefined(value: JinjaValue): boolean | undefined {
+  if (value.kind === 'unknown') return value.maybeUndefined ? undefined : true
+  return value.kind !== 'undefined'
 }
 
 /** Returns Python's truth value, or undefined if it is unknown. */

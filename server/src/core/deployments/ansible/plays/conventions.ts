@@ -3,18 +3,28 @@
  * the names of their groups.
  */
 
+import { memoize } from '../../../cache/memoize.ts'
 import { addToGroup } from '../../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
+import { createSpan } from '../../../source/span.ts'
 import { getAnsibleTemplateRoot } from '../inventory/ansible-files.ts'
 import type { Inventory, InventoryHost } from '../inventory/inventory.ts'
-import { type AnsibleFileTask, createAnsibleFileTasks } from './file-tasks.ts'
-import { type AnsibleRepository, readAnsibleRole } from './roles.ts'
+import { noVariables } from '../inventory/variables-file.ts'
+import { createJinjaString } from '../jinja/value.ts'
+import { type AnsibleRepository, workspaceRoot } from './repository.ts'
+import { type AnsibleRole, readAnsibleRole } from './roles.ts'
 import { matchAnsibleTargetFile } from './target-file.ts'
+import type { AnsibleTask } from './tasks.ts'
+
+interface InferredRole {
+  readonly role: AnsibleRole
+  readonly tasks: readonly AnsibleTask[]
+}
 
 interface InferredTasks {
   readonly templates: readonly SourceFile[]
-  readonly tasks: readonly AnsibleFileTask[]
+  readonly roles: readonly InferredRole[]
   /** The folder where a playbook would be. */
   readonly projectFolder: string
 }
@@ -45,21 +55,32 @@ export function inferAnsibleFileTasks(
   return {
     templates: first[1],
     projectFolder: dirName(first[0]).replace(/(?:^|\/)roles$/, '') || (first[0].includes('roles/') ? '' : first[0]),
-    tasks: [first, ...wireGuardRoots].flatMap(([root, files]) => createTasksForRoot(root, files, repository)),
+    roles: [first, ...wireGuardRoots].map(([root, files]) => inferRole(root, files, repository)),
   }
 }
 
-function createTasksForRoot(
-  root: string,
-  files: readonly SourceFile[],
-  repository: AnsibleRepository,
-): readonly AnsibleFileTask[] {
-  const role = repository.roles.has(root) ? readAnsibleRole(root, repository) : undefined
+function inferRole(root: string, files: readonly SourceFile[], repository: AnsibleRepository): InferredRole {
   const names = files.map(({ path }) => baseName(path))
   // Skip a name that occurs in the folders of several versions, because nothing shows which file is used.
   const unambiguous = files.filter(({ path }) => names.filter(name => name === baseName(path)).length === 1)
-  return createAnsibleFileTasks(unambiguous, role, repository)
+  return { role: readAnsibleRole(root, repository), tasks: unambiguous.map(createTemplateTask) }
 }
+
+/** Memoized, because the cached result of a task is recognized by the task's identity. */
+const createTemplateTask = memoize(
+  (template: SourceFile): AnsibleTask => ({
+    span: createSpan(template, 0, 0),
+    module: 'template',
+    args: new Map([
+      ['src', createJinjaString(`${workspaceRoot}/${template.path}`)],
+      ['dest', createJinjaString(baseName(stripTemplateSuffix(template.path)))],
+    ]),
+    conditions: [],
+    variables: noVariables,
+    unsupported: [],
+    children: [],
+  }),
+)
 
 const nodeGroupPattern = /^(?:cassandra|cass|dse)(?:[_-]?(?:nodes?|servers?|cluster|hosts?|db|ring))?$|^(?:db|nodes)$/i
 const relatedGroupPattern = /cassandra|(?:^|_)cass(?:_|$)|(?:^|_)dse(?:_|$)/i

@@ -1,239 +1,226 @@
-/**
- * Collects the `template` and `copy` tasks of a play that write a node's files, each with its source and the variables
- * that it sees. Roles and included task files are resolved by name.
- */
+/** Runs the tasks that write or change the files of a node. */
+
 import { memoize } from '../../../cache/memoize.ts'
-import { dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
-import type { PlayVariables } from '../inventory/host-variables.ts'
-import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
-import { createJinjaString, type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
-import type { Play } from './playbooks.ts'
-import { type AnsibleRepository, type AnsibleRole, findAnsibleRole, findRoleMainFiles } from './roles.ts'
-import { mayWriteNodeConfigFile } from './target-file.ts'
-import { type AnsibleTask, type AnsibleTaskContext, emptyAnsibleTaskContext, parseAnsibleTaskFile } from './tasks.ts'
+import { stripTemplateSuffix } from '../../../source/placeholder.ts'
+import { isSameRenderedFile } from '../../../source/rendered-file.ts'
+import { baseName } from '../../../source/source-file.ts'
+import { getSpanText } from '../../../source/span.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
+import type { JinjaStringValue } from '../jinja/value.ts'
+import { renderJinjaText } from '../jinja/value-rendering.ts'
+import { computeFileEdit, isTrue } from './file-edits.ts'
+import { findAnsibleCassandraVersion, renderFileContent } from './file-sources.ts'
+import {
+  type AnsibleHostFile,
+  createUnknownFile,
+  type FileLocation,
+  hasKeyedSettings,
+  mergeAlternatives,
+  spliceFile,
+} from './host-file.ts'
+import { editModules, fileModuleArguments } from './keywords.ts'
+import { evaluateForHost, getSearchPath, type HostEvaluation, type TaskScope, type TaskTarget } from './playbook-run.ts'
+import { findMatchingFiles, workspaceRoot } from './repository.ts'
+import {
+  type AnsibleDestinationFile,
+  isOtherProgramPath,
+  matchAnsibleTargetFile,
+  mentionsNodeSoftware,
+} from './target-file.ts'
+import { isKnownPath, iterateTask, renderPath, type TaskIteration, withGaps } from './task-iterations.ts'
+import type { AnsibleTask } from './tasks.ts'
+import { findFilesChangedByTask, listSuspectArguments } from './unmodeled-tasks.ts'
 
-export interface AnsibleFileTask extends AnsibleTaskContext {
-  readonly kind: 'template' | 'copy'
-  readonly src: JinjaValue
-  readonly dest: JinjaValue
-  readonly items: JinjaValue | undefined
-  /** The search path for templates and files, in order. */
-  readonly folders: readonly string[]
-  readonly variables: ReadonlyMap<string, JinjaValue>
-  readonly play: PlayVariables
+type HostFiles = ReadonlyMap<string, AnsibleHostFile>
+
+interface FileTaskResult {
+  readonly changed: HostFiles
+  /** The task may write a file of a node, but its name is unknown. */
+  readonly gaps: readonly SkippedInput[]
 }
 
-interface PlayWalk {
-  readonly repository: AnsibleRepository
-  readonly playbookFolder: string
-  readonly play: Play | undefined
-  /** The roles visited so far. All later tasks see their defaults and variables. */
-  readonly roles: AnsibleRole[]
-  /** The folders of the visited roles and of their dependencies. */
-  readonly visitedRoles: Set<string>
-  /** The variables that tasks have set so far. */
-  readonly facts: Map<string, JinjaValue>
-  hasUnknownVariables: boolean
-  readonly fileTasks: (Omit<AnsibleFileTask, 'play'> & { readonly role: AnsibleRole | undefined })[]
-  remainingTasks: number
-}
-
-const maxTasks = 5000
-
-export function collectAnsibleFileTasks(play: Play, repository: AnsibleRepository): readonly AnsibleFileTask[] {
-  const walk: PlayWalk = { ...createWalk(repository, dirName(play.playbook.path)), play }
-  for (const name of play.roles) walkRole(walk, name, emptyAnsibleTaskContext, 0)
-  walkTasks(walk, play.tasks, {
-    role: undefined,
-    folder: walk.playbookFolder,
-    inherited: emptyAnsibleTaskContext,
-    depth: 0,
-  })
-  return attachVariables(walk)
-}
-
-/** Creates file tasks for the templates of a role or folder that no play refers to. */
-export function createAnsibleFileTasks(
-  templates: readonly SourceFile[],
-  role: AnsibleRole | undefined,
-  repository: AnsibleRepository,
-): readonly AnsibleFileTask[] {
-  const walk = createWalk(repository, '')
-  if (role) walk.roles.push(role)
-  for (const template of templates)
-    walk.fileTasks.push({
-      ...emptyAnsibleTaskContext,
-      ...getSrcAndDest(template),
-      kind: 'template',
-      items: undefined,
-      folders: [''],
-      role,
-    })
-  return attachVariables(walk)
-}
-
-/** Memoized, because a cached task is recognized by the identity of these values. */
-const getSrcAndDest = memoize(({ path }: SourceFile) => ({
-  src: createJinjaString(path),
-  dest: createJinjaString(path.replace(/\.j2$/, '')),
-}))
-
-const createWalk = (repository: AnsibleRepository, playbookFolder: string): PlayWalk => ({
-  repository,
-  playbookFolder,
-  play: undefined,
-  roles: [],
-  visitedRoles: new Set(),
-  facts: new Map(),
-  hasUnknownVariables: false,
-  fileTasks: [],
-  remainingTasks: maxTasks,
+/** Checks whether a task may change a file of a node, without evaluating anything. */
+const mayChangeNodeFile = memoize((task: AnsibleTask): boolean => {
+  if (!fileModuleArguments.has(task.module)) return listSuspectArguments(task).length > 0
+  const dest = task.args.get('dest')
+  return dest?.kind !== 'text' || matchAnsibleTargetFile(dest.text) !== undefined || !/\.\w+$/.test(dest.text)
 })
 
-interface TaskScope {
-  readonly role: AnsibleRole | undefined
-  /** The folder of the task file. */
-  readonly folder: string
-  readonly inherited: AnsibleTaskContext
-  readonly depth: number
-}
-
-const maxIncludeDepth = 12
-
-function walkRole(walk: PlayWalk, name: string, inherited: AnsibleTaskContext, depth: number): void {
-  const role = depth < maxIncludeDepth ? findAnsibleRole(name, walk.playbookFolder, walk.repository) : undefined
-  // A role runs once per play, as in Ansible.
-  if (!role || walk.visitedRoles.has(role.folder)) return
-  walk.visitedRoles.add(role.folder)
-  for (const dependency of role.dependencies) walkRole(walk, dependency, inherited, depth + 1)
-  walk.roles.push(role)
-  const scope = { role, folder: `${role.folder}/tasks`, inherited, depth: depth + 1 }
-  for (const file of findRoleMainFiles(role.folder, 'tasks', walk.repository))
-    walkTasks(walk, parseAnsibleTaskFile(file), scope)
-}
-
-function walkTasks(walk: PlayWalk, tasks: readonly AnsibleTask[], scope: TaskScope): void {
-  for (const task of tasks) {
-    if (--walk.remainingTasks < 0) return
-    const inherited = scope.inherited
-    const context: AnsibleTaskContext = {
-      when: [...inherited.when, ...task.when],
-      variables: task.variables.size === 0 ? inherited.variables : new Map([...inherited.variables, ...task.variables]),
-    }
-    walkTask(walk, task, { ...scope, inherited: context })
+export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
+  if (!mayChangeNodeFile(task)) return
+  const { run, play } = scope
+  const isModeled = fileModuleArguments.has(task.module)
+  run.mayWriteFiles ||= isModeled || mentionsNodeSoftware(getSpanText(task.span))
+  for (const target of targets) {
+    const files = run.files.get(target.host) ?? new Map<string, AnsibleHostFile>()
+    const inputs = [task, ...files.values()]
+    const { changed, gaps } = evaluateForHost<FileTaskResult>(
+      scope,
+      target,
+      { kind: 'file', span: task.span, inputs },
+      (evaluation, outdated) => reuseUnchangedFiles(computeChanges(task, evaluation, files), outdated),
+    )
+    for (const [name, file] of changed) run.files.set(target.host, files.set(name, file))
+    run.gaps.push(...gaps)
+    if (play && changed.size + gaps.length > 0) run.writingPlays.add(play)
   }
 }
 
-function walkTask(walk: PlayWalk, task: AnsibleTask, scope: TaskScope): void {
-  const { inherited, role, folder, depth } = scope
-  switch (task.kind) {
-    case 'facts':
-      for (const [name, value] of task.values)
-        walk.facts.set(name, inherited.when.length > 0 || walk.facts.has(name) ? jinjaUnknownValue : value)
-      return
-    case 'role':
-      if (task.name.kind === 'text') walkRole(walk, task.name.text, inherited, depth + 1)
-      return
-    case 'tasks': {
-      const file =
-        task.name.kind === 'text' && depth < maxIncludeDepth ? findFile(walk, task.name.text, [folder]) : undefined
-      if (file) walkTasks(walk, parseAnsibleTaskFile(file), { ...scope, depth: depth + 1 })
-      return
+/** Keeps the object of each file that rendered identically, so that the file is not parsed or checked again. */
+function reuseUnchangedFiles({ changed, gaps }: FileTaskResult, outdated: FileTaskResult | undefined): FileTaskResult {
+  const reuse = (name: string, current: AnsibleHostFile): AnsibleHostFile => {
+    const old = outdated?.changed.get(name)?.file
+    return current.file && old && isSameRenderedFile(current.file, old) ? { ...current, file: old } : current
+  }
+  return { changed: new Map([...changed].map(([name, file]) => [name, reuse(name, file)])), gaps }
+}
+
+/** One file that one iteration of a task changes. */
+interface FileChange {
+  readonly task: AnsibleTask
+  readonly iteration: TaskIteration
+  readonly target: AnsibleDestinationFile
+  readonly sourcePath: string
+  readonly location: FileLocation
+  readonly previous: AnsibleHostFile | undefined
+}
+
+function computeChanges(task: AnsibleTask, evaluation: HostEvaluation, files: HostFiles): FileTaskResult {
+  const changed = new Map<string, AnsibleHostFile>()
+  const gaps: SkippedInput[] = []
+  const { host } = evaluation.variables
+  for (const iteration of iterateTask(task, evaluation)) {
+    const destinations = withGaps(iteration, task.span, () => listDestinations(task, iteration)).value
+    if (!destinations && mayConcernNodes(task)) {
+      const reason = 'The name of the file that this task writes is only known at run time. It may be a file of a node.'
+      gaps.push({ span: task.span, reason })
     }
-    case 'variables':
-      includeVariables(walk, task.name, scope)
-      return
-    default: {
-      if (!mayWriteNodeConfigFile(task.src, task.dest)) return
-      const roots = role ? [role.folder, walk.playbookFolder] : [walk.playbookFolder]
-      const subfolder = task.kind === 'template' ? 'templates' : 'files'
-      const folders = [...roots.flatMap(root => [joinPath(root, subfolder), root]), folder]
-      walk.fileTasks.push({
-        ...inherited,
-        kind: task.kind,
-        src: task.src,
-        dest: task.dest,
-        items: task.items,
-        folders,
-        role,
-      })
+    for (const { target, sourcePath } of destinations ?? []) {
+      const location = {
+        path: `${evaluation.scope.run.source.path}/${host.name}/${target.name}`,
+        declaration: host.span,
+      }
+      const previous = changed.get(target.name) ?? files.get(target.name)
+      changed.set(target.name, applyChange({ task, iteration, target, sourcePath, location, previous }))
     }
   }
+  return { changed, gaps }
 }
 
-function findFile({ repository }: PlayWalk, name: string, folders: readonly string[]): SourceFile | undefined {
-  for (const folder of folders) {
-    const file = repository.byPath.get(joinPath(folder, name))
-    if (file) return file
-  }
-  return undefined
-}
+const mayConcernNodes = ({ span }: AnsibleTask): boolean =>
+  mentionsNodeSoftware(`${span.file.path} ${getSpanText(span)}`)
 
-/**
- * Applies `include_vars`. A file with a literal name sets its variables. If a fact selects one of several files, their
- * variables become unknown.
- */
-function includeVariables(walk: PlayWalk, name: JinjaValue, { role, folder, inherited }: TaskScope): void {
-  const folders = [role?.folder, walk.playbookFolder].flatMap(root =>
-    root === undefined ? [] : [`${root}/vars`, root],
-  )
-  const file = name.kind === 'text' ? findFile(walk, name.text, [...folders, folder]) : undefined
-  if (file && inherited.when.length === 0) {
-    const { values, hasUnknownVariables } = readVariablesFile(file, walk.repository.cache)
-    for (const [variable, value] of values) walk.facts.set(variable, value)
-    walk.hasUnknownVariables ||= hasUnknownVariables
-    return
-  }
-  const candidates = file ? [file] : (walk.repository.roles.get(role?.folder ?? '') ?? [])
-  for (const candidate of candidates) {
-    if (!file && !/\/vars\/(?!main\.)[^/]+\.ya?ml$/.test(candidate.path)) continue
-    for (const variable of readVariablesFile(candidate, walk.repository.cache).values.keys())
-      walk.facts.set(variable, jinjaUnknownValue)
-  }
-}
-
-/**
- * Attaches variables to each file task. From lowest to highest precedence: the defaults of all roles, with the task's
- * own role last; play variables; `vars_files`; role variables; variables set by tasks.
- */
-function attachVariables(walk: PlayWalk): readonly AnsibleFileTask[] {
-  const { roles, play } = walk
-  const files = (play?.variableFiles ?? []).flatMap(name => readVarsFile(walk, name))
-  const byRole = new Map<AnsibleRole | undefined, PlayVariables>()
-  const computeVariables = (role: AnsibleRole | undefined): PlayVariables => {
-    const orderedRoles = role ? [...roles.filter(otherRole => otherRole !== role), role] : roles
-    const overriding = [...files, ...orderedRoles.flatMap(otherRole => otherRole.variables)]
-    return {
-      defaults: mergeMaps(orderedRoles.flatMap(otherRole => otherRole.defaults.map(({ values }) => values))),
-      overrides: mergeMaps([play?.variables ?? new Map(), ...overriding.map(({ values }) => values), walk.facts]),
-      hasUnknownVariables:
-        walk.hasUnknownVariables ||
-        [...overriding, ...orderedRoles.flatMap(source => source.defaults)].some(source => source.hasUnknownVariables),
-    }
-  }
-  return walk.fileTasks.map(({ role, ...task }) => {
-    const variables = byRole.get(role) ?? computeVariables(role)
-    byRole.set(role, variables)
-    const play =
-      task.variables.size === 0
-        ? variables
-        : { ...variables, overrides: mergeMaps([variables.overrides, task.variables]) }
-    return { ...task, play }
+/** Lists the files of a node that an iteration changes. Returns undefined if the name of its file is unknown. */
+function listDestinations(
+  task: AnsibleTask,
+  iteration: TaskIteration,
+): readonly Pick<FileChange, 'target' | 'sourcePath'>[] | undefined {
+  if (!fileModuleArguments.has(task.module))
+    return findFilesChangedByTask(task, iteration).map(target => ({ target, sourcePath: '' }))
+  const dest = renderPath(task.args.get('dest'), iteration)
+  const sourcePath = task.args.has('src') ? renderPath(task.args.get('src'), iteration) : ''
+  const target = matchAnsibleTargetFile(dest)
+  if (target) return [{ target, sourcePath }]
+  const name = baseName(dest)
+  const hasOtherExtension =
+    /\.\w+$/.test(name) && (isKnownPath(name) || !/\.(?:ya?ml|properties|options|conf)$/.test(name))
+  if (hasOtherExtension || isOtherProgramPath(`${dest}/`) || isOtherProgramPath(dest)) return []
+  // The destination is a folder or is unknown, so the names of the sources decide.
+  const folders = getSearchPath(iteration.scope, 'files')
+  const isFolderCopy = task.module === 'copy' && isKnownPath(sourcePath) && !/^$|\.\w+$/.test(sourcePath)
+  const sourcePaths = isFolderCopy
+    ? findMatchingFiles(`${sourcePath}/*`, folders, iteration).map(({ path }) => `${workspaceRoot}/${path}`)
+    : [sourcePath]
+  if (!isKnownPath(name) && !isKnownPath(baseName(sourcePath || dest))) return undefined
+  return sourcePaths.flatMap(path => {
+    const sourceTarget = matchAnsibleTargetFile(baseName(stripTemplateSuffix(path)))
+    return sourceTarget ? [{ target: sourceTarget, sourcePath: path }] : []
   })
 }
 
-function readVarsFile(walk: PlayWalk, name: JinjaValue): readonly AnsibleVariableSet[] {
-  const names = name.kind === 'list' ? name.items : [name]
-  for (const candidate of names) {
-    if (candidate.kind !== 'text') return [{ values: new Map(), hasUnknownVariables: true }]
-    const file = findFile(walk, candidate.text, [walk.playbookFolder, `${walk.playbookFolder}/vars`])
-    if (file) return [readVariablesFile(file, walk.repository.cache)]
+function applyChange(change: FileChange): AnsibleHostFile {
+  const { task, iteration, target, previous } = change
+  const { value: result, gaps } = withGaps(iteration, task.span, () => {
+    const file = computeContent(change)
+    return target.kind === 'yaml' && !file.node ? { ...file, node: readNodeVariables(iteration) } : file
+  })
+  const current = { ...result, gaps: [...result.gaps, ...gaps] }
+  const hasUnknownLocation =
+    target.kind === 'rackdc' && /^[ \t]*(?:dc|rack)\b.*\{[{%]|^\{%/m.test(current.file?.text ?? '')
+  if (hasUnknownLocation && current.gaps.length === 0) {
+    const reason = 'The datacenter or rack that this task writes depends on a value that is only known at run time.'
+    current.gaps.push({ span: task.span, reason })
   }
-  return [{ values: new Map(), hasUnknownVariables: true }]
+  const { uncertainty } = iteration
+  if (!uncertainty) return current
+  const explain = (effect: string): readonly SkippedInput[] =>
+    uncertainty.gaps.length > 0
+      ? uncertainty.gaps
+      : [{ span: task.span, reason: `Whether this task changes ${target.name} is only known at run time. ${effect}` }]
+  if (!previous || (previous.origin !== 'written' && current.origin === 'written')) {
+    const decidesNodes = ['yaml', 'rackdc', 'wireguard'].includes(target.kind) && !uncertainty.isPlatformOnly
+    const added = decidesNodes ? explain('Foretell assumes that it does.') : uncertainty.gaps
+    return { ...current, gaps: [...current.gaps, ...added] }
+  }
+  const merged = mergeAlternatives(current, previous)
+  const added = merged === current ? [] : explain('The settings that it would change are unknown.')
+  return { ...merged, gaps: [...new Set([...previous.gaps, ...current.gaps, ...added])] }
 }
 
-function mergeMaps(maps: readonly ReadonlyMap<string, JinjaValue>[]): ReadonlyMap<string, JinjaValue> {
-  const values = new Map<string, JinjaValue>()
-  for (const map of maps) for (const [name, value] of map) values.set(name, value)
-  return values
+function readNodeVariables({ context }: TaskIteration): AnsibleHostFile['node'] {
+  const address = context.lookup('ansible_host')
+  return { version: findAnsibleCassandraVersion(context), address: address.kind === 'text' ? address.text : undefined }
+}
+
+/** Computes the file as it is after the task has run. */
+function computeContent(change: FileChange): AnsibleHostFile {
+  const { task, iteration, target, sourcePath, location, previous } = change
+  const { span, module } = task
+  const supportedArguments = fileModuleArguments.get(module)
+  const isEdit = editModules.has(module)
+  const origin = !supportedArguments || isEdit ? (previous?.origin ?? (isEdit ? 'edited' : 'touched')) : 'written'
+  const createUnknown = (cause: string): AnsibleHostFile => {
+    const reason = `${cause}, so the content of ${target.name} is unknown.`
+    return { target, span, origin, gaps: [{ span, reason }] }
+  }
+  if (!supportedArguments) return createUnknown(`Foretell cannot tell what this \`${module}\` task does to the file`)
+  const unsupported = [...task.args.keys()].find(name => name !== '' && !supportedArguments.has(name))
+  if (unsupported !== undefined)
+    return createUnknown(`Foretell does not support the argument \`${unsupported}\` of \`${module}\``)
+  if (isEdit) return editFile(change) ?? createUnknown(`Foretell cannot evaluate this \`${module}\` task`)
+  const force = task.args.get('force')
+  if (force && !isTrue(renderJinjaText(force, iteration.context)))
+    return previous?.origin === 'written'
+      ? previous
+      : createUnknown('This task keeps a file that is already on the host')
+  const content = renderFileContent(task, sourcePath, iteration, location)
+  if (typeof content === 'string') return createUnknown(content)
+  const source = task.args.has('content') ? undefined : content.segments[0]?.origins[0].file.path
+  return { target, span, origin, source, file: content, gaps: [] }
+}
+
+/** Applies an edit. Returns undefined if its effect is unknown. */
+function editFile({ task, iteration, target, location, previous }: FileChange): AnsibleHostFile | undefined {
+  const { span } = task
+  const reason = `This task edits a ${target.name} that is not in the workspace, so the rest of that file is unknown.`
+  const base: AnsibleHostFile = previous ?? {
+    target,
+    span,
+    origin: 'edited',
+    gaps: target.kind === 'rackdc' ? [] : [{ span, reason }],
+  }
+  const file = base.file ?? (hasKeyedSettings(target.kind) ? createUnknownFile(target.kind, span, location) : undefined)
+  if (!file) return base
+  const args = new Map<string, JinjaStringValue>()
+  for (const [name, value] of task.args) {
+    if (!/^(?:line|block|replace|regexp|search_string|state|marker|backrefs|firstmatch|insert\w+)$/.test(name)) continue
+    const text = renderJinjaText(value, iteration.context)
+    if (!text) return undefined
+    args.set(name, text)
+  }
+  const isPartial = base.origin !== 'written' || !base.file
+  const splices = computeFileEdit({ task, args, text: file.text, isPartial })
+  const gaps = isPartial && splices?.length === 0 && base.gaps.length === 0 ? [{ span, reason }] : base.gaps
+  const origin = base.origin === 'written' ? 'written' : 'edited'
+  return splices && { ...base, span, origin, gaps, file: spliceFile(file, splices, span) }
 }

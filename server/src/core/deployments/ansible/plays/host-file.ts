@@ -1,150 +1,151 @@
-/** Runs a file task for one host: checks the task's conditions, finds its template, and renders the file. */
+/** The files that tasks write to a host, and how the results of alternative tasks are combined. */
 
-import { stripTemplateSuffix } from '../../../source/placeholder.ts'
-import { createRenderedFileBuilder, type RenderedFile } from '../../../source/rendered-file.ts'
-import { baseName, joinPath, type SourceFile } from '../../../source/source-file.ts'
-import { createSpan } from '../../../source/span.ts'
-import { type AnsibleHostScope, createAnsibleHostContext } from '../inventory/host-variables.ts'
-import { evaluateJinjaCondition } from '../jinja/evaluation.ts'
-import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
-import { parseJinjaExpression } from '../jinja/expression-parser.ts'
-import { isJinjaTruthy, type JinjaStringValue, type JinjaValue } from '../jinja/value.ts'
-import { renderJinjaValue } from '../jinja/value-rendering.ts'
-import type { AnsibleFileTask } from './file-tasks.ts'
-import { renderJinjaFile } from './rendered-template.ts'
-import { type AnsibleDestinationFile, matchAnsibleTargetFile, renderJinjaFileName } from './target-file.ts'
+import {
+  createRenderedFileBuilder,
+  type RenderedFile,
+  type RenderedFileSegment,
+} from '../../../source/rendered-file.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
+import type { JinjaStringValue } from '../jinja/value.ts'
+import type { AnsibleDestinationFile, AnsibleDestinationKind } from './target-file.ts'
 
 export interface AnsibleHostFile {
   readonly target: AnsibleDestinationFile
-  /** Undefined if the content cannot be determined. */
-  readonly file?: RenderedFile
+  /** The task that last changed the file. */
+  readonly span: Span
+  /**
+   * `written`: a task wrote the whole file. `edited`: tasks changed lines of a file that a package installs.
+   * `touched`: only a command or an unknown module named the file.
+   */
+  readonly origin: 'written' | 'edited' | 'touched'
+  /** Undefined if nothing is known about the content. */
+  readonly file?: RenderedFile | undefined
+  /** The path of the template or copied file. */
+  readonly source?: string | undefined
+  readonly gaps: readonly SkippedInput[]
+  /** For cassandra.yaml, the variables that describe the node when the file is written. */
+  readonly node?: { readonly version: JinjaStringValue | undefined; readonly address: string | undefined } | undefined
 }
 
-export interface AnsibleTemplateSearch {
-  readonly byPath: ReadonlyMap<string, SourceFile>
-  /** All templates, for resolving a path of which only the file name is known. */
-  readonly templates: readonly SourceFile[]
-  /** Records the paths that were looked up, because a different file at any of them changes the result. */
-  readonly fileReads: Map<string, SourceFile | undefined>
+export type FileLocation = Pick<RenderedFile, 'path' | 'declaration'>
+
+/** A line that stands for any number of unknown lines. */
+export const unknownLines = '{{ unknown }}\n'
+
+/** Creates a file in which any setting may have any value. */
+export function createUnknownFile(
+  kind: AnsibleDestinationKind,
+  span: Span,
+  { path, declaration }: FileLocation,
+): RenderedFile {
+  const output = createRenderedFileBuilder()
+  output.appendComputed(`${kind === 'wireguard' ? '[Interface]\nAddress = {{ unknown }}\n' : ''}${unknownLines}`, span)
+  return output.build(path, declaration)
 }
 
-/** Renders the files of a task: a single file, or one for each loop item. */
-export function renderAnsibleTaskFiles(
-  task: AnsibleFileTask,
-  scope: AnsibleHostScope,
-  search: AnsibleTemplateSearch,
-): readonly AnsibleHostFile[] {
-  const context = createAnsibleHostContext(scope)
-  const items = task.items && renderJinjaValue(task.items, context)
-  if (items && items.kind !== 'list') return []
-  const loopItems = items?.kind === 'list' ? items.items : [undefined]
-  return loopItems
-    .slice(0, 50)
-    .flatMap(item => renderTaskFile(task, scope, search, item && withItem(context, item)) ?? [])
+/** Replaces the text between two offsets. */
+export interface FileSplice {
+  readonly start: number
+  readonly end: number
+  readonly parts: readonly JinjaStringValue[]
 }
 
-const withItem = (context: JinjaEvaluationContext, item: JinjaValue): JinjaEvaluationContext => ({
-  budget: context.budget,
-  lookup: name => (name === 'item' ? item : context.lookup(name)),
-})
-
-function renderTaskFile(
-  task: AnsibleFileTask,
-  scope: AnsibleHostScope,
-  search: AnsibleTemplateSearch,
-  itemContext: JinjaEvaluationContext | undefined,
-): AnsibleHostFile | undefined {
-  const context = itemContext ?? createAnsibleHostContext(scope)
-  const conditions = task.when.map(condition => evaluateWhen(condition, context))
-  if (conditions.includes(false)) return undefined
-  const target = resolveTarget(task, context)
-  if (!target) return undefined
-  const source = findSourceFile(task, context, search)
-  if (!source) return { target }
-  const { host, store } = scope
-  const location = { path: `${store.path}/${host.name}/${target.name}`, declaration: host.span }
-  return {
-    target,
-    file: task.kind === 'copy' ? copyFile(source, location) : renderJinjaFile(source, context, location),
+/** Applies sorted splices to a file. The rest keeps its origins, and new text without a span comes from `task`. */
+export function spliceFile(file: RenderedFile, splices: readonly FileSplice[], task: Span): RenderedFile {
+  if (splices.length === 0) return file
+  const segments: RenderedFileSegment[] = []
+  let text = ''
+  const append = (part: string, kind: RenderedFileSegment['kind'], origins: RenderedFileSegment['origins']) => {
+    text += part
+    if (part !== '') segments.push({ end: text.length, kind, origins })
   }
-}
-
-function resolveTarget(
-  { src, dest }: AnsibleFileTask,
-  context: JinjaEvaluationContext,
-): AnsibleDestinationFile | undefined {
-  const name = renderJinjaFileName(dest, context)
-  const target = name === undefined ? undefined : matchAnsibleTargetFile(name)
-  if (target) return target
-  // Skip a destination that names an unrelated file. For a folder, or a name only known at run time, use the template's
-  // own name.
-  if (name !== undefined && /\.\w+$/.test(name) && !name.endsWith('.conf')) return undefined
-  const sourceName = renderJinjaFileName(src, context)
-  return sourceName === undefined ? undefined : matchAnsibleTargetFile(stripTemplateSuffix(sourceName))
-}
-
-function evaluateWhen(condition: JinjaValue, context: JinjaEvaluationContext): boolean | undefined {
-  if (condition.kind !== 'text') return isJinjaTruthy(renderJinjaValue(condition, context))
-  const { text, span } = condition
-  const source = { text, getSpan: () => span! }
-  const expression = parseJinjaExpression(source, 0, text.length)
-  return expression && evaluateJinjaCondition(expression, context)
-}
-
-function findSourceFile(
-  task: AnsibleFileTask,
-  context: JinjaEvaluationContext,
-  search: AnsibleTemplateSearch,
-): SourceFile | undefined {
-  const path = renderJinjaValue(task.src, context)
-  if (path.kind === 'text') {
-    for (const folder of task.folders) {
-      const candidatePath = joinPath(folder, path.text)
-      const file = search.byPath.get(candidatePath)
-      search.fileReads.set(candidatePath, file)
-      if (file) return file
+  let index = 0
+  const keep = (from: number, to: number) => {
+    for (; index < file.segments.length; index++) {
+      const { end, kind, origins } = file.segments[index]!
+      const start = file.segments[index - 1]?.end ?? 0
+      const [keptStart, keptEnd] = [Math.max(from, start), Math.min(to, end)]
+      const isCut = kind === 'verbatim' && keptEnd - keptStart < end - start
+      if (keptStart < keptEnd)
+        append(
+          file.text.slice(keptStart, keptEnd),
+          kind,
+          isCut ? narrow(origins, keptStart - start, keptEnd - start) : origins,
+        )
+      if (end > to) return
     }
-    return undefined
   }
-  const name = renderJinjaFileName(task.src, context)
-  const candidates = search.templates.filter(
-    file => baseName(file.path) === name && task.folders.some(folder => file.path.startsWith(`${folder}/`)),
-  )
-  return candidates.length < 2 ? candidates[0] : selectByVersion(candidates, context)
+  let position = 0
+  for (const { start, end, parts } of splices) {
+    keep(position, start)
+    for (const { text: part, span = task } of parts.flatMap(value => value.parts ?? [value])) {
+      const isVerbatim = span.end - span.start === part.length && span.file.text.startsWith(part, span.start)
+      append(part, isVerbatim ? 'verbatim' : 'made', [span])
+    }
+    position = end
+  }
+  keep(position, file.text.length)
+  return { path: file.path, declaration: file.declaration, text, segments }
 }
 
-/** Chooses among templates with the same name in version folders, such as `4.1.x` and `5.0`. */
-function selectByVersion(candidates: readonly SourceFile[], context: JinjaEvaluationContext): SourceFile | undefined {
-  const version = findAnsibleCassandraVersion(context)
-  if (version === undefined) return undefined
-  return candidates.find(({ path }) =>
-    path.split('/').some(part => {
-      const series = /^v?(\d+(?:\.\d+)*)(?:\.x)?$/.exec(part)?.[1]
-      return series !== undefined && `${version.text}.`.startsWith(`${series}.`)
-    }),
-  )
+function narrow(origins: RenderedFileSegment['origins'], from: number, to: number): RenderedFileSegment['origins'] {
+  const { file, start } = origins.at(-1)!
+  const [first, ...rest] = [...origins.slice(0, -1), createSpan(file, start + from, start + to)]
+  return [first!, ...rest]
 }
+
+/** A top-level setting with its nested lines. */
+interface SettingBlock {
+  readonly key: string
+  readonly start: number
+  end: number
+  /** The text without comments and blank lines. */
+  content: string
+}
+
+function listSettingBlocks(text: string): readonly SettingBlock[] {
+  const blocks: SettingBlock[] = []
+  for (const { 0: line, index } of text.matchAll(/[^\n]+\n?/g)) {
+    if (/^\s*(?:#|$)/.test(line)) continue
+    const last = blocks.at(-1)
+    if (last && /^[\s-]/.test(line)) {
+      last.end = index + line.length
+      last.content += `\n${line.trimEnd()}`
+    } else
+      blocks.push({ key: /^[^\s:=]*/.exec(line)![0], start: index, end: index + line.length, content: line.trimEnd() })
+  }
+  return blocks
+}
+
+/** The kinds of files that consist of independent settings. */
+export const hasKeyedSettings = (kind: AnsibleDestinationKind): boolean => ['yaml', 'rackdc', 'topology'].includes(kind)
 
 /**
- * Finds the Cassandra version in the variables that roles commonly use. Accepts both `4.1.3` and the package form
- * `41x`.
+ * Combines two contents that a file may have. The settings on which they agree are kept, and all others are unknown.
+ * Returns `base` itself if they agree on everything. If `other` only edits a file, just the settings that it sets count.
  */
-export function findAnsibleCassandraVersion({ lookup }: JinjaEvaluationContext): JinjaStringValue | undefined {
-  for (const name of ['cassandra_version', 'cassandra_release']) {
-    const value = lookup(name)
-    const version = value.kind === 'fraction' ? { ...value, kind: 'text' as const, text: String(value.value) } : value
-    if (version.kind !== 'text') continue
-    const packageMatch = /^([3-9])(\d{1,2})x$/.exec(version.text)
-    const text = packageMatch
-      ? `${packageMatch[1]}.${packageMatch[2]}`
-      : /^\d+\.\d+(?:\.\d+)?(?=$|[-+~])/.exec(version.text)?.[0]
-    if (text !== undefined) return { kind: 'text', text, span: version.span }
+export function mergeAlternatives(base: AnsibleHostFile, other: AnsibleHostFile): AnsibleHostFile {
+  const { file, target } = base
+  if (!file || file.text === other.file?.text) return base
+  const isEdit = base.origin === 'written' && other.origin !== 'written'
+  if (!other.file || !hasKeyedSettings(target.kind)) return isEdit ? { ...base } : { ...base, file: undefined }
+  const [blocks, otherBlocks] = [listSettingBlocks(file.text), listSettingBlocks(other.file.text)]
+  const listMissing = (from: readonly SettingBlock[], to: readonly SettingBlock[]) => {
+    const contents = new Set(to.map(({ content }) => content))
+    return from.filter(({ content }) => !contents.has(content)).map(({ key }) => key)
   }
-  return undefined
-}
-
-function copyFile(source: SourceFile, { path, declaration }: Pick<RenderedFile, 'path' | 'declaration'>): RenderedFile {
-  const output = createRenderedFileBuilder()
-  output.appendVerbatim(createSpan(source, 0, source.text.length))
-  return output.build(path, declaration)
+  const differingKeys = new Set([
+    ...listMissing(otherBlocks, blocks),
+    ...(isEdit ? [] : listMissing(blocks, otherBlocks)),
+  ])
+  if (differingKeys.size === 0) return base
+  // The blocks do not show which branch of an undecided statement they are in.
+  if ([...differingKeys].some(key => key.startsWith('{%'))) return { ...base, file: undefined }
+  const removals = blocks
+    .filter(({ key }) => differingKeys.has(key))
+    .map(({ start, end }) => ({ start, end, parts: [] }))
+  const end = file.text.length
+  const placeholder: FileSplice = { start: end, end, parts: [{ kind: 'text', text: `\n${unknownLines}` }] }
+  return { ...base, file: spliceFile(file, [...removals, placeholder], other.span) }
 }

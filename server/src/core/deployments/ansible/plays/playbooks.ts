@@ -1,68 +1,113 @@
-/** Parser for playbooks: the hosts, roles, tasks and variables of each play. */
+/** Parser for playbooks: the hosts, roles, tasks and variables of each play, and the playbooks that they import. */
 
 import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
+import type { Span } from '../../../source/span.ts'
 import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import { toJinjaValue } from '../inventory/variables-file.ts'
-import { type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
-import { type AnsibleTask, emptyAnsibleTaskContext, parseAnsibleTasks } from './tasks.ts'
+import { type AnsibleVariableSet, noVariables, toJinjaValue } from '../inventory/variables-file.ts'
+import { createJinjaString, type JinjaValue, jinjaUnknownValue } from '../jinja/value.ts'
+import { playKeywords, roleKeywords, unsupportedKeywords } from './keywords.ts'
+import {
+  type AnsibleTask,
+  type AnsibleTaskContext,
+  describeUnsupportedKeyword,
+  isNeverRun,
+  listYamlItems,
+  parseAnsibleTasks,
+  readTaskContext,
+  readYamlText,
+} from './tasks.ts'
 
-export interface Play {
+export interface Play extends AnsibleTaskContext {
+  readonly kind: 'play'
   readonly playbook: SourceFile
+  /** The span of the `hosts` key. */
+  readonly span: Span
   readonly hosts: JinjaValue
-  readonly roles: readonly string[]
-  readonly variables: ReadonlyMap<string, JinjaValue>
+  /** Variables that override `vars` and are only known at run time. */
+  readonly runtimeVariables: AnsibleVariableSet
   readonly variableFiles: readonly JinjaValue[]
+  readonly preTasks: readonly AnsibleTask[]
+  readonly roles: readonly RoleReference[]
+  /** `tasks`, followed by `post_tasks`. */
   readonly tasks: readonly AnsibleTask[]
+  readonly handlers: readonly AnsibleTask[]
 }
 
-/** Parses the plays of a file. Returns none for YAML that is not a playbook. */
-export const parsePlaybook = memoize((file: SourceFile): readonly Play[] => {
-  if (!/^(?:-[ \t]+|[ \t]+)["']?hosts["']?[ \t]*:/m.test(file.text)) return []
+export interface PlaybookImport extends AnsibleTaskContext {
+  readonly kind: 'import'
+  readonly span: Span
+  readonly name: string
+}
+
+/** An item of a play's `roles` or a role's `dependencies`. */
+export interface RoleReference extends AnsibleTaskContext {
+  readonly span: Span
+  readonly name: JinjaValue
+  readonly parameters: AnsibleVariableSet
+}
+
+const playKeyPattern = /^(?:-[ \t]+|[ \t]+)["']?(?:hosts|(?:ansible\.builtin\.)?import_playbook)["']?[ \t]*:/m
+const importKeyPattern = /^(?:ansible\.builtin\.)?(?:import_playbook|include)$/
+
+/** Parses the plays and imports of a file. Returns none for YAML that is not a playbook. */
+export const parsePlaybook = memoize((file: SourceFile): readonly (Play | PlaybookImport)[] => {
+  if (!playKeyPattern.test(file.text)) return []
   const { root } = parseAnsibleYaml(file)
   if (root?.kind !== 'sequence') return []
-  return root.items.flatMap(item =>
-    item?.kind === 'mapping' && findYamlEntry(item, 'hosts') ? [readPlay(file, item)] : [],
-  )
+  return root.items.flatMap((item): readonly (Play | PlaybookImport)[] => {
+    if (item?.kind !== 'mapping' || isNeverRun(item)) return []
+    if (findYamlEntry(item, 'hosts')) return [readPlay(file, item)]
+    const imported = item.entries.find(({ key }) => importKeyPattern.test(key.text))?.value
+    if (imported?.kind !== 'scalar') return []
+    return [{ ...readTaskContext(item), kind: 'import', span: imported.span, name: imported.text }]
+  })
 })
 
 function readPlay(playbook: SourceFile, play: YamlMapping): Play {
-  const readMapping = (key: string) => {
-    const value = findYamlEntry(play, key)?.value
-    return value?.kind === 'mapping'
-      ? value.entries.map(entry => [entry.key.text, toJinjaValue(entry.value)] as const)
-      : []
-  }
-  const files = findYamlEntry(play, 'vars_files')?.value
-  const tasks = ['pre_tasks', 'tasks', 'post_tasks'].map(key =>
-    parseAnsibleTasks(findYamlEntry(play, key)?.value, emptyAnsibleTaskContext, 0),
-  )
+  const getValue = (key: string) => findYamlEntry(play, key)?.value
   return {
+    ...readTaskContext(play),
+    unsupported: play.entries.filter(({ key }) => !playKeywords.has(key.text)).map(describeUnsupportedKeyword),
+    kind: 'play',
     playbook,
-    hosts: toJinjaValue(findYamlEntry(play, 'hosts')?.value),
-    roles: readAnsibleRoleNames(findYamlEntry(play, 'roles')?.value),
-    variables: new Map([...listPromptedVariables(play), ...readMapping('vars')]),
-    variableFiles: files?.kind === 'sequence' ? files.items.map(toJinjaValue) : [],
-    tasks: tasks.flat(),
+    span: findYamlEntry(play, 'hosts')!.key.span,
+    hosts: toJinjaValue(getValue('hosts')),
+    runtimeVariables: { values: new Map(listRuntimeVariables(play).map(name => [name, jinjaUnknownValue])) },
+    variableFiles: listYamlItems(getValue('vars_files')).map(toJinjaValue),
+    preTasks: parseAnsibleTasks(getValue('pre_tasks')),
+    roles: readRoleReferences(getValue('roles')),
+    tasks: [...parseAnsibleTasks(getValue('tasks')), ...parseAnsibleTasks(getValue('post_tasks'))],
+    handlers: parseAnsibleTasks(getValue('handlers')),
   }
 }
 
-/** Lists the `vars_prompt` variables. They are unknown because the user enters them when the play starts. */
-function listPromptedVariables(play: YamlMapping): readonly (readonly [string, JinjaValue])[] {
-  const prompts = findYamlEntry(play, 'vars_prompt')?.value
-  if (prompts?.kind !== 'sequence') return []
-  return prompts.items.flatMap(item => {
-    const name = item?.kind === 'mapping' ? findYamlEntry(item, 'name')?.value : undefined
-    return name?.kind === 'scalar' ? [[name.text, jinjaUnknownValue] as const] : []
-  })
+/** Lists the variables that the user enters when the play starts, and the host lists that batches or an order change. */
+function listRuntimeVariables(play: YamlMapping): readonly string[] {
+  const prompts = listYamlItems(findYamlEntry(play, 'vars_prompt')?.value)
+  const isReordered = (readYamlText(play, 'order') ?? 'inventory') !== 'inventory'
+  return [
+    ...prompts.flatMap(prompt => readYamlText(prompt, 'name') ?? []),
+    ...(isReordered || findYamlEntry(play, 'serial') ? ['ansible_play_batch', 'play_hosts'] : []),
+    ...(isReordered ? ['ansible_play_hosts', 'ansible_play_hosts_all'] : []),
+  ]
 }
 
-/** Returns the names in a list of roles, whose entries are strings or maps with `role:` or `name:`. */
-export function readAnsibleRoleNames(node: YamlNode | undefined): readonly string[] {
-  if (node?.kind !== 'sequence') return []
-  return node.items.flatMap(item => {
-    const name = item?.kind === 'mapping' ? (findYamlEntry(item, 'role') ?? findYamlEntry(item, 'name'))?.value : item
-    return name?.kind === 'scalar' ? [name.text] : []
+/** Reads a list of roles, whose items are names or mappings with `role:` or `name:`. */
+export function readRoleReferences(node: YamlNode | undefined): readonly RoleReference[] {
+  return listYamlItems(node).flatMap((item): readonly RoleReference[] => {
+    const { span } = item
+    if (item.kind === 'scalar') {
+      const name = item.text.includes('{{') ? toJinjaValue(item) : createJinjaString(item.text, span)
+      return [{ span, name, conditions: [], unsupported: [], variables: noVariables, parameters: noVariables }]
+    }
+    if (item.kind !== 'mapping' || isNeverRun(item)) return []
+    const name = findYamlEntry(item, 'role') ?? findYamlEntry(item, 'name') ?? findYamlEntry(item, 'src')
+    const parameters = item.entries.filter(
+      ({ key }) => !roleKeywords.has(key.text) && !unsupportedKeywords.has(key.text),
+    )
+    const values = new Map(parameters.map(({ key, value }) => [key.text, toJinjaValue(value)]))
+    return name ? [{ ...readTaskContext(item), span, name: toJinjaValue(name.value), parameters: { values } }] : []
   })
 }

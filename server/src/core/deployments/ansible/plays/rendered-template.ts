@@ -6,16 +6,21 @@ import { memoizeWithKey } from '../../../cache/memoize.ts'
 import type { RenderedFile, RenderedFileSegment } from '../../../source/rendered-file.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
-import type { JinjaEvaluationBudget, JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
+import {
+  exhaustJinjaBudget,
+  type JinjaEvaluationBudget,
+  type JinjaEvaluationContext,
+} from '../jinja/evaluation-context.ts'
 import { type JinjaOutputSink, renderJinjaTemplate } from '../jinja/rendering.ts'
 import type { JinjaTemplateRange } from '../jinja/template-ast.ts'
 import { countTrailingNewlines, parseJinjaFile } from '../jinja/template-file.ts'
+import type { JinjaWhitespaceOptions } from '../jinja/template-tags.ts'
 import { type JinjaStringValue, maxJinjaStringLength } from '../jinja/value.ts'
 
 interface FileBuilder {
   readonly texts: string[]
   readonly segments: RenderedFileSegment[]
-  /** Set to zero when the output gets too long, which leaves the rest of the template undecided. */
+  /** Exhausted when the output gets too long, which leaves the rest of the template undecided. */
   readonly budget: JinjaEvaluationBudget
 }
 
@@ -29,16 +34,17 @@ function append(
   texts.push(text)
   const end = (segments.at(-1)?.end ?? 0) + text.length
   segments.push({ end, origins, kind })
-  if (end > maxJinjaStringLength) budget.steps = 0
+  if (end > maxJinjaStringLength) exhaustJinjaBudget(budget)
 }
 
 export function renderJinjaFile(
   source: SourceFile,
   context: JinjaEvaluationContext,
   { path, declaration }: Pick<RenderedFile, 'path' | 'declaration'>,
+  whitespace: JinjaWhitespaceOptions,
 ): RenderedFile {
   const builder: FileBuilder = { texts: [], segments: [], budget: context.budget }
-  renderJinjaTemplate(parseJinjaFile(source), createFileOutput(source, builder), context)
+  renderJinjaTemplate(parseJinjaFile(source, whitespace), createFileOutput(source, builder), context)
   const { texts, segments } = builder
   const rendered = texts.join('')
   const missing = texts.length === 0 ? 0 : countTrailingNewlines(source.text) - countTrailingNewlines(rendered)

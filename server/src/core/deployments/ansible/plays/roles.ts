@@ -1,49 +1,62 @@
-/**
- * Reads the Ansible roles of a repository: their defaults, variables, tasks and templates, and the roles that they
- * depend on.
- */
+/** Finds Ansible roles and reads their defaults, variables and dependencies. */
 
 import { memoize } from '../../../cache/memoize.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
-import type { DeploymentSources } from '../../deployment.ts'
-import type { AnsibleFiles } from '../inventory/ansible-files.ts'
 import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
-import { readAnsibleRoleNames } from './playbooks.ts'
+import { type RoleReference, readRoleReferences } from './playbooks.ts'
+import { type AnsibleRepository, findFile, workspaceRoot } from './repository.ts'
 
 export interface AnsibleRole {
-  readonly name: string
   readonly folder: string
+  /** Both lists are ordered from highest to lowest precedence. */
   readonly defaults: readonly AnsibleVariableSet[]
   readonly variables: readonly AnsibleVariableSet[]
-  readonly dependencies: readonly string[]
+  readonly dependencies: readonly RoleReference[]
 }
 
-export type AnsibleRepository = AnsibleFiles & Pick<DeploymentSources, 'byPath' | 'cache'>
+/** The names of the files that a role starts from, by subfolder. The default is `main`. */
+export type RoleEntryPoints = { readonly [subfolder in 'tasks' | 'defaults' | 'vars']?: string | undefined }
 
 /**
- * Finds a role by name, preferring one in the `roles` folder of `playbookFolder`. Returns undefined if the repository
- * has no such role.
+ * Finds the folder of a role by its name or path. If it is not on the search path, any role of the repository with that
+ * name is used, because the environment may extend the search path.
  */
-export function findAnsibleRole(
+export function findRoleFolder(
   name: string,
-  playbookFolder: string,
+  searchPath: readonly string[],
   repository: AnsibleRepository,
-): AnsibleRole | undefined {
-  // A role from a collection is prefixed with the collection's name.
-  const shortName = name.slice(name.lastIndexOf('.') + 1)
+): string | undefined {
+  if (name.startsWith(workspaceRoot)) return joinPath('', `.${name.slice(workspaceRoot.length)}`)
+  for (const folder of searchPath)
+    for (const main of ['tasks/main.yml', 'tasks/main.yaml', 'meta/main.yml', 'defaults/main.yml']) {
+      const file = findFile(`${name}/${main}`, [folder], repository)
+      if (file) return file.path.slice(0, Math.max(0, file.path.length - main.length - 1))
+    }
+  // A role from a collection has the form `namespace.collection.role`.
+  const parts = baseName(name).split('.')
+  const shortName = parts.length === 3 ? parts[2] : baseName(name)
   const folders = [...repository.roles.keys()].filter(folder => baseName(folder) === shortName).sort()
-  const folder = folders.find(candidate => isInFolder(candidate, joinPath(playbookFolder, 'roles'))) ?? folders[0]
-  return folder === undefined ? undefined : readAnsibleRole(folder, repository)
+  return folders.find(folder => isInFolder(folder, searchPath[0] ?? '')) ?? folders[0] ?? findOwnRole(name, repository)
 }
 
-export function readAnsibleRole(folder: string, repository: AnsibleRepository): AnsibleRole {
-  const meta = findRoleMainFiles(folder, 'meta', repository)[0]
-  const readVariableSets = (subfolder: string) =>
-    findRoleMainFiles(folder, subfolder, repository).map(file => readVariablesFile(file, repository.cache))
+/** A repository that is itself a role does not show the name that it is installed under. */
+function findOwnRole(name: string, { roles }: AnsibleRepository): string | undefined {
+  return roles.has('') && /cassandra$/.test(name) ? '' : undefined
+}
+
+export function readAnsibleRole(
+  folder: string,
+  repository: AnsibleRepository,
+  entryPoints: RoleEntryPoints = {},
+): AnsibleRole {
+  const [meta] = findRoleFiles(joinPath(folder, 'meta/main'), repository)
+  const readVariableSets = (subfolder: 'defaults' | 'vars') =>
+    findRoleFiles(joinPath(folder, `${subfolder}/${entryPoints[subfolder] ?? 'main'}`), repository)
+      .map(file => readVariablesFile(file, repository.cache))
+      .reverse()
   return {
-    name: baseName(folder),
     folder,
     defaults: readVariableSets('defaults'),
     variables: readVariableSets('vars'),
@@ -51,23 +64,16 @@ export function readAnsibleRole(folder: string, repository: AnsibleRepository): 
   }
 }
 
-/** Returns `main.yml` in a subfolder of a role, or else every file in its `main` folder. */
-export function findRoleMainFiles(
-  folder: string,
-  subfolder: string,
-  { roles }: AnsibleRepository,
-): readonly SourceFile[] {
-  const files = roles.get(folder) ?? []
+/** Returns the file at a path that may lack its extension, or else every file in the folder at that path. */
+export function findRoleFiles(path: string, { readFile, paths }: AnsibleRepository): readonly SourceFile[] {
   for (const extension of ['.yml', '.yaml', '.json', '']) {
-    const path = `${folder}/${subfolder}/main${extension}`
-    const file = files.find(candidate => candidate.path === path)
+    const file = readFile(path + extension)
     if (file) return [file]
   }
-  const mainFolder = `${folder}/${subfolder}/main`
-  return files.filter(({ path }) => isInFolder(path, mainFolder)).sort((a, b) => (a.path < b.path ? -1 : 1))
+  return paths.filter(candidate => isInFolder(candidate, path)).flatMap(candidate => readFile(candidate) ?? [])
 }
 
-const readDependencies = memoize((meta: SourceFile): readonly string[] => {
+const readDependencies = memoize((meta: SourceFile): readonly RoleReference[] => {
   const { root } = parseAnsibleYaml(meta)
-  return root?.kind === 'mapping' ? readAnsibleRoleNames(findYamlEntry(root, 'dependencies')?.value) : []
+  return root?.kind === 'mapping' ? readRoleReferences(findYamlEntry(root, 'dependencies')?.value) : []
 })

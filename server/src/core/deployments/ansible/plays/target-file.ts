@@ -1,9 +1,6 @@
-/** Identifies which configuration file of a node a task writes, by the name of its destination. */
+/** Identifies which configuration file of a node a task writes, by the path of its destination. */
 
-import { toJinjaStringOrTemplate } from '../inventory/variables-file.ts'
-import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
-import type { JinjaValue } from '../jinja/value.ts'
-import { renderJinjaValue } from '../jinja/value-rendering.ts'
+import { baseName, dirName } from '../../../source/source-file.ts'
 
 export type AnsibleDestinationKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
 
@@ -15,42 +12,34 @@ export interface AnsibleDestinationFile {
 
 const targetPatterns: readonly (readonly [RegExp, AnsibleDestinationKind, string?])[] = [
   [/^cassandra(?:[_-](?:latest|[\d.x]+))?\.ya?ml$/i, 'yaml', 'cassandra.yaml'],
-  [/rackdc/i, 'rackdc', 'cassandra-rackdc.properties'],
+  [/rackdc\.properties$/i, 'rackdc', 'cassandra-rackdc.properties'],
   [/topology\.properties$/i, 'topology', 'cassandra-topology.properties'],
   [/^jvm\d*(?:-server)?\.options$/i, 'jvm-options'],
   [/^cassandra-env\.sh$/i, 'environment', 'cassandra-env.sh'],
-  [/^(?:wg|wireguard)[\w.-]*\.conf$/i, 'wireguard'],
+  [/^(?:wg[\d_-]|wireguard)[\w.-]*\.conf$|^wg\.conf$/i, 'wireguard'],
 ]
 
-export function matchAnsibleTargetFile(name: string): AnsibleDestinationFile | undefined {
+/** Folders in which other programs keep files with the same names. */
+const otherProgramPattern =
+  /jmx|exporter|prometheus|datadog|dd-agent|newrelic|telegraf|\.d$|elasticsearch|opensearch|logstash/i
+
+/** Matches a file name, or a path that may contain placeholders. */
+export function matchAnsibleTargetFile(path: string): AnsibleDestinationFile | undefined {
+  const [folder, name] = [dirName(path), baseName(path)]
+  if (otherProgramPattern.test(folder)) return undefined
+  if (baseName(folder) === 'wireguard' && name.endsWith('.conf'))
+    return { kind: 'wireguard', name: name.includes('{{') ? 'wg0.conf' : name }
   const match = targetPatterns.find(([pattern]) => pattern.test(name))
   return match && { kind: match[1], name: match[2] ?? name }
 }
 
-/** Checks whether a task may write a configuration file of a node, without rendering its paths. */
-export function mayWriteNodeConfigFile(...names: readonly JinjaValue[]): boolean {
-  return names.some(name => {
-    if (name.kind !== 'text' && name.kind !== 'template') return name.kind !== 'nothing'
-    const fileName = getLastComponent(name.text)
-    return (
-      fileName.includes('{{') ||
-      /\.conf$/.test(fileName) ||
-      matchAnsibleTargetFile(fileName.replace(/\.j2$/, '')) !== undefined
-    )
-  })
-}
+export const isOtherProgramPath = (path: string): boolean => otherProgramPattern.test(dirName(path))
 
-/** Returns the part of a path after the last slash that is not inside an expression. */
-function getLastComponent(path: string): string {
-  const masked = path.replace(/\{\{[^{}]*\}\}/g, match => 'x'.repeat(match.length))
-  return path.slice(masked.lastIndexOf('/', masked.length - 2) + 1)
-}
+export const mentionsNodeSoftware = (text: string): boolean => /cassandra|wireguard/i.test(text)
 
-/** Renders the last component of a path. Returns undefined if the files do not determine it. */
-export function renderJinjaFileName(path: JinjaValue, context: JinjaEvaluationContext): string | undefined {
-  if (path.kind !== 'text' && path.kind !== 'template') return undefined
-  const fileName = getLastComponent(path.text)
-  if (!fileName.includes('{{')) return fileName
-  const value = renderJinjaValue(toJinjaStringOrTemplate(fileName, path.span!), context)
-  return value.kind === 'text' ? value.text.slice(value.text.lastIndexOf('/') + 1) : undefined
-}
+/** Roles and task files for tools that run beside Cassandra. */
+const companionToolPattern = /export|reaper|medusa|backup|monitor|metric|opscenter|stress|agent|client|cqlsh|repair/i
+
+/** Checks whether the name of a role or task file suggests that it configures Cassandra or WireGuard. */
+export const mayConfigureNodes = (name: string): boolean =>
+  (mentionsNodeSoftware(name) || /(?:^|[^a-z])(?:wg|cass)(?:$|[^a-z])/i.test(name)) && !companionToolPattern.test(name)

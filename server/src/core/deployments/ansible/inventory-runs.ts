@@ -1,0 +1,119 @@
+/** Selects the playbooks that apply to an inventory and runs them on it. */
+
+import { groupBy } from '../../collections/group-by.ts'
+import { dirName, type SourceFile } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import { findAnsibleConfig } from './inventory/ansible-config.ts'
+import { assembleInventory } from './inventory/inventory.ts'
+import type { InventoryEntry } from './inventory/inventory-entries.ts'
+import { guessCassandraInventoryHosts, inferAnsibleFileTasks } from './plays/conventions.ts'
+import { createPlaybookRun, type PlaybookRun } from './plays/playbook-run.ts'
+import { parsePlaybook } from './plays/playbooks.ts'
+import { type AnsibleRepository, workspaceRoot } from './plays/repository.ts'
+import { createRootScope, findImportedPlaybook, runPlaybook } from './plays/run-playbook.ts'
+import { runRole, runTasks } from './plays/run-tasks.ts'
+
+/** A playbook that may affect a node, with a run that shows which of its plays do. */
+export interface ProbedPlaybook {
+  readonly playbook: SourceFile
+  readonly probe: PlaybookRun
+}
+
+/** Finds the playbooks that may affect a node and that no other playbook imports. */
+export function probePlaybooks(repository: AnsibleRepository): readonly ProbedPlaybook[] {
+  const imports = repository.playbooks.flatMap(parsePlaybook).filter(entry => entry.kind === 'import')
+  const imported = new Set(imports.map(entry => findImportedPlaybook(entry, repository)))
+  return repository.playbooks.flatMap(playbook => {
+    if (imported.has(playbook)) return []
+    const { path } = playbook
+    const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
+    const entries: readonly InventoryEntry[] = [
+      { kind: 'hosts', group: 'all', names: ['probe'], variables: new Map(), span },
+    ]
+    const probe = createPlaybookRun({
+      key: `probe of ${path}`,
+      repository,
+      source: { path, folders: [], files: [] },
+      config: findAnsibleConfig(repository.configs, dirName(path)),
+      isProbe: true,
+      entries,
+      inventory: assembleInventory(entries),
+    })
+    runPlaybook(playbook, probe)
+    return probe.mayWriteFiles || probe.writingPlays.size + probe.gaps.length > 0 ? [{ playbook, probe }] : []
+  })
+}
+
+/** The number of leading folders that two folders share, plus one if they are the same folder. */
+function scoreProximity(a: string, b: string): number {
+  const [partsA, partsB] = [a.split('/'), b.split('/')]
+  let depth = 0
+  while (depth < partsA.length && partsA[depth] !== '' && partsA[depth] === partsB[depth]) depth++
+  return a === b ? depth + 1 : depth
+}
+
+export type InventoryRunInput = Pick<PlaybookRun, 'repository' | 'source' | 'entries' | 'inventory'>
+
+/**
+ * Runs the playbooks that are closest to the inventory, moving outward until one writes a cassandra.yaml. If none does,
+ * the tasks are inferred from the templates.
+ */
+export function runPlaybooksOnInventory(
+  input: InventoryRunInput,
+  playbooks: readonly ProbedPlaybook[],
+): readonly PlaybookRun[] {
+  const { source } = input
+  const getProximity = (folder: string) => scoreProximity(folder, source.folders[0] ?? '')
+  const byProximity = groupBy(playbooks, ({ playbook }) => getProximity(dirName(playbook.path)))
+  const runs: PlaybookRun[] = []
+  for (const [, group] of [...byProximity].sort(([a], [b]) => b - a)) {
+    const isCovered = group.map(({ playbook, probe }) => {
+      const run = createPlaybookRun({
+        ...input,
+        key: `${playbook.path} on ${source.path}`,
+        config: probe.config,
+        isProbe: false,
+      })
+      runPlaybook(playbook, run)
+      runs.push(run)
+      // A play whose conditions exclude every host still shows that the templates are not meant for these hosts.
+      const isExcluded = writesCassandraYaml(probe) && [...probe.writingPlays].every(play => run.matchedPlays.has(play))
+      return writesCassandraYaml(run) || isExcluded
+    })
+    if (isCovered.includes(true)) return runs
+  }
+  // Inferred tasks would lack the variables of a play that could not be followed.
+  return runs.some(({ gaps }) => gaps.length > 0) ? runs : [...runInferredTasks(input, getProximity), ...runs]
+}
+
+const writesCassandraYaml = ({ files }: PlaybookRun): boolean =>
+  [...files.values()].some(hostFiles => hostFiles.get('cassandra.yaml')?.origin === 'written')
+
+function runInferredTasks(input: InventoryRunInput, getProximity: (folder: string) => number): readonly PlaybookRun[] {
+  const { repository, source, inventory } = input
+  const inferred = inferAnsibleFileTasks(repository, getProximity)
+  if (!inferred) return []
+  const config = findAnsibleConfig(repository.configs, inferred.projectFolder)
+  const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
+  const targets = hosts.map(({ name }) => ({ host: name, parameters: [] }))
+  return inferred.roles.map(({ role, tasks }) => {
+    const createScope = (kind: string) =>
+      createRootScope(
+        createPlaybookRun({ ...input, key: `${kind} of ${role.folder} on ${source.path}`, config, isProbe: false }),
+        inferred.projectFolder,
+      )
+    // The role's own tasks come first, because they may set variables or edit the files.
+    const roleScope = createScope('tasks')
+    const span = tasks[0]?.span
+    if (span && repository.roles.has(role.folder))
+      runRole({ name: `${workspaceRoot}/${role.folder}`, span, entryPoints: {} }, roleScope, targets)
+    if (roleScope.run.files.size > 0) return roleScope.run
+    const scope = createScope('templates')
+    runTasks(
+      tasks,
+      { ...scope, variables: { parameters: [], overrides: role.variables, defaults: role.defaults } },
+      targets,
+    )
+    return scope.run
+  })
+}

@@ -1,0 +1,241 @@
+/**
+ * The state of one simulated run of a playbook on one inventory. As with Ansible's default strategy, each task runs on
+ * all its hosts before the next one starts.
+ */
+
+import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
+import { joinPath, type SourceFile } from '../../../source/source-file.ts'
+import type { Span } from '../../../source/span.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
+import type { AnsibleConfig } from '../inventory/ansible-config.ts'
+import { createFactStore, type FactStore } from '../inventory/fact-store.ts'
+import {
+  type AnsibleHostScope,
+  type AnsibleVariableReads,
+  areVariableReadsUnchanged,
+  type HostVariableSources,
+  type TaskVariables,
+} from '../inventory/host-variables.ts'
+import { assembleInventory, type Inventory } from '../inventory/inventory.ts'
+import type { InventoryEntry } from '../inventory/inventory-entries.ts'
+import type { InventorySource } from '../inventory/inventory-sources.ts'
+import { type AnsibleVariableStore, createAnsibleVariableStore } from '../inventory/variable-store.ts'
+import type { AnsibleVariableSet } from '../inventory/variables-file.ts'
+import { createJinjaBudget } from '../jinja/evaluation-context.ts'
+import type { JinjaValue } from '../jinja/value.ts'
+import type { AnsibleHostFile } from './host-file.ts'
+import type { Play } from './playbooks.ts'
+import type { AnsibleRepository, FileReader } from './repository.ts'
+
+export interface PlaybookRun {
+  /** Identifies the run in the cache. */
+  readonly key: string
+  readonly repository: AnsibleRepository
+  readonly source: InventorySource
+  readonly config: AnsibleConfig
+  /** A run on a placeholder host that ignores conditions. It only finds out which plays can affect a node. */
+  readonly isProbe: boolean
+  /** The inventory and its entries, including the groups that tasks have added. */
+  entries: readonly InventoryEntry[]
+  inventory: Inventory
+  /** The variables of `inventory`, by the folder of the playbook. */
+  readonly stores: Map<string, AnsibleVariableStore>
+  readonly facts: FactStore
+  /** The files written so far, by host and file name. */
+  readonly files: Map<string, Map<string, AnsibleHostFile>>
+  /** The gaps that do not belong to one file. */
+  readonly gaps: SkippedInput[]
+  /** The gaps that only matter if the playbook writes a node's files. */
+  readonly hostGaps: SkippedInput[]
+  /** The plays that have matched a host. */
+  readonly matchedPlays: Set<Play>
+  /** The plays that write or may write a node's files. */
+  readonly writingPlays: Set<Play>
+  /** A task writes a file whose name may depend on the inventory. */
+  mayWriteFiles: boolean
+  taskCount: number
+  stepCount: number
+}
+
+export function createPlaybookRun(
+  input: Pick<PlaybookRun, 'key' | 'repository' | 'source' | 'config' | 'isProbe' | 'entries' | 'inventory'>,
+): PlaybookRun {
+  return {
+    ...input,
+    stores: new Map(),
+    facts: createFactStore(input.key, input.repository.cache),
+    files: new Map(),
+    gaps: [],
+    hostGaps: [],
+    matchedPlays: new Set(),
+    writingPlays: new Set(),
+    mayWriteFiles: false,
+    taskCount: 0,
+    stepCount: 0,
+  }
+}
+
+export function extendInventory(run: PlaybookRun, entries: readonly InventoryEntry[]): void {
+  run.entries = [...run.entries, ...entries]
+  run.inventory = assembleInventory(run.entries)
+  run.stores.clear()
+}
+
+function getVariableStore(run: PlaybookRun, playbookFolder: string): AnsibleVariableStore {
+  const { source, repository, stores } = run
+  const cached = stores.get(playbookFolder)
+  if (cached) return cached
+  const folders = [...new Set([...source.folders, playbookFolder])].map(
+    folder => (kind: string, name: string) => repository.variables.get(`${folder}/${kind}/${name}`) ?? [],
+  )
+  const key = `${source.path} with ${run.entries.length} entries for ${playbookFolder}`
+  const store = createAnsibleVariableStore(key, run.inventory, folders, repository.cache)
+  stores.set(playbookFolder, store)
+  return store
+}
+
+/** The position of a task in the playbook, with everything that it inherits. */
+export interface TaskScope {
+  readonly run: PlaybookRun
+  /** Undefined for tasks that are inferred from templates. */
+  readonly play: Play | undefined
+  readonly playbookFolder: string
+  /** The folders of the task's role and of the roles that led to it, innermost first. */
+  readonly roleFolders: readonly string[]
+  /** The folder of the task's file. */
+  readonly folder: string
+  readonly conditions: readonly JinjaValue[]
+  readonly unsupported: readonly SkippedInput[]
+  /** The variables of tasks, blocks and roles. Those of the play follow in precedence. */
+  readonly variables: TaskVariables
+  readonly playState: PlayState
+  /** The task files that led to the task, outermost first. */
+  readonly taskFiles: readonly SourceFile[]
+  readonly depth: number
+}
+
+export interface PlayState {
+  /** The defaults and variables of the roles that the whole play sees, from highest to lowest precedence. */
+  readonly defaults: AnsibleVariableSet[]
+  readonly roleVariables: AnsibleVariableSet[]
+  /** The play's own variables and `vars_files`, by host. */
+  readonly variables: Map<string, readonly AnsibleVariableSet[]>
+  readonly completedRoles: Set<string>
+  /** The hosts that have left the play, or may have. */
+  readonly endedHosts: Map<string, Uncertainty | 'ended'>
+  /** Runs the handlers of the roles so far. */
+  readonly handlers: (() => void)[]
+}
+
+export const createPlayState = (): PlayState => ({
+  defaults: [],
+  roleVariables: [],
+  variables: new Map(),
+  completedRoles: new Set(),
+  endedHosts: new Map(),
+  handlers: [],
+})
+
+/** Why it is not known whether a task runs. */
+export interface Uncertainty {
+  readonly gaps: readonly SkippedInput[]
+  /** The condition only selects an operating system, so it does not decide whether the host is a node. */
+  readonly isPlatformOnly: boolean
+}
+
+export function combineUncertainty(a: Uncertainty | undefined, b: Uncertainty | undefined): Uncertainty | undefined {
+  return a && b ? { gaps: [...a.gaps, ...b.gaps], isPlatformOnly: a.isPlatformOnly && b.isPlatformOnly } : (a ?? b)
+}
+
+/** A host that a task runs on. */
+export interface TaskTarget {
+  readonly host: string
+  /** The loop variables of the enclosing includes. */
+  readonly parameters: readonly AnsibleVariableSet[]
+  readonly uncertainty?: Uncertainty | undefined
+}
+
+/** Lists the folders in which Ansible looks for a file of a task. `subfolder` depends on the module. */
+export function getSearchPath(
+  { roleFolders, folder, playbookFolder }: TaskScope,
+  subfolder: string,
+): readonly string[] {
+  return [...roleFolders, folder, playbookFolder].flatMap(root => [joinPath(root, subfolder), root])
+}
+
+/** What a task can read while it is evaluated for one host. */
+export interface HostEvaluation extends FileReader {
+  readonly scope: TaskScope
+  readonly target: TaskTarget
+  readonly variables: AnsibleHostScope
+}
+
+interface CacheEntry<T> {
+  readonly value: T
+  readonly reads: AnsibleVariableReads
+  readonly fileReads: ReadonlyMap<string, SourceFile | undefined>
+  readonly stepCount: number
+}
+
+/** The templates of one host may refer to every other host, but the total for a task on all hosts is bounded too. */
+const computeStepLimit = (hostCount: number): number =>
+  Math.min(30_000 + 3000 * hostCount, Math.ceil(12_000_000 / hostCount))
+
+/**
+ * Evaluates the current task for one host. The result is reused while `inputs`, and every variable and file that it
+ * read, are unchanged. `compute` also receives the outdated result. Each `kind` must be used with one type of result.
+ */
+export function evaluateForHost<T>(
+  scope: TaskScope,
+  target: TaskTarget,
+  { kind, span, inputs }: { readonly kind: string; readonly span: Span; readonly inputs: readonly unknown[] },
+  compute: (evaluation: HostEvaluation, outdated: T | undefined) => T,
+): T {
+  const { run, folder, playbookFolder } = scope
+  const { cache, readFile, paths } = run.repository
+  const sources = getVariableSources(scope, target)
+  const steps = computeStepLimit(run.inventory.hosts.size)
+  const createEntry = (outdated: CacheEntry<T> | undefined): CacheEntry<T> => {
+    const reads: AnsibleVariableReads = { local: new Map(), crossHost: new Map() }
+    const fileReads = new Map<string, SourceFile | undefined>()
+    const budget = createJinjaBudget(steps)
+    const variables = { ...sources, locals: new Map(), reads, budget }
+    const recordRead = (path: string) => fileReads.set(path, readFile(path)).get(path)
+    const value = compute({ scope, target, variables, paths, readFile: recordRead }, outdated?.value)
+    return { value, reads, fileReads, stepCount: steps - budget.steps }
+  }
+  const isValid = ({ reads, fileReads }: CacheEntry<T>) =>
+    areVariableReadsUnchanged(reads, sources) && [...fileReads].every(([path, file]) => readFile(path) === file)
+  const { uncertainty } = target
+  const allInputs = [
+    ...[paths, steps, run.config, sources.host.span, folder, playbookFolder, uncertainty?.isPlatformOnly],
+    ...[inputs, scope.roleFolders, scope.conditions, scope.unsupported, uncertainty?.gaps ?? []].flat(),
+  ]
+  const key = `${kind} task ${run.taskCount} for ${target.host} in ${run.key}`
+  const entry = cache.getOrCompute(key, allInputs, createEntry, isValid)
+  run.stepCount += entry.stepCount
+  throwIfOverLimit(inputLimits.ansibleEvaluationSteps, run.stepCount, span)
+  return entry.value
+}
+
+function getVariableSources(
+  { run, playbookFolder, variables, playState }: TaskScope,
+  target: TaskTarget,
+): HostVariableSources {
+  return {
+    store: getVariableStore(run, playbookFolder),
+    facts: run.facts,
+    config: run.config,
+    host: run.inventory.hosts.get(target.host)!,
+    task: {
+      parameters: [...target.parameters, ...variables.parameters],
+      overrides: [...variables.overrides, ...playState.roleVariables, ...(playState.variables.get(target.host) ?? [])],
+      defaults: [...variables.defaults, ...playState.defaults],
+    },
+  }
+}
+
+/** Counts a task. Call it before each round of `evaluateForHost`. */
+export function startTask(run: PlaybookRun, span: Span): void {
+  throwIfOverLimit(inputLimits.ansibleTasks, ++run.taskCount, span)
+}

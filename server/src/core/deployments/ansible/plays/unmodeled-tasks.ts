@@ -1,0 +1,55 @@
+/** Finds the files of a node that a command, or a module that Foretell does not model, may change. */
+
+import { memoize } from '../../../cache/memoize.ts'
+import { baseName } from '../../../source/source-file.ts'
+import type { JinjaValue } from '../jinja/value.ts'
+import { inertModules, readOnlyPrograms } from './keywords.ts'
+import { type AnsibleDestinationFile, matchAnsibleTargetFile } from './target-file.ts'
+import { renderPath, type TaskIteration } from './task-iterations.ts'
+import type { AnsibleTask } from './tasks.ts'
+
+function listTexts(value: JinjaValue): readonly JinjaValue[] {
+  if (value.kind === 'list') return value.items.flatMap(listTexts)
+  if (value.kind === 'dictionary') return [...value.entries.values()].flatMap(listTexts)
+  return value.kind === 'text' || value.kind === 'template' ? [value] : []
+}
+
+/** Arguments that name files which the module only reads or tests. */
+const readOnlyArguments = ['creates', 'removes', 'chdir', 'src', 'url']
+
+/** Lists the arguments of a task that may name a file of a node. */
+export const listSuspectArguments = memoize(({ module, args }: AnsibleTask): readonly JinjaValue[] => {
+  const state = args.get('state')
+  const keepsContent = module === 'file' && !(state?.kind === 'text' && ['absent', 'link', 'hard'].includes(state.text))
+  if (inertModules.has(module) || keepsContent) return []
+  const isCommand = ['shell', 'command', 'raw', 'script'].includes(module)
+  // The free-form text of a command includes what looks like inline arguments, and that of other modules repeats them.
+  const isRelevant = (name: string) =>
+    isCommand
+      ? ['', 'cmd', 'argv'].includes(name)
+      : !readOnlyArguments.includes(name) && (name !== '' || args.size === 1)
+  return [...args]
+    .flatMap(([name, value]) => (isRelevant(name) ? listTexts(value) : []))
+    .filter(value => value.kind !== 'text' || listChangedFiles(value.text).length > 0)
+})
+
+export function findFilesChangedByTask(task: AnsibleTask, iteration: TaskIteration): readonly AnsibleDestinationFile[] {
+  return listSuspectArguments(task).flatMap(value => listChangedFiles(renderPath(value, iteration)))
+}
+
+function listChangedFiles(command: string): readonly AnsibleDestinationFile[] {
+  const statements = command
+    .replaceAll('{{ }}', '{{}}')
+    .replaceAll('\\\n', ' ')
+    .split(/[;\n]|&&|\|\|| \| /)
+  return statements.flatMap(statement => {
+    const words = statement.match(/>|[^\s"'<>()]+/g)?.filter(word => word !== 'sudo') ?? []
+    const program = baseName(words[0] ?? '')
+    const isInPlace = words.some(word => /^-[a-zA-Z]{0,3}i|^--in-place/.test(word))
+    const onlyReads = readOnlyPrograms.has(program) || (program === 'sed' && !isInPlace)
+    return words.flatMap((word, i) => {
+      const isSource = onlyReads || (program === 'cp' && i < words.length - 1) || /^(?:creates|removes)=/.test(word)
+      return isSource && words[i - 1] !== '>' ? [] : (matchAnsibleTargetFile(word) ?? [])
+    })
+  })
+}
