@@ -144,7 +144,9 @@ test.each([
       .replace(/ALTER KEYSPACE system_auth[^;]*;/, statement)
       .replace(/PasswordAuthenticator|CassandraAuthorizer/g, name => `AllowAll${name.slice(name.indexOf('Auth'))}`),
   )
-  expect(outline('login', {}, state)[0]!.actions).toMatchObject([
+  const [step] = outline('login', {}, state)
+  expect(Object.values(step!.getEdits())).toEqual([expect.stringContaining('ALTER KEYSPACE system_auth')])
+  expect(step!.actions).toMatchObject([
     { statement: expect.stringContaining("'NetworkTopologyStrategy', 'amsterdam': 3, 'frankfurt': 3") },
     { command: 'nodetool repair -full system_auth', data: { kind: 'repair', keyspaces: ['system_auth'] } },
   ])

@@ -24,7 +24,7 @@ import type {
   Procedure,
 } from '../procedure.ts'
 import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
-import { findRfByDatacenter, writeReplicationFactors } from '../replication-edits.ts'
+import { findRfByDatacenter, writeReplicationMigration } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
@@ -63,6 +63,9 @@ const recommendedAuthRf = 3
 
 const findAuthKeyspace = ({ keyspaces }: Cluster) => keyspaces.find(({ name }) => name === authKeyspaceName)
 
+const areDatacentersKnown = ({ datacenters, nodesWithoutDatacenter }: Cluster) =>
+  datacenters.length > 0 && nodesWithoutDatacenter.length === 0
+
 /** Computes three replicas for each datacenter, or one per node if there are fewer nodes. It never lowers a factor. */
 function computeAuthFactors(cluster: Cluster): ReadonlyMap<string, number> {
   const keyspace = findAuthKeyspace(cluster)
@@ -75,10 +78,7 @@ function computeAuthFactors(cluster: Cluster): ReadonlyMap<string, number> {
 
 function draftAuthReplication(state: PlanClusterState): FileTextByPath {
   const drafts = createPlanFileDrafts(state)
-  const keyspace = findAuthKeyspace(state.cluster)
-  const [current, factors] = [keyspace && findRfByDatacenter(keyspace), computeAuthFactors(state.cluster)]
-  if (keyspace && [...factors].some(([name, rf]) => current?.get(name) !== rf))
-    writeReplicationFactors(drafts, state, new Map([[keyspace, factors]]))
+  writeReplicationMigration(drafts, state, new Map([[authKeyspaceName, computeAuthFactors(state.cluster)]]))
   return drafts.contents
 }
 
@@ -113,7 +113,7 @@ function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
       },
       ...(cluster.nodes.some(hasAuthenticator) ? [emptyReplicasWarning] : []),
     ],
-    ...(findAuthKeyspace(cluster) ? { edit: draftAuthReplication } : {}),
+    ...(areDatacentersKnown(cluster) ? { edit: draftAuthReplication } : {}),
     actions: () => [
       {
         ...buildAlterAuthAction(cluster),
@@ -144,7 +144,7 @@ const emptyReplicasWarning: PlanPrecondition = {
 }
 
 function buildAlterAuthAction(cluster: Cluster): PlanStepAction {
-  if (cluster.datacenters.length === 0 || cluster.nodesWithoutDatacenter.length > 0)
+  if (!areDatacentersKnown(cluster))
     return {
       kind: 'do',
       instruction: joinSentences(
