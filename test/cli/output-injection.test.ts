@@ -9,6 +9,7 @@ import {
   escapeMarkdownText,
   formatCodeSpan,
 } from '../../server/src/core/format/escape.ts'
+import { parseFixture } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const maliciousNames = [
@@ -129,4 +130,31 @@ test('the escape functions handle control characters, Markdown and URIs', () => 
   expect(formatCodeSpan('a.yaml:1')).toBe('`a.yaml:1`')
   expect(formatCodeSpan('a``b|')).toBe('``` a``b\\| ```')
   expect(encodePathAsUri('a b/#?%\ud800')).toBe('a%20b/%23%3F%25%EF%BF%BD')
+})
+
+const lineBreakFiles = parseFixture('#- cluster: 1x3\n#- mesh: 3').files.flatMap(({ path, text }) => {
+  const oddPath = path.replace('db2', 'db2\nINJECTED x')
+  const oddText = text.replace('cluster_name: prod', 'cluster_name: "prod\\nINJECTED y"')
+  const edited = path.includes('db2') ? oddText.replace('num_tokens: 16', 'num_tokens: 8') : oddText
+  return [[`old/${oddPath}`, oddText] as const, [`new/${oddPath}`, edited] as const]
+})
+
+test.each([
+  'check new',
+  'nodes new',
+  'diff new --base old',
+  'simulate new --lose node:nobody',
+  'replicas new --keyspace shop',
+  'plan add-datacenter old --dc dc2 --new db7=10.20.2.11,r1,198.51.100.31',
+])('a line break in a name stays text in %s', async command => {
+  const schemas = ['old', 'new'].map(
+    folder =>
+      [
+        `${folder}/schema.cql`,
+        "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};",
+      ] as const,
+  )
+  const { output, errorOutput } = await runCommand(command.split(' '), [...lineBreakFiles, ...schemas])
+  expect(output + errorOutput).toContain('INJECTED')
+  expect(output + errorOutput).not.toMatch(/^[\s+]*INJECTED|begins with `INJECTED/m)
 })

@@ -26,7 +26,7 @@ test('rules --format json lists the severities, certainty and versions of a rule
   const { version, rules } = JSON.parse((await runCommand(['rules', '--format', 'json'], noFiles)).output)
   expect(version).toBe(1)
   expect(rules.find(({ id }: { id: string }) => id === 'syntax/foretell-unreadable')).toMatchObject({
-    severities: ['error'],
+    severities: ['error', 'warning'],
     certainty: 'proven',
     releases: 'all',
   })

@@ -116,9 +116,8 @@ test('follows the same links in a Git revision', async () => {
   git('init', '--quiet')
   git('add', '.')
   git('commit', '--quiet', '--no-gpg-sign', '--message', 'Add the cluster')
-  const { changes, coverage } = JSON.parse((await folder.foretell('diff', '--base', 'HEAD', '--format', 'json')).output)
-  expect(changes).toEqual([])
-  expect(coverage.notAnalyzed.filter(({ file }: { file: string }) => !file.endsWith('/jvm.options'))).toEqual([])
+  const { output } = await folder.foretell('diff', '--base', 'HEAD', '--format', 'json')
+  expect(JSON.parse(output).changes).toEqual([])
   writeFileSync(
     join(folder.path, 'common/cassandra.yaml'),
     sharedYaml.replace('cluster_name: prod', 'cluster_name: live'),

@@ -1,4 +1,5 @@
 /** Coverage on the command line: the list of what was not analyzed, and its effect on the exit status. */
+import { escapeControlCharacters } from '../core/format/escape.ts'
 import { buildCoverageBlocks, notAnalyzedHeading, summarizeNotAnalyzed } from '../core/reports/coverage-text.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
 import type { CliHost } from './host.ts'
@@ -12,7 +13,8 @@ export function printCoverage(coverage: Coverage, layout: TerminalLayout): strin
 
 /** Reports what was not analyzed on standard error, for formats that have no place for it. */
 export function warnAboutCoverage(coverage: Coverage, host: CliHost): void {
-  for (const line of summarizeNotAnalyzed(coverage)) host.writeStderr(`foretell: ${notAnalyzedHeading}: ${line}\n`)
+  for (const line of summarizeNotAnalyzed(coverage))
+    host.writeStderr(`foretell: ${notAnalyzedHeading}: ${escapeControlCharacters(line)}\n`)
 }
 
 /** Returns the exit status that `--require-complete` asks for. */

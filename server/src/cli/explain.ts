@@ -62,7 +62,7 @@ function createUnknownRuleError(query: string): UsageError {
   if (matches.length > 0) {
     const width = Math.max(...matches.map(({ id }) => id.length))
     const lines = matches.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
-    return new UsageError(`Unknown rule "${query}". These rules contain that text:\n${lines.join('\n')}`)
+    return new UsageError(`Unknown rule "${query}". These rules contain that text:`, ...lines)
   }
   const ids = listRuleTitles().map(({ id }) => id)
   const closestId = findClosestName(query, ids)

@@ -14,7 +14,7 @@ export function formatCliHelpOverview(): string {
   const rows = cliCommands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
   const documentation = getOnlineUrl('docs') ?? 'the docs folder of the foretell package'
   return joinParagraphs([
-    wordWrap(introduction, pageWidth),
+    wrapParagraphs(introduction),
     formatSection({ title: 'Commands', rows }),
     formatSection({
       title: 'Options',
@@ -38,7 +38,7 @@ export function formatCommandHelp(command: CliCommandName): string {
   )
   return joinParagraphs([
     [formatUsage(command)],
-    wordWrap(description, pageWidth),
+    wrapParagraphs(description),
     ...[{ title: 'Options', rows }, ...(listSections?.() ?? [])].map(formatSection),
     examples.length > 0 ? ['Examples:', ...examples.map(example => `  ${example}`)] : [],
   ])
@@ -69,7 +69,9 @@ function formatSection({ title, rows }: HelpSection): readonly string[] {
   if (rows.length === 0) return []
   const labelWidth = Math.max(...rows.map(([label]) => label.length)) + 2
   const column = { width: pageWidth, labelWidth, paint: (label: string) => label }
-  return [`${title}:`, ...rows.flatMap(([label, text]) => formatLabeledLines(label, text, column))]
+  const formatRow = ([label, text]: HelpSection['rows'][number]) =>
+    text.split('\n').flatMap((line, i) => formatLabeledLines(i === 0 ? label : '', line, column))
+  return [`${title}:`, ...rows.flatMap(formatRow)]
 }
 
 function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
@@ -77,4 +79,8 @@ function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
     .filter(lines => lines.length > 0)
     .map(lines => lines.join('\n'))
     .join('\n\n')
+}
+
+function wrapParagraphs(text: string): string[] {
+  return text.split('\n').flatMap(paragraph => wordWrap(paragraph, pageWidth))
 }

@@ -1,7 +1,7 @@
 /** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
-import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import { escapeControlCharacters, stringifyCiSafeJson } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
 import {
@@ -181,9 +181,11 @@ function reportReadErrors(
 ): boolean {
   const requestedErrors = openErrors.filter(({ path }) => paths.includes(path))
   if (requestedErrors.length > 0 && requestedErrors.length === new Set(paths).size)
-    throw new UsageError(requestedErrors.map(({ path, reason }) => `Cannot read ${path}: ${reason}`).join('\n'))
-  for (const { path, reason } of openErrors) host.writeStderr(`foretell: Cannot read ${path}: ${reason}\n`)
-  for (const { path, reason } of unreadable) host.writeStderr(`foretell: Skipped ${path}: ${reason}\n`)
+    throw new UsageError(...requestedErrors.map(({ path, reason }) => `Cannot read ${path}: ${reason}`))
+  for (const { path, reason } of openErrors)
+    host.writeStderr(`foretell: Cannot read ${escapeControlCharacters(path)}: ${reason}\n`)
+  for (const { path, reason } of unreadable)
+    host.writeStderr(`foretell: Skipped ${escapeControlCharacters(path)}: ${reason}\n`)
   return openErrors.some(({ path }) => paths.includes(path) || isRequested(path))
 }
 

@@ -8,6 +8,7 @@ import {
   summarizeChangeReport,
 } from '../core/change-review/change-groups.ts'
 import type { ChangeReport } from '../core/change-review/change-report.ts'
+import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
@@ -22,9 +23,11 @@ export function printChanges(
 ): string {
   const { paint } = layout
   const formatLocation = (span: Span) =>
-    replaceControlCharacters(`${formatPath(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}`)
+    replaceControlCharacters(
+      `${escapeControlCharacters(formatPath(span.file.path))}:${offsetToPosition(span.file, span.start).line + 1}`,
+    )
   const lines = [
-    paint.bold(replaceControlCharacters(summarizeChangeReport(report))),
+    paint.bold(replaceControlCharacters(escapeControlCharacters(summarizeChangeReport(report)))),
     ...groupChanges(report).flatMap(group => ['', ...printGroup(group, formatLocation, layout)]),
     ...printFooter(report, layout),
   ]

@@ -1,5 +1,6 @@
 /** `foretell replicas`: shows which nodes store a partition key, or each token range of the ring. */
 
+import { escapeControlCharacters } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import {
   buildReplicaReport,
@@ -40,6 +41,8 @@ export async function runReplicasCommand(argv: readonly string[], host: CliHost)
 
 const maxRanges = 200
 
+const formatNodes = (names: readonly string[]): string => escapeControlCharacters(names.join('  '))
+
 function printReplicaReport(report: ReplicaReport, host: CliHost): string {
   if (report.clusters.length === 0) return 'No keyspace was found. Run `foretell nodes` to see which files were read.\n'
   const layout: TerminalLayout = { paint: createPainter(host.terminal.colors), width: host.terminal.columns }
@@ -48,14 +51,14 @@ function printReplicaReport(report: ReplicaReport, host: CliHost): string {
 
 function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLayout): readonly string[] {
   const header = [
-    `${paint.bold(`Keyspace ${placement.keyspace}`)} ${paint.faint(`in cluster ${placement.cluster}`)}`,
+    `${paint.bold(`Keyspace ${escapeControlCharacters(placement.keyspace)}`)} ${paint.faint(`in cluster ${escapeControlCharacters(placement.cluster)}`)}`,
     ...(placement.unknown ?? []).flatMap(({ fact, why: reason }) =>
       formatLabeledLines('Unknown', `${fact}: ${reason}`, { width, labelWidth: 10, paint: paint.faint }),
     ),
   ]
   if (placement.basis === 'unknown') return header
   if (placement.token !== undefined)
-    return [...header, `  Token     ${placement.token}`, `  Replicas  ${(placement.replicas ?? []).join('  ')}`]
+    return [...header, `  Token     ${placement.token}`, `  Replicas  ${formatNodes(placement.replicas ?? [])}`]
   return [...header, paint.faint('  Token ranges and their replicas'), ...printRanges(placement.ranges ?? [], paint)]
 }
 
@@ -64,7 +67,7 @@ function printRanges(ranges: readonly ReplicaRange[], paint: TerminalPainter): r
   const digits = Math.max(...ranges.flatMap(({ after, upTo }) => [after.length, upTo.length]), 0)
   const lines = ranges.slice(0, maxRanges).map(({ after, upTo, replicas }) => {
     const [open, comma, close] = [paint.faint('('), paint.faint(','), paint.faint(']')]
-    return `  ${open}${after.padStart(digits)}${comma} ${upTo.padStart(digits)}${close}  ${replicas.join('  ')}`
+    return `  ${open}${after.padStart(digits)}${comma} ${upTo.padStart(digits)}${close}  ${formatNodes(replicas)}`
   })
   const omittedCount = ranges.length - maxRanges
   return omittedCount > 0

@@ -63,16 +63,12 @@ export function getTextWidth(text: string): number {
 
 /**
  * Wraps text at spaces into lines of at most `width` columns. A longer word is split, unless it is a path, which users
- * need to copy.
+ * need to copy. A line break can only come from a name, so it is shown as `\n`.
  */
 export function wordWrap(text: string, width: number): string[] {
-  return text.split('\n').flatMap(paragraph => wrapParagraph(paragraph, width))
-}
-
-function wrapParagraph(paragraph: string, width: number): string[] {
   const lines: string[] = []
   let line = ''
-  for (const word of paragraph.split(/\s+/)) {
+  for (const word of text.replaceAll('\n', '\\n').split(/\s+/)) {
     if (word === '') continue
     const chunks = splitLongWord(word, width)
     const last = chunks.pop()!

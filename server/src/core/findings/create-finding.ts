@@ -1,6 +1,7 @@
 /** Converts the violations that rules report into the findings that every front end shows. */
 
 import { lazy, memoize } from '../cache/memoize.ts'
+import { escapeControlCharacters } from '../format/escape.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Entity } from '../model/entity.ts'
 import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
@@ -125,10 +126,11 @@ function mergeFixes(occurrences: readonly FindingOccurrence[]): readonly Fix[] {
 const maxMessageLength = 1000
 
 /**
- * Makes the text of a rule safe to show. Rules quote file contents, which may include a secret key in the wrong field.
+ * Makes the text of a rule safe to show. Rules quote file contents, which may include a secret key in the wrong field,
+ * or a line break in a name.
  */
 function sanitizeMessage(message: string): string {
-  return truncateMessage(redactMessage(message))
+  return truncateMessage(redactMessage(message)).replace(/[\r\n]/g, escapeControlCharacters)
 }
 
 function truncateMessage(message: string): string {

@@ -2,6 +2,7 @@
  * Generator for an initial foretell.yaml, based on what was found in the workspace. The operator keeps what is correct
  * and adds what the files do not state.
  */
+import { escapeControlCharacters } from '../format/escape.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -88,7 +89,9 @@ function formatLinkLines(datacenters: readonly string[]): readonly string[] {
 /** Returns up to three commented-out example assertions. */
 function formatAssertionLines(keyspaces: readonly string[], datacenter: string | undefined): readonly string[] {
   if (datacenter === undefined) return []
-  return keyspaces.slice(0, 3).map(name => `#   - ${name} LOCAL_QUORUM from ${datacenter} survives any 1 rack`)
+  return keyspaces
+    .slice(0, 3)
+    .map(name => escapeControlCharacters(`#   - ${name} LOCAL_QUORUM from ${datacenter} survives any 1 rack`))
 }
 
 /** Returns a plain scalar if YAML reads it back as the same string, otherwise a quoted scalar. */

@@ -3,6 +3,7 @@
  * Keys are generated on the hosts, so the files contain placeholders to fill in.
  */
 
+import { escapeControlCharacters } from '../format/escape.ts'
 import { msg } from '../format/message-template.ts'
 import { formatIpAddress, getAddressWidth, parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
@@ -76,7 +77,7 @@ function buildPeerSection({ name, address, endpoint }: NewNode, port: number | u
   const endpointHost = endpoint ?? formatHostPlaceholder(name, 'ENDPOINT')
   return [
     '',
-    `# ${name}`,
+    `# ${escapeControlCharacters(name)}`,
     '[Peer]',
     `PublicKey = ${formatHostPlaceholder(name, 'PUBLIC_KEY')}`,
     `AllowedIPs = ${address}/${getAddressWidth(family)}`,

@@ -3,6 +3,7 @@
 import type { OuterIpVersion } from '../../analysis/network/tunnel-mtu.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { escapeControlCharacters } from '../../format/escape.ts'
 import {
   formatIpAddress,
   getAddressWidth,
@@ -167,7 +168,7 @@ export function formatPeerSection(
     .map(({ address }) => `${formatIpAddress(address)}/${getAddressWidth(address.family)}`)
   return [
     '',
-    `# ${iface.host.name}`,
+    `# ${escapeControlCharacters(iface.host.name)}`,
     '[Peer]',
     `PublicKey = ${key}`,
     ...(addresses.length > 0 ? [`AllowedIPs = ${addresses.join(', ')}`] : []),
