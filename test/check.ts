@@ -3,10 +3,10 @@
  * API, so that an API change affects only this file.
  */
 import { expect } from 'vitest'
+import { reviewRevisions } from '../server/src/core/change-review/review-revisions.ts'
 import { expandOccurrences, type Finding } from '../server/src/core/findings/finding.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
 import { applyEdits } from '../server/src/core/source/text-edit.ts'
-import { compareRevisions } from '../server/src/core/workspace/compare-revisions.ts'
 import type { Snapshot } from '../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../server/src/core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../server/src/core/workspace/workspace-options.ts'
@@ -22,7 +22,7 @@ const defaultToday = '2026-06-01'
 export function analyzeFixture(fixture: Fixture): Pick<Snapshot, 'findings'> {
   if (!fixture.before) return buildSnapshot(fixture)
   const before = buildSnapshot({ ...fixture, files: fixture.before })
-  return { findings: compareRevisions(before, buildSnapshot(fixture), fixture.today ?? defaultToday).added }
+  return { findings: reviewRevisions(before, buildSnapshot(fixture), fixture.today ?? defaultToday).added }
 }
 
 /** Loads the files of a fixture into a new workspace and returns its snapshot. */

@@ -57,8 +57,9 @@ and moved files are not changes. The output starts with a one-line summary, foll
 | Group | Example |
 |---|---|
 | Rejected at the next start | A new rack or cluster name on a node that has data |
-| May lose data | A new partitioner in Cassandra 5.0 |
-| Needs a specific rollout order | Enabling TLS or authentication |
+| Will be rejected | The same group, if Kubernetes or an operator rejects the edit |
+| May lose data | \`DROP TABLE\`, or a renamed data volume |
+| Needs a specific rollout order | Enabling TLS or authentication, or an upgrade |
 | Moves data | A new node or replication factor |
 | Takes effect at the next restart | A new heap size |
 | Can be applied without a restart | A new \`max_hint_window\` |
@@ -66,21 +67,75 @@ and moved files are not changes. The output starts with a one-line summary, foll
 | New findings | Problems that \`foretell check\` reports only after the edit |
 
 It ends with the procedure steps that the edit performs or skips, the changes in failure tolerance, the amount of data
-to stream (if the tokens are known), and the number of fixed findings.
+to stream (if the tokens are known), and the number of fixed findings. Steps that are out of order are also a warning.
 
 The exit status is 1 if the edit causes a new error, and \`--fail-on\` sets another threshold. If nothing changed, the
 \`pretty\` and \`markdown\` formats print only a summary to standard error. See [CI](ci.md) for a job that posts the
 Markdown as a pull request comment, and [below](#example-pull-request-comments) for three examples.
 
 **A clean diff does not prove that an edit is safe.** Foretell compares nodes, Cassandra versions, cassandra.yaml
-settings, JVM options, keyspace replication, table options and WireGuard settings. It does not compare data volumes,
-columns or primary keys, and it does not warn about \`DROP TABLE\` or \`TRUNCATE\`.
+settings, JVM options, WireGuard settings, the schema, data volumes, images and operator resources. It does not review
+statements about roles, functions or rows, such as \`DELETE\`.
 
 In VS Code, run **Foretell: Compare with Branch…** and choose a Git revision or another folder. The list of changes
 follows your typing until you run **Foretell: Clear Comparison**. A code lens on a rejected line restores the old
 value, and the failure matrix shows the results before and after the edit.
 
-![A code lens warns that node db3 will not start, and offers to restore rack r3](images/comparison.webp)`
+![A code lens warns that node db3 will not start, and offers to restore rack r3](images/comparison.webp)
+
+### CQL migrations
+
+Foretell runs the new statements on top of the schema of the base revision. This also works in a repository that has
+only migrations and no nodes. Reformatting a statement or moving it to another file is not a change.
+
+| Edit | Result |
+|---|---|
+| \`DROP\` of a keyspace, table or column, or \`TRUNCATE\` | Error, unless the same edit creates the object |
+| \`DROP MATERIALIZED VIEW\`, or a \`DROP\` in a script such as \`cleanup.cql\` | Warning |
+| A keyspace that keeps none of its datacenters | Error |
+| A lower or higher replication factor, or another strategy | Warning |
+| A new datacenter in a keyspace | Warning if reads elsewhere can use the empty replicas, as QUORUM does |
+| A lower \`gc_grace_seconds\`, or another compaction strategy | Warning |
+| An edit of \`CREATE … IF NOT EXISTS\`, or of a numbered migration that the base already has | Warning, because a running cluster never runs it |
+| Another primary key, clustering order or column type | Warning, because no statement can apply it |
+| A new table, column, type or index, or any other table option | Listed as a change |
+| A deleted statement | Listed as having no effect |
+| A rollback script (\`.down.cql\`, \`U1__…\`, \`-- migrate:down\`) | Listed, and not reviewed |
+
+Replication changes go through the same data-safety check as plans. A plain \`CREATE\` in a file without a number is read
+as a record of the intended schema, so its edits are listed with the \`ALTER\` statement that they need.
+
+To confirm a statement that is meant to delete data, put a comment above it:
+
+\`\`\`sql
+-- foretell: ignore change/data-dropped archived in January
+DROP TABLE shop.orders_2019;
+\`\`\`
+
+### Volumes and images
+
+For Compose services and pods, Foretell follows the data directory and the commit log to the volume that holds them.
+It is an error if the data ends up elsewhere. That happens when a volume is removed, renamed, mounted at another path
+or replaced with \`emptyDir\` or \`tmpfs\`, and when the Compose project or the StatefulSet is renamed. An edit of
+\`volumeClaimTemplates\`, \`serviceName\`, \`selector\` or \`podManagementPolicy\` is an error because Kubernetes rejects it.
+
+A new Cassandra version is one change, which lists the steps of the upgrade and the defaults that change with it. An
+image that changes to \`latest\`, or to no tag, is a warning.
+
+### cass-operator and K8ssandra
+
+| Edit | Result |
+|---|---|
+| A rack that is renamed, reordered, removed, or added without enough new nodes | Error: the operator rejects it |
+| Another claim for the data volume | Error, unless it only grows and the annotation \`cassandra.datastax.com/allow-storage-changes\` is set |
+| Another \`clusterName\` or \`datacenterName\` | Error: the operator rejects it |
+| In K8ssandra, another \`num_tokens\` or a renamed datacenter | Error: the operator rejects it |
+| Another name or namespace of the resource | Error: deleting the old resource deletes its volumes |
+| A deleted resource or datacenter | Warning |
+| Another \`size\` | Info: the operator starts or decommissions the nodes |
+| A new datacenter in K8ssandra | Info: the operator alters and rebuilds the keyspaces in \`k8ssandra.io/dc-replication\` |
+| An upgrade to 5.0 without \`storage_compatibility_mode: CASSANDRA_4\` | Warning: the operator's default is \`NONE\` |
+| In K8ssandra, \`internode_encryption: none\` with \`optional: true\` | Error: the operator no longer mounts the keystore |`
 
 const planIntroduction = `## Plan a change
 

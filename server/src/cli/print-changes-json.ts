@@ -43,7 +43,7 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
 }
 
 function changeToJson(change: RevisionChange, formatPath: DiffOutputContext['formatPath']) {
-  const { kind, nodes, key, before = null, after = null, takesEffect, command, override, span, side } = change
+  const { kind, nodes, key, before = null, after = null, takesEffect, command, override, steps, span, side } = change
   return {
     kind,
     nodes: nodes.map(({ name }) => name),
@@ -53,6 +53,7 @@ function changeToJson(change: RevisionChange, formatPath: DiffOutputContext['for
     takesEffect,
     ...(command === undefined ? {} : { command }),
     ...(override === undefined ? {} : { override }),
+    ...(steps === undefined ? {} : { steps }),
     file: formatPath(span.file.path),
     range: toOneBasedRange(span),
     ...(side === 'before' ? { side: 'base' } : {}),

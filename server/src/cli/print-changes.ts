@@ -41,11 +41,13 @@ function printGroup({ title, rows }: ChangeGroup, formatLocation: LocationFormat
 }
 
 function printRow(
-  { finding, text, span }: ChangeReportRow,
+  { finding, text, span, steps = [] }: ChangeReportRow,
   formatLocation: LocationFormatter,
   { paint, width }: TerminalLayout,
 ): string[] {
   const textLines = wordWrap(replaceControlCharacters(text), width - 4).map(line => `    ${line}`)
+  for (const [index, step] of steps.entries())
+    textLines.push(...wordWrap(step, width - 7).map((line, i) => `    ${i === 0 ? `${index + 1}.` : '  '} ${line}`))
   if (!finding) return [`  ${paint.faint(formatLocation(span))}`, ...textLines]
   const { severity, rule, occurrences } = finding
   const color = { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]

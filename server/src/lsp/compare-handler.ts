@@ -94,7 +94,7 @@ export function compareWithBaseRevision(session: LanguageServerSession): Compare
       title,
       rows: rows.map(row => {
         const location = findLocation(row.span)
-        return { text: row.text, ...(location ? { at: location } : {}) }
+        return { text: [row.text, ...(row.steps ?? [])].join(' '), ...(location ? { at: location } : {}) }
       }),
     })),
     lenses: buildChangeLenses(groups).flatMap(({ span, fixes, ...lens }) => {

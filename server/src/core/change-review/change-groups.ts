@@ -23,6 +23,8 @@ export interface ChangeReportRow {
   readonly finding?: Finding
   /** The finding's message, or else the difference: `phi_convict_threshold: 12 → 6 on db1 and db2`. */
   readonly text: string
+  /** What to do to apply the change, in order. */
+  readonly steps?: readonly string[]
   readonly span: Span
 }
 
@@ -52,18 +54,26 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
   const groups = new Map<ChangeEffect | 'state', ChangeReportRow[]>(
     [...changeEffects, 'state' as const].map(key => [key, []]),
   )
-  const byLine = groupBy(changes, ({ span }) => getLineKey(span))
+  const byLine = groupBy(
+    changes.flatMap(change => [change, ...(change.otherSpans ?? [])].map(({ span }) => ({ span, change }))),
+    ({ span }) => getLineKey(span),
+  )
   const bySection = groupBy(changes, change => getSection(change))
-  const membershipChanges = changes.filter(({ kind }) => kind === 'node-added' || kind === 'node-removed')
+  const membershipChanges = changes.filter(
+    ({ kind, takesEffect }) => kind.startsWith('node-') || (kind === 'resource' && takesEffect === 'moves-data'),
+  )
+  const storageChanges = changes.filter(({ key }) => key.startsWith('volumeClaimTemplates'))
   for (const finding of added) {
     const related = [
-      ...finding.occurrences.flatMap(({ span }) => byLine.get(getLineKey(span)) ?? []),
+      ...finding.occurrences.flatMap(({ span }) => byLine.get(getLineKey(span)) ?? []).map(({ change }) => change),
       ...listTopLevelSettings(finding).flatMap(name => bySection.get(name) ?? []),
+      ...(finding.rule === 'change/storage-replaced' ? storageChanges : []),
       ...membershipChanges.filter(({ nodes }) => nodes.some(node => refersToNode(finding, node))),
     ]
-    for (const change of related) reported.add(change)
+    // No finding replaces the steps of an upgrade.
+    for (const change of related) if (!change.steps) reported.add(change)
     const group = chooseGroup(finding, related[0])
-    const command = group === 'live' ? related[0]?.command : undefined
+    const command = group === 'live' && related[0]?.kind === 'setting' ? related[0].command : undefined
     const text = joinSentences(finding.message, command !== undefined && describeLiveCommand(command))
     groups.get(group)!.push({ finding, text, span: finding.span })
   }
@@ -71,11 +81,23 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
     changes.filter(change => !reported.has(change)),
     change => JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
   )
-  for (const similar of unreported.values())
-    groups.get(similar[0]!.takesEffect)!.push({ text: describeChanges(similar), span: similar[0]!.span })
-  return [...groups].flatMap(([group, rows]) =>
-    rows.length === 0 ? [] : [{ kind: group, title: group === 'state' ? 'New findings' : groupTitles[group], rows }],
-  )
+  for (const similar of unreported.values()) {
+    const { takesEffect, span, steps } = similar[0]!
+    groups.get(takesEffect)!.push({ text: describeChanges(similar), span, ...(steps ? { steps } : {}) })
+  }
+  return [...groups].flatMap(([kind, rows]) => (rows.length === 0 ? [] : [{ kind, title: getTitle(kind, rows), rows }]))
+}
+
+/** The rules about edits that Kubernetes rejects before any node restarts. */
+const admissionRules: ReadonlySet<string | undefined> = new Set([
+  'change/operator-rejects',
+  'change/statefulset-rejected',
+])
+
+function getTitle(kind: ChangeGroup['kind'], rows: readonly ChangeReportRow[]): string {
+  if (kind === 'state') return 'New findings'
+  const isAdmission = kind === 'refused' && rows.some(({ finding }) => admissionRules.has(finding?.rule))
+  return isAdmission ? 'Will be rejected' : groupTitles[kind]
 }
 
 const sectionNames: { readonly [K in RevisionChange['kind']]?: string } = {
@@ -87,8 +109,8 @@ const sectionNames: { readonly [K in RevisionChange['kind']]?: string } = {
  * Returns the top-level setting that contains a change, or the program that the change configures. Any other change is
  * its own section.
  */
-const getSection = ({ kind, key }: RevisionChange) =>
-  kind === 'setting' ? key.split('.')[0]! : (sectionNames[kind] ?? `${kind} ${key}`)
+const getSection = ({ kind, key, description = '' }: RevisionChange) =>
+  kind === 'setting' ? key.split('.')[0]! : (sectionNames[kind] ?? `${kind} ${key} ${description}`)
 
 function refersToNode({ rule, occurrences }: Finding, node: Node): boolean {
   return (
@@ -107,6 +129,8 @@ function chooseGroup({ rule, effect, severity }: Finding, change: RevisionChange
   if (effect === 'refuses') return 'refused'
   if (!rule.startsWith('change/')) return 'state'
   if (effect === 'loses-data') return 'loses-data'
+  if (rule === 'change/schema-edit-ignored') return 'ignored'
+  if (rule === 'change/gc-grace-lowered') return 'ordered'
   const changeEffect = change?.takesEffect ?? 'ordered'
   // A change with a warning is not listed among those that take effect without further care.
   const isRoutine = changeEffect === 'restart' || changeEffect === 'live' || changeEffect === 'ignored'
@@ -124,7 +148,7 @@ function getLineKey(span: Span): string {
  */
 function describeChanges(changes: readonly RevisionChange[]): string {
   const [first] = changes as readonly [RevisionChange]
-  if (changes.length === 1) return describeChange(first)
+  if (changes.length === 1 || first.description !== undefined) return describeChange(first)
   const names = changes.map(({ kind, key }) => (kind === 'setting' ? key.slice(key.indexOf('.') + 1) : key))
   return msg`Changes to ${getSection(first)}${formatOnNodes(first)}: ${names}.`
 }
@@ -135,7 +159,8 @@ const formatOnNodes = ({ nodes }: RevisionChange): string => (nodes.length > 0 ?
  * Describes one change, such as `max_hint_window: 3h → 30m on db1 and 5 more`, with the command that applies it sooner.
  */
 function describeChange(change: RevisionChange): string {
-  const { kind, key, before, after, command } = change
+  const { kind, key, before, after, command, description } = change
+  if (description !== undefined) return description
   switch (kind) {
     case 'node-added':
       return `Node ${key} will join the cluster.`
@@ -164,20 +189,15 @@ function describeValueChange(change: RevisionChange): string {
 }
 
 function formatChangeKey({ kind, key }: RevisionChange): string {
-  if (kind === 'release') return 'Cassandra version'
-  if (kind !== 'table-option') return key
-  const separator = key.lastIndexOf(' ')
-  return `${key.slice(separator + 1)} of table ${code(key.slice(0, separator))}`
+  return kind === 'release' ? 'Cassandra version' : key
 }
 
-/** Describes how to use a `RevisionChange.command`, which is a nodetool command, a JMX operation or a CQL statement. */
+/** Describes how to use a `RevisionChange.command`, which is a nodetool command or a JMX operation. */
 function describeLiveCommand(command: string): string {
   const jmxPrefix = 'JMX: '
   if (command.startsWith(jmxPrefix))
     return `To apply the change without a restart, call ${code(command.slice(jmxPrefix.length))} over JMX on each node.`
-  return command.startsWith('nodetool')
-    ? `To apply the change without a restart, use ${code(command)} on each node.`
-    : `Apply the change with ${code(command)}.`
+  return `To apply the change without a restart, use ${code(command)} on each node.`
 }
 
 /** Returns true if the report has no changes or findings. Parts of the edit may still not have been analyzed. */
@@ -197,6 +217,8 @@ export function summarizeChangeReport(report: ChangeReport): string {
   ) as [number, number]
   if (nodes.length > 0) return msg`[Node|Nodes] ${nodes} will not start after this edit.`
   if (rejected.length > 0) return msg`${rejected.length} [part|parts] of this edit will be rejected.`
+  if (added.some(({ rule, effect }) => rule.startsWith('change/') && effect === 'loses-data'))
+    return 'This edit can lose data.'
   if (errors > 0) return msg`This edit causes ${errors} new [error|errors].`
   if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
     return 'This edit skips or combines steps that must be done in order.'

@@ -55,12 +55,13 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
 
 const escapeCell = (text: string) => renderMarkdownText(text)
 
-function renderRow({ finding, text, span }: ChangeReportRow, formatPath: (path: string) => string): string {
+function renderRow({ finding, text, span, steps = [] }: ChangeReportRow, formatPath: (path: string) => string): string {
   const occurrenceCount = finding ? finding.occurrences.length : 1
   const first = formatCodeSpan(`${formatPath(span.file.path)}:${toOneBasedRange(span).start.line}`)
   const location = occurrenceCount > 1 ? `${first} and ${occurrenceCount - 1} more` : first
+  const list = steps.map((step, index) => `<br>${index + 1}. ${escapeCell(step)}`).join('')
   const rule = finding ? ` (${formatRuleReference(finding.rule)})` : ''
-  return `| ${finding?.severity ?? ''} | ${location} | ${escapeCell(text)}${rule} |`
+  return `| ${finding?.severity ?? ''} | ${location} | ${escapeCell(text)}${list}${rule} |`
 }
 
 const renderDetails = (summary: string, body: string) =>

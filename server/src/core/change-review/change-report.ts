@@ -5,17 +5,16 @@
  */
 
 import type { RevisionChange } from '../changes/change.ts'
-import { listRevisionChanges } from '../changes/list-changes.ts'
 import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
 import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
 import type { Finding } from '../findings/finding.ts'
-import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
+import type { RecognizedProcedure } from '../plans/recognize-procedures.ts'
 import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/cluster-projection.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
-import { compareRevisions } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { reviewRevisions } from './review-revisions.ts'
 
 export interface ChangeReport {
   readonly changes: readonly RevisionChange[]
@@ -31,10 +30,10 @@ export interface ChangeReport {
 
 /** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
 export function buildChangeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
-  const { comparison, added, fixed } = compareRevisions(before, after, today)
+  const { comparison, changes, procedures, added, fixed } = reviewRevisions(before, after, today)
   const { clusters } = comparison
   return {
-    changes: listRevisionChanges(comparison).map(change => ({ ...change, span: resolveOrigin(change.span) })),
+    changes: changes.map(change => ({ ...change, span: resolveOrigin(change.span) })),
     added: added.map(finding => {
       const effect = getEffectOnRunningNode(finding)
       return effect === finding.effect ? finding : { ...finding, effect }
@@ -42,7 +41,7 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
     fixed,
     resilience: clusters.flatMap(listResilienceChanges),
     moved: clusters.flatMap(computeMovedData),
-    procedures: recognizeProcedures(before, after, comparison),
+    procedures,
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
     coverage: after.coverage,
   }

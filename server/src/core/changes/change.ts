@@ -3,8 +3,11 @@
  * and when the change takes effect in a running cluster. `foretell diff` prints changes, and procedures are recognized
  * from them.
  */
+
 import type { Node } from '../model/node/node.ts'
 import type { Span } from '../source/span.ts'
+import type { SchemaObjectKind } from '../syntax/cql/schema-operations.ts'
+import type { EditedSpan } from './edited-span.ts'
 
 /**
  * The ways in which a change takes effect, most severe first:
@@ -36,6 +39,24 @@ export type RevisionChangeKind =
   | 'replication'
   /** `key` has the form `keyspace.table option`. */
   | 'table-option'
+  /** `key` has the form `keyspace option`. */
+  | 'keyspace-option'
+  /** `dropped` is a new DROP statement, and `removed` a deleted CREATE statement. `key` is the qualified name. */
+  | `${SchemaObjectKind}-${'added' | 'dropped' | 'removed'}`
+  | 'table-truncated'
+  /** `key` has the form `keyspace.table.column`. The fields of a type count as columns. */
+  | `column-${'added' | 'dropped' | 'removed' | 'renamed' | 'type'}`
+  /** A primary key, a clustering order, or the definition of a view or index. */
+  | 'definition'
+  /** A new CQL statement that changes nothing, or a deleted statement other than CREATE. */
+  | 'statement'
+  | 'statement-removed'
+  /** A container image, if its version is the same or unknown. */
+  | 'image'
+  /** The volume behind a directory. `key` is the setting that names the directory. */
+  | 'storage'
+  /** A field of a StatefulSet or an operator resource. */
+  | 'resource'
   /** A key of an interface or a peer. Examples of `key`: `wg0 MTU`, `wg0 Endpoint of db2`, `wg0 peer db7`. */
   | 'wireguard'
 
@@ -55,4 +76,10 @@ export interface RevisionChange {
   readonly span: Span
   /** The revision that contains the span. */
   readonly side: 'before' | 'after'
+  /** The same change in the files of the other nodes. */
+  readonly otherSpans?: readonly EditedSpan[]
+  /** The change in sentences, where its old and new value alone would not be clear. */
+  readonly description?: string
+  /** What to do to apply the change, in order. */
+  readonly steps?: readonly string[]
 }

@@ -2,6 +2,7 @@
 
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
+import { knownValue } from '../source/fact.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 
 export interface ReplicationFactorChange {
@@ -27,4 +28,40 @@ export function listReplicationFactorChanges({
     const factors = { before: oldFactors.get(datacenter)?.total ?? 0, after: newFactors.get(datacenter)?.total ?? 0 }
     return factors.before === factors.after ? [] : [{ datacenter, ...factors }]
   })
+}
+
+/** Like `listReplicationFactorChanges`, but also for SimpleStrategy, whose RF has no datacenter. */
+export function listAnyFactorChanges(
+  pair: BeforeAfter<Keyspace>,
+): readonly (BeforeAfter<number> & { readonly datacenter?: string })[] {
+  const [before, after] = [pair.before, pair.after].map(({ replication }) =>
+    replication.kind === 'simple' ? knownValue(replication.rf)?.total : undefined,
+  )
+  if (before === undefined || after === undefined) return listReplicationFactorChanges(pair) ?? []
+  return before === after ? [] : [{ before, after }]
+}
+
+/** Formats the replication as `ams: 3, fra: 3` or `3 (SimpleStrategy)`. Returns undefined if it is unknown. */
+export function formatKeyspaceReplication(keyspace: Keyspace): string | undefined {
+  const { replication } = keyspace
+  const formatRf = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
+    transient === 0 ? String(total) : `${total}/${transient}`
+  switch (replication.kind) {
+    case 'simple':
+      return replication.rf.kind === 'known' ? `${formatRf(replication.rf.value)} (SimpleStrategy)` : undefined
+    case 'network-topology': {
+      const factors = getReplicationFactors(keyspace)
+      return (
+        factors &&
+        [...factors]
+          .sort(([a], [b]) => (a < b ? -1 : 1))
+          .map(([name, factor]) => `${name}: ${formatRf(factor)}`)
+          .join(', ')
+      )
+    }
+    case 'local':
+      return 'local'
+    case 'unrecognised':
+      return undefined
+  }
 }

@@ -8,14 +8,43 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import { isTestResource } from '../model/node/node-role.ts'
+import { dirName } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
+import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { type ManagedDatacenter, matchOperatorDatacenters } from './deployment/match-operators.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 import { matchNodesAcrossRevisions } from './match-nodes.ts'
+import { compareSchemas } from './schema/compare-schemas.ts'
+import { matchStatements } from './schema/match-statements.ts'
+import type { SchemaChange } from './schema/schema-change.ts'
 
-/** The part of a model that a comparison uses. */
-export type ModelRevision = Pick<Model, 'clusters' | 'nodes' | 'templates'>
+/** The part of a snapshot that a comparison uses. */
+export interface ModelRevision extends Pick<Model, 'clusters' | 'nodes' | 'templates' | 'keyspaces' | 'configs'> {
+  readonly parsed: ReadonlyMap<string, ParsedFile>
+}
+
+/** The edits of schemas and operator resources. They matter even where no cluster exists in both revisions. */
+export interface ClusterEdit {
+  readonly after?: Cluster
+  readonly keyspaces: MatchResult<Keyspace>
+  readonly schemaChanges: readonly SchemaChange[]
+  readonly operators: MatchResult<ManagedDatacenter>
+}
+
+/** A procedure whose steps an edit skips or combines. */
+export interface MisorderedProcedure {
+  /** The name on the command line. */
+  readonly name: string
+  readonly title: string
+  readonly explanation: string
+  /** An edited line that belongs to the procedure. */
+  readonly span: Span
+}
 
 /** A cluster that exists in both revisions. It is the subject of the rules that check changes. */
-export interface ChangedCluster {
+export interface ChangedCluster extends ClusterEdit {
   readonly kind: 'changed-cluster'
   readonly before: Cluster
   readonly after: Cluster
@@ -25,7 +54,8 @@ export interface ChangedCluster {
   readonly added: readonly Node[]
   /** Nodes of the old revision. They keep running even though the files no longer describe them. */
   readonly removed: readonly Node[]
-  readonly keyspaces: MatchResult<Keyspace>
+  /** Procedures are defined in a higher layer, so the change review adds these. */
+  readonly misorderedProcedures?: readonly MisorderedProcedure[]
 }
 
 export interface ModelComparison {
@@ -35,6 +65,8 @@ export interface ModelComparison {
   /** Clusters that exist in only one of the two revisions. */
   readonly addedClusters: readonly Cluster[]
   readonly removedClusters: readonly Cluster[]
+  /** What belongs to none of `clusters`, such as the migrations of a repository that has no nodes. */
+  readonly outsideClusters: ClusterEdit
   /** Files that stand for an unknown number of nodes. */
   readonly templates: readonly BeforeAfter<Node>[]
 }
@@ -44,6 +76,9 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
   const oldClusterByNode = indexClustersByNode(before.clusters)
   const newClusterByNode = indexClustersByNode(after.clusters)
   const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
+  const scripts = { before: listScripts(before), after: listScripts(after) }
+  const statements = matchStatements(scripts)
+  const operators = matchOperatorDatacenters({ before: before.nodes, after: after.nodes }, after.parsed)
   const matchedBefore = new Set<Cluster>()
   const clusters = after.clusters.flatMap(cluster => {
     const nodes = byCluster.get(cluster) ?? []
@@ -61,17 +96,60 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
         added: added.filter(node => newClusterByNode.get(node) === cluster),
         removed: removed.filter(node => oldClusterByNode.get(node) === origin),
         keyspaces: matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
+        schemaChanges: compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements),
+        operators: filterOperators(
+          operators,
+          node => oldClusterByNode.get(node) === origin || newClusterByNode.get(node) === cluster,
+        ),
       },
     ]
   })
   const matchedAfter = new Set(clusters.map(change => change.after))
+  const matched = [...matchedBefore, ...matchedAfter]
+  const matchedParts = new Set<Node | ParsedCql>(matched.flatMap(({ nodes, schemas }) => [...nodes, ...schemas]))
+  const isOutside = (part: Node | ParsedCql) => !matchedParts.has(part)
+  const otherScripts = { before: scripts.before.filter(isOutside), after: scripts.after.filter(isOutside) }
   return {
     before,
     after,
     clusters,
+    outsideClusters: {
+      keyspaces: matchStandaloneKeyspaces(before.keyspaces, after.keyspaces),
+      schemaChanges: compareSchemas(otherScripts, statements),
+      operators: filterOperators(operators, isOutside),
+    },
     addedClusters: after.clusters.filter(cluster => !matchedAfter.has(cluster)),
     removedClusters: before.clusters.filter(cluster => !matchedBefore.has(cluster)),
     templates: matchNodesAcrossRevisions(before.templates, after.templates).pairs,
+  }
+}
+
+/** Lists the CQL files, and the CQL that other files embed for a cluster. Test resources reach no cluster. */
+function listScripts({ parsed, clusters, configs }: ModelRevision): readonly ParsedCql[] {
+  const isTest = (path: string) => isTestResource(path, dirName(configs.getConfig(path).file?.path ?? ''))
+  const files = [...parsed.values()].flatMap(file => (file.kind === 'cql' && !isTest(file.file.path) ? [file] : []))
+  return [...new Set([...files, ...clusters.flatMap(({ schemas }) => schemas)])]
+}
+
+/** A keyspace that only gains or loses its cluster is neither added nor removed. */
+function matchStandaloneKeyspaces(before: readonly Keyspace[], after: readonly Keyspace[]): MatchResult<Keyspace> {
+  const listStandalone = (keyspaces: readonly Keyspace[]) => keyspaces.filter(({ cluster }) => !cluster)
+  const { pairs, added, removed } = matchByKeys(listStandalone(before), listStandalone(after), [({ name }) => name])
+  const isMissingIn = (others: readonly Keyspace[]) => (keyspace: Keyspace) =>
+    !others.some(({ name }) => name === keyspace.name)
+  return { pairs, added: added.filter(isMissingIn(before)), removed: removed.filter(isMissingIn(after)) }
+}
+
+/** Selects datacenters by their first node. A datacenter that is in both revisions goes with its old nodes. */
+function filterOperators(
+  { pairs, added, removed }: ClusterEdit['operators'],
+  isSelected: (node: Node) => boolean,
+): ClusterEdit['operators'] {
+  const includes = ({ nodes }: ManagedDatacenter) => isSelected(nodes[0])
+  return {
+    pairs: pairs.filter(({ before }) => includes(before)),
+    added: added.filter(includes),
+    removed: removed.filter(includes),
   }
 }
 

@@ -4,39 +4,72 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { getSettingActivation, type SettingActivation } from '../catalog/setting-activation.ts'
-import type { Keyspace } from '../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
+import { groupBy } from '../collections/group-by.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import type { Span } from '../source/span.ts'
 import type { ChangeEffect, RevisionChange } from './change.ts'
 import { changeEffects } from './change.ts'
 import { listChangedInterfaces } from './changed-interfaces.ts'
 import type { ChangedCluster, ModelComparison } from './comparison.ts'
+import { listContainerChanges, listImageChanges, listResourceChanges } from './deployment/list-deployment-changes.ts'
+import { listOverriddenNodes } from './deployment/operator-changes.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
-import { listJvmOptionChanges, listTableOptionChanges, listWireGuardChanges } from './option-changes.ts'
+import { listJvmOptionChanges, listWireGuardChanges } from './option-changes.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
+import { listSchemaChanges } from './schema/list-schema-changes.ts'
 import { listSettingChanges, type SettingChange } from './setting-changes.ts'
+import { getVersionSpan } from './version-changes.ts'
 
 /** Lists all changes, most severe first. Changes with the same effect are in file order. */
 export const listRevisionChanges: (comparison: ModelComparison) => readonly RevisionChange[] = memoize(comparison => {
-  const changes = [
-    ...comparison.clusters.flatMap(listClusterChanges),
-    ...mergeIdenticalChanges(comparison.templates.flatMap(listNodeChanges)),
-  ]
+  const { clusters, templates, outsideClusters } = comparison
+  const changes = removeRepeatedSchemaChanges([
+    ...clusters.flatMap(listClusterChanges),
+    ...mergeIdenticalChanges(templates.flatMap(pair => listNodeChanges(pair, undefined))),
+    ...mergeIdenticalChanges(listResourceChanges(outsideClusters)),
+    ...listSchemaChanges(outsideClusters),
+  ])
   return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
 })
 
 /** Lists the changes of one cluster. A change that several nodes share is listed once. */
-export const listClusterChanges: (cluster: ChangedCluster) => readonly RevisionChange[] = memoize(cluster => [
-  ...mergeIdenticalChanges(cluster.nodes.flatMap(listNodeChanges)),
-  ...cluster.added.map(node => createMembershipChange('node-added', node)),
-  ...cluster.removed.map(node => createMembershipChange('node-removed', node)),
-  ...listKeyspaceChanges(cluster),
-  ...mergeIdenticalChanges(listChangedInterfaces(cluster).flatMap(listWireGuardChanges)),
-])
+export const listClusterChanges: (cluster: ChangedCluster) => readonly RevisionChange[] = memoize(cluster => {
+  const overridden = listOverriddenNodes(cluster)
+  const isApplied = (node: Node) => !overridden.has(node)
+  // The operator's own verdict on a new name, rack or number of tokens comes before any node restarts.
+  const nodeChanges = cluster.nodes
+    .flatMap(pair => listNodeChanges(pair, cluster.after))
+    .filter(({ kind, key, nodes }) => nodes.every(isApplied) || !(kind === 'place' || operatorSettings.has(key)))
+  return [
+    ...mergeIdenticalChanges([...listResourceChanges(cluster), ...nodeChanges]),
+    ...cluster.added.filter(isApplied).map(node => createMembershipChange('node-added', node, cluster)),
+    ...cluster.removed.filter(isApplied).map(node => createMembershipChange('node-removed', node, cluster)),
+    ...listSchemaChanges(cluster),
+    ...mergeIdenticalChanges(listChangedInterfaces(cluster).flatMap(listWireGuardChanges)),
+  ]
+})
 
-function createMembershipChange(kind: 'node-added' | 'node-removed', node: Node): RevisionChange {
+const operatorSettings: ReadonlySet<string> = new Set(['cluster_name', 'seed_provider', 'num_tokens'])
+
+/** A schema that several clusters share has the same changes in each. */
+function removeRepeatedSchemaChanges(changes: readonly RevisionChange[]): readonly RevisionChange[] {
+  const seen = new Set<string>()
+  return changes.filter(({ kind, key, nodes, span, before, after }) => {
+    const identity = JSON.stringify([kind, key, before, after, span.file.path, span.start])
+    return nodes.length > 0 || (!seen.has(identity) && seen.add(identity))
+  })
+}
+
+function createMembershipChange(
+  kind: 'node-added' | 'node-removed',
+  node: Node,
+  cluster: ChangedCluster,
+): RevisionChange {
   const isAdded = kind === 'node-added'
+  const sizeSpan = findEditedSize(cluster, node)
   return {
     kind,
     nodes: [node],
@@ -44,12 +77,21 @@ function createMembershipChange(kind: 'node-added' | 'node-removed', node: Node)
     before: isAdded ? undefined : node.name,
     after: isAdded ? node.name : undefined,
     takesEffect: 'moves-data',
-    span: node.span,
-    side: isAdded ? 'after' : 'before',
+    span: sizeSpan ?? node.span,
+    side: isAdded || sizeSpan ? 'after' : 'before',
   }
 }
 
-function listNodeChanges(pair: BeforeAfter<Node>): readonly RevisionChange[] {
+/** Finds the new `size` or `replicas` that adds or removes a pod of a resource that both revisions have. */
+export function findEditedSize({ nodes }: ChangedCluster, node: Node): Span | undefined {
+  const getSizeSpan = ({ deployed }: Node) =>
+    deployed?.operator?.size.span ?? deployed?.container?.statefulSet?.sizeSpan
+  const span = getSizeSpan(node)
+  const sibling = span && nodes.find(({ before, after }) => getSizeSpan(before) === span || getSizeSpan(after) === span)
+  return sibling && getSizeSpan(sibling.after)
+}
+
+function listNodeChanges(pair: BeforeAfter<Node>, cluster: Cluster | undefined): readonly RevisionChange[] {
   if (pair.before === pair.after) return []
   const conflicts = findSavedStateConflicts(pair)
   const settings = listSettingChanges(pair).map(change => {
@@ -59,7 +101,34 @@ function listNodeChanges(pair: BeforeAfter<Node>): readonly RevisionChange[] {
   const locations = conflicts.flatMap(conflict =>
     conflict.fact === 'datacenter' || conflict.fact === 'rack' ? [toLocationChange(pair.after, conflict)] : [],
   )
-  return [...diffVersion(pair), ...locations, ...settings, ...listJvmOptionChanges(pair)]
+  const version = diffVersion(pair, cluster)
+  return [
+    ...(version.length > 0 ? version : listImageChanges(pair)),
+    ...listContainerChanges(pair),
+    ...locations,
+    ...settings,
+    ...listJvmOptionChanges(pair),
+  ]
+}
+
+function diffVersion({ before, after }: BeforeAfter<Node>, cluster: Cluster | undefined): readonly RevisionChange[] {
+  const [oldVersion, newVersion] = [before.version, after.version]
+  if (!oldVersion.stated || !newVersion.stated) return []
+  const isPatch = oldVersion.series === newVersion.series
+  if (isPatch && (oldVersion.patch ?? newVersion.patch) === (newVersion.patch ?? oldVersion.patch)) return []
+  const format = ({ series, patch }: CassandraVersion) => (isPatch ? `${series}.${patch}` : series)
+  return [
+    {
+      kind: 'release',
+      nodes: [after],
+      key: 'release',
+      before: format(oldVersion),
+      after: format(newVersion),
+      takesEffect: isPatch ? 'restart' : 'ordered',
+      span: cluster ? getVersionSpan(cluster, after) : after.span,
+      side: 'after',
+    },
+  ]
 }
 
 function toSettingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): RevisionChange {
@@ -108,97 +177,14 @@ function toLocationChange(node: Node, conflict: SavedStateConflict): RevisionCha
   }
 }
 
-function diffVersion({ before, after }: BeforeAfter<Node>): readonly RevisionChange[] {
-  if (!before.version.stated || !after.version.stated || before.version.series === after.version.series) return []
-  return [
-    {
-      kind: 'release',
-      nodes: [after],
-      key: 'release',
-      before: before.version.series,
-      after: after.version.series,
-      takesEffect: 'ordered',
-      span: after.span,
-      side: 'after',
-    },
-  ]
-}
-
-function listKeyspaceChanges({ keyspaces }: ChangedCluster): readonly RevisionChange[] {
-  const createChange = (kind: 'keyspace-added' | 'keyspace-removed', keyspace: Keyspace): RevisionChange => {
-    const isAdded = kind === 'keyspace-added'
-    const text = formatKeyspaceReplication(keyspace)
-    return {
-      kind,
-      nodes: [],
-      key: keyspace.name,
-      before: isAdded ? undefined : text,
-      after: isAdded ? text : undefined,
-      takesEffect: isAdded ? 'live' : 'ignored',
-      span: keyspace.nameSpan,
-      side: isAdded ? 'after' : 'before',
-    }
-  }
-  return [
-    ...keyspaces.pairs.flatMap(diffReplication),
-    ...keyspaces.pairs.flatMap(listTableOptionChanges),
-    ...keyspaces.added.map(keyspace => createChange('keyspace-added', keyspace)),
-    ...keyspaces.removed.map(keyspace => createChange('keyspace-removed', keyspace)),
-  ]
-}
-
-function diffReplication({ before, after }: BeforeAfter<Keyspace>): readonly RevisionChange[] {
-  const oldText = formatKeyspaceReplication(before)
-  const newText = formatKeyspaceReplication(after)
-  if (oldText === undefined || newText === undefined || oldText === newText) return []
-  return [
-    {
-      kind: 'replication',
-      nodes: [],
-      key: after.name,
-      before: oldText,
-      after: newText,
-      takesEffect: 'moves-data',
-      span: after.replication.span,
-      side: 'after',
-    },
-  ]
-}
-
-/** Formats the replication as `ams: 3, fra: 3` or `3 (SimpleStrategy)`. Returns undefined if it is unknown. */
-export function formatKeyspaceReplication(keyspace: Keyspace): string | undefined {
-  const { replication } = keyspace
-  const formatRf = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
-    transient === 0 ? String(total) : `${total}/${transient}`
-  switch (replication.kind) {
-    case 'simple':
-      return replication.rf.kind === 'known' ? `${formatRf(replication.rf.value)} (SimpleStrategy)` : undefined
-    case 'network-topology': {
-      const factors = getReplicationFactors(keyspace)
-      return (
-        factors &&
-        [...factors]
-          .sort(([a], [b]) => (a < b ? -1 : 1))
-          .map(([name, factor]) => `${name}: ${formatRf(factor)}`)
-          .join(', ')
-      )
-    }
-    case 'local':
-      return 'local'
-    case 'unrecognised':
-      return undefined
-  }
-}
-
 /** Merges identical changes on several nodes into one change, which keeps the span of the first. */
 function mergeIdenticalChanges(changes: readonly RevisionChange[]): readonly RevisionChange[] {
-  const byCause = new Map<string, RevisionChange & { readonly nodes: Node[] }>()
-  for (const change of changes) {
-    const { kind, key, before, after, takesEffect, side } = change
-    const cause = JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side])
-    const existing = byCause.get(cause)
-    if (existing) existing.nodes.push(...change.nodes)
-    else byCause.set(cause, { ...change, nodes: [...change.nodes] })
-  }
-  return [...byCause.values()]
+  const byCause = groupBy(changes, ({ kind, key, before, after, takesEffect, side }) =>
+    JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side]),
+  )
+  return [...byCause.values()].map(group => ({
+    ...group[0]!,
+    nodes: group.flatMap(({ nodes }) => nodes),
+    otherSpans: group.slice(1).map(({ span, side }) => ({ span, side })),
+  }))
 }

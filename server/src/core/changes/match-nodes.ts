@@ -7,6 +7,7 @@
 import { isLoopback } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
+import { isPersistent, listStorageLocations } from './deployment/storage-changes.ts'
 import { type MatchResult, matchByKeys } from './match-by-keys.ts'
 
 export function matchNodesAcrossRevisions(before: readonly Node[], after: readonly Node[]): MatchResult<Node> {
@@ -22,7 +23,32 @@ export function matchNodesAcrossRevisions(before: readonly Node[], after: readon
     node => node.yaml?.file.path,
     // A node that is named after its loopback address gets a different name when its files move into a folder.
     node => joinKey(getClusterName(node), knownValue(node.addresses.effectiveBroadcast)),
+    getDataVolumeKey,
+    getPodPositionKey,
   ])
+}
+
+/** A renamed service or pod that mounts the same data is the same node. */
+function getDataVolumeKey(node: Node): string | undefined {
+  const [location] = listStorageLocations(node, 'data_file_directories')
+  return location && isPersistent(location) ? joinKey(node.deployment?.scope, location.volume!.name) : undefined
+}
+
+/** Identifies a pod by its place in its manifest, which survives a new StatefulSet, cluster or rack name. */
+function getPodPositionKey(node: Node): string | undefined {
+  const { name, span, operator, container } = node.deployed ?? {}
+  if (!name || !span || !(operator || container?.statefulSet)) return undefined
+  const [datacenter, rack] = [knownValue(node.location.datacenter), knownValue(node.location.rack)]
+  const position = operator
+    ? [
+        operator.objectName.value,
+        Math.max(
+          0,
+          operator.racks.findIndex(({ value }) => value === rack),
+        ),
+      ]
+    : [getClusterName(node), datacenter, rack]
+  return JSON.stringify([span.file.path, ...position, name.slice(name.lastIndexOf('-'))])
 }
 
 function joinKey(...parts: readonly (string | undefined)[]): string | undefined {

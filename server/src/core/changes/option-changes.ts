@@ -1,12 +1,11 @@
 /**
- * Compares configuration outside cassandra.yaml: JVM options, table options and WireGuard keys. As with settings,
+ * Compares configuration outside cassandra.yaml: JVM options and WireGuard keys. As with settings,
  * differences in order, spelling and units are ignored, and the values of secrets are never reported.
  */
 
 import { addToGroup } from '../collections/group-by.ts'
 import { formatBytes } from '../format/text-format.ts'
 import { formatIpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
-import type { Keyspace, Table } from '../model/cluster/cluster.ts'
 import type { MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
 import { getJvmFacts, parseJvmSize, redactJvmFlag } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
@@ -87,39 +86,6 @@ function splitJvmFlag(flag: string): readonly [string, string] {
   if (/^-X(?:m[xsn]|ss)\d/.test(flag)) return [flag.slice(0, 4), flag.slice(4)]
   const equals = flag.indexOf('=')
   return equals < 0 ? [flag, 'set'] : [flag.slice(0, equals), flag.slice(equals + 1)]
-}
-
-export function listTableOptionChanges({ before, after }: BeforeAfter<Keyspace>): readonly RevisionChange[] {
-  return matchByKeys(before.tables, after.tables, [({ name }) => name.value]).pairs.flatMap(pair =>
-    diffOptions(pair, collectTableOptions).map(difference => ({
-      ...difference,
-      kind: 'table-option',
-      key: `${after.name}.${pair.after.name.value} ${difference.key}`,
-      nodes: [],
-      takesEffect: 'live',
-      command: 'ALTER TABLE',
-    })),
-  )
-}
-
-function collectTableOptions({ options, gcGraceSeconds, name }: Table): ReadonlyMap<string, OptionValue> {
-  const values = new Map<string, OptionValue>()
-  for (const [key, { value, span }] of options) {
-    const parts = value
-      .replace(/[\s'{}]/g, '')
-      .replace(/org\.apache\.cassandra\.(?:db\.compaction|io\.compress)\./g, '')
-      .toLowerCase()
-      .split(',')
-    values.set(key, { normalized: parts.sort().join(), display: value.replace(/\s+/g, ' '), span })
-  }
-  const grace = knownValue(gcGraceSeconds)?.toString()
-  if (grace)
-    values.set('gc_grace_seconds', {
-      normalized: grace,
-      display: grace,
-      span: values.get('gc_grace_seconds')?.span ?? name.span,
-    })
-  return values
 }
 
 /**

@@ -10,11 +10,12 @@ import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { isSecretValue } from '../source/redact-secrets.ts'
-import type { Span } from '../source/span.ts'
+import { getSpanText, type Span } from '../source/span.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
 import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-yaml/settings/effective-setting.ts'
 import { toSimpleClassName } from '../validation/cassandra-yaml/settings/raw-setting.ts'
+import { type EditedSpan, findEditedSpan } from './edited-span.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 
 export interface SettingChange {
@@ -28,28 +29,52 @@ export interface SettingChange {
   readonly side: 'before' | 'after'
 }
 
-/** Lists the changed settings in the order of the new file, followed by the removed settings. */
-export const listSettingChanges: (pair: BeforeAfter<Node>) => readonly SettingChange[] = memoize(pair => {
+/**
+ * Lists the changed settings in the order of the new file, followed by the removed settings. What only follows from a
+ * new version or image is not listed, because that is one change.
+ */
+export function listSettingChanges(pair: BeforeAfter<Node>): readonly SettingChange[] {
+  return compareSettings(pair).filter(({ isDefault }) => !isDefault)
+}
+
+/** Lists the settings that nobody edited and that have another known value in the new version or image. */
+export function listChangedDefaults(pair: BeforeAfter<Node>): readonly SettingChange[] {
+  const isKnown = (node: Node, name: string) => getSetting(node, name).kind === 'known'
+  return compareSettings(pair).filter(
+    ({ isDefault, name, after }) =>
+      isDefault && after !== undefined && isKnown(pair.before, name) && isKnown(pair.after, name),
+  )
+}
+
+const compareSettings = memoize((pair: BeforeAfter<Node>): readonly (SettingChange & { isDefault: boolean })[] => {
   const { before, after } = pair
   if (!before.yaml?.root || !after.yaml?.root) return []
   if (before.yaml === after.yaml && before.version === after.version) return []
   const oldEntries = collectEntries(before.yaml)
   const newEntries = collectEntries(after.yaml)
+  const hasNewDefaults = getDefaultsKey(before) !== getDefaultsKey(after)
   return [...new Set([...newEntries.keys(), ...oldEntries.keys()])].flatMap(name => {
-    const entries = { oldEntry: oldEntries.get(name), newEntry: newEntries.get(name) }
-    if (isUnchanged(pair, name, entries)) return []
-    const entry = (entries.newEntry ?? entries.oldEntry)!
-    return [
-      {
-        name,
-        before: formatValue(before, name),
-        after: formatValue(after, name),
-        span: entry.span,
-        side: entries.newEntry ? ('after' as const) : ('before' as const),
-      },
-    ]
+    const [oldEntry, newEntry] = [oldEntries.get(name), newEntries.get(name)]
+    if (isUnchanged(pair, name, { oldEntry, newEntry })) return []
+    const edited = findEditedSpan(oldEntry?.span, newEntry?.span) ?? findOperatorField(pair, name)
+    const isSameText = oldEntry && newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)
+    const { span, side } = edited ?? { span: (newEntry ?? oldEntry)!.span, side: newEntry ? 'after' : 'before' }
+    const isDefault = hasNewDefaults && (!edited || isSameText === true)
+    return [{ name, before: formatValue(before, name), after: formatValue(after, name), span, side, isDefault }]
   })
 })
+
+/** Nodes with the same key have the same defaults. */
+const getDefaultsKey = ({ version, deployed }: Node) =>
+  `${version.stated && version.series} ${deployed?.container?.image.value}`
+
+/** K8ssandra derives the authenticator and the authorizer from `spec.auth`. */
+function findOperatorField({ before, after }: BeforeAfter<Node>, name: string): EditedSpan | undefined {
+  if (name !== 'authenticator' && name !== 'authorizer') return undefined
+  const [oldSpan, newSpan] = [before, after].map(({ deployed }) => deployed?.operator?.authSpan)
+  const isEdited = (oldSpan && getSpanText(oldSpan)) !== (newSpan && getSpanText(newSpan))
+  return isEdited ? findEditedSpan(oldSpan, newSpan) : undefined
+}
 
 interface EntryPair {
   readonly oldEntry: YamlEntry | undefined

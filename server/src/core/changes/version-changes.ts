@@ -41,8 +41,9 @@ export function listVersionChanges({ after: cluster, nodes }: ChangedCluster): r
   })
 }
 
-/** Returns the span in foretell.yaml that states the version, or else the span of the node. */
-function getVersionSpan({ config, name }: Cluster, node: Node): Span {
+/** Returns the image tag, resource field or line of foretell.yaml that states the version, or else the node's span. */
+export function getVersionSpan({ config, name }: Cluster, node: Node): Span {
+  if (node.deployed?.version && !node.config.release) return node.deployed.version.span
   const nodeSpan = node.config.release ? node.config.span : undefined
   const clusterConfig = config.clusters.get(name)
   if (nodeSpan ?? clusterConfig?.release) return nodeSpan ?? clusterConfig!.span

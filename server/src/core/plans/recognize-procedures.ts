@@ -5,7 +5,9 @@
  * files, so its status is inferred from its position between the other steps.
  */
 
-import type { ChangedCluster, ModelComparison } from '../changes/comparison.ts'
+import type { ChangedCluster } from '../changes/comparison.ts'
+import { isOperatorManaged } from '../changes/deployment/match-operators.ts'
+import { listReplicationRisks } from '../changes/replication-risks.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
@@ -45,12 +47,30 @@ export interface RecognizedStep {
 export function recognizeProcedures(
   before: Snapshot,
   after: Snapshot,
-  { clusters }: Pick<ModelComparison, 'clusters'>,
+  change: ChangedCluster,
 ): readonly RecognizedProcedure[] {
-  return clusters.flatMap(change =>
-    listCandidateProcedures(change).flatMap(candidate => matchProcedure(candidate, change, before, after) ?? []),
-  )
+  return listCandidateProcedures(change)
+    .filter(({ name }) => isApplicable(name, change))
+    .flatMap(candidate => matchProcedure(candidate, change, before, after) ?? [])
 }
+
+function isApplicable(name: string, { before, keyspaces }: ChangedCluster): boolean {
+  // An image tag or a resource has one version for all its nodes, so the edit cannot show the order of the rollout.
+  if (name === 'upgrade') return !before.nodes.some(({ deployed }) => deployed?.version)
+  // Naming the next step would lead to the decommission of the only nodes that have the data.
+  if (name === 'remove-datacenter')
+    return !keyspaces.pairs.some(pair => listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost'))
+  return !(operatorProcedures.has(name) && before.nodes.every(isOperatorManaged))
+}
+
+/** An operator performs the steps of these procedures itself, in order, after a single edit of its resource. */
+const operatorProcedures: ReadonlySet<string> = new Set([
+  'add-datacenter',
+  'add-node',
+  'decommission',
+  'change-seeds',
+  'change-address',
+])
 
 function matchProcedure(
   { name, request }: CandidateProcedure,

@@ -7,32 +7,46 @@ import assertionsFailed from './assertions/failed.ts'
 import assertionsNamesNothing from './assertions/names-nothing.ts'
 import assertionsUndecidable from './assertions/undecidable.ts'
 import changeAddressMoved from './change/address-moved.ts'
+import changeAuthenticationDisabled from './change/authentication-disabled.ts'
 import changeBootstrapsInNewDatacenter from './change/bootstraps-in-new-datacenter.ts'
 import changeClientEncryptionAtOnce from './change/client-encryption-at-once.ts'
 import changeClientPortMoved from './change/client-port-moved.ts'
+import changeCompactionChanged from './change/compaction-changed.ts'
 import changeCompatibilityAtOnce from './change/compatibility-at-once.ts'
 import changeCompatibilityLowered from './change/compatibility-lowered.ts'
+import changeDataDropped from './change/data-dropped.ts'
 import changeDatacenterAdded from './change/datacenter-added.ts'
 import changeDatacenterDropped from './change/datacenter-dropped.ts'
 import changeDetectionFaster from './change/detection-faster.ts'
 import changeDirectoryMoved from './change/directory-moved.ts'
 import changeEncryptionAtOnce from './change/encryption-at-once.ts'
+import changeFloatingImageTag from './change/floating-image-tag.ts'
+import changeGcGraceLowered from './change/gc-grace-lowered.ts'
 import changeHintWindowLowered from './change/hint-window-lowered.ts'
 import changeIgnoredEdit from './change/ignored-edit.ts'
 import changeImmutableSetting from './change/immutable-setting.ts'
 import changeJoiningSeed from './change/joining-seed.ts'
+import changeKeyspaceMoved from './change/keyspace-moved.ts'
 import changeKeyspaceRemoved from './change/keyspace-removed.ts'
 import changeLoginAtOnce from './change/login-at-once.ts'
 import changeNodeJoining from './change/node-joining.ts'
 import changeNodesRemoved from './change/nodes-removed.ts'
+import changeOperatorAddsDatacenter from './change/operator-adds-datacenter.ts'
+import changeOperatorDeletesData from './change/operator-deletes-data.ts'
+import changeOperatorKeystoreMissing from './change/operator-keystore-missing.ts'
+import changeOperatorRejects from './change/operator-rejects.ts'
 import changeReleaseLowered from './change/release-lowered.ts'
 import changeReleaseSkipped from './change/release-skipped.ts'
 import changeReplaceFlagLeft from './change/replace-flag-left.ts'
 import changeReplicasDropped from './change/replicas-dropped.ts'
 import changeReplicasMoved from './change/replicas-moved.ts'
 import changeRouteMoved from './change/route-moved.ts'
+import changeSchemaEditIgnored from './change/schema-edit-ignored.ts'
 import changeSeedsReplaced from './change/seeds-replaced.ts'
+import changeStatefulsetRejected from './change/statefulset-rejected.ts'
+import changeStepsOutOfOrder from './change/steps-out-of-order.ts'
 import changeStoragePortMoved from './change/storage-port-moved.ts'
+import changeStorageReplaced from './change/storage-replaced.ts'
 import changeToleranceLost from './change/tolerance-lost.ts'
 import changeTunnelMoved from './change/tunnel-moved.ts'
 import changeTunnelRekeyed from './change/tunnel-rekeyed.ts'
@@ -257,32 +271,46 @@ export const allRules: readonly AnyRule[] = [
   assertionsNamesNothing,
   assertionsUndecidable,
   changeAddressMoved,
+  changeAuthenticationDisabled,
   changeBootstrapsInNewDatacenter,
   changeClientEncryptionAtOnce,
   changeClientPortMoved,
+  changeCompactionChanged,
   changeCompatibilityAtOnce,
   changeCompatibilityLowered,
+  changeDataDropped,
   changeDatacenterAdded,
   changeDatacenterDropped,
   changeDetectionFaster,
   changeDirectoryMoved,
   changeEncryptionAtOnce,
+  changeFloatingImageTag,
+  changeGcGraceLowered,
   changeHintWindowLowered,
   changeIgnoredEdit,
   changeImmutableSetting,
   changeJoiningSeed,
+  changeKeyspaceMoved,
   changeKeyspaceRemoved,
   changeLoginAtOnce,
   changeNodeJoining,
   changeNodesRemoved,
+  changeOperatorAddsDatacenter,
+  changeOperatorDeletesData,
+  changeOperatorKeystoreMissing,
+  changeOperatorRejects,
   changeReleaseLowered,
   changeReleaseSkipped,
   changeReplaceFlagLeft,
   changeReplicasDropped,
   changeReplicasMoved,
   changeRouteMoved,
+  changeSchemaEditIgnored,
   changeSeedsReplaced,
+  changeStatefulsetRejected,
+  changeStepsOutOfOrder,
   changeStoragePortMoved,
+  changeStorageReplaced,
   changeToleranceLost,
   changeTunnelMoved,
   changeTunnelRekeyed,

@@ -2,7 +2,7 @@
  * The types that define a rule. A rule is one object with its check, its documentation, its sources and its examples.
  */
 import type { VersionSeries } from '../catalog/versions/version-series.ts'
-import type { ChangedCluster } from '../changes/comparison.ts'
+import type { ChangedCluster, ClusterEdit } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import type { Entity } from '../model/entity.ts'
@@ -199,6 +199,11 @@ export interface Rule<S extends RuleScope> {
    * template.
    */
   checkTemplateEdit?(edit: BeforeAfter<Node>): Iterable<Violation>
+  /**
+   * For rules that check changes. Reports on schemas and operator resources that belong to no cluster that exists in
+   * both revisions.
+   */
+  checkOutsideClusters?(edit: ClusterEdit): Iterable<Violation>
   /**
    * Runs the same rule on a single file, regardless of the rule's scope. This finds problems in files for which no node
    * is recognized.

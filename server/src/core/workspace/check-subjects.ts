@@ -5,7 +5,7 @@
 
 import { lazy, memoize, memoizeGenerator } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
-import type { ChangedCluster } from '../changes/comparison.ts'
+import type { ChangedCluster, ClusterEdit } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Task } from '../control-flow/task.ts'
 import { createFinding } from '../findings/create-finding.ts'
@@ -76,6 +76,22 @@ export const runTemplateEditRules = memoize((edit: BeforeAfter<Node>) =>
           : [],
       ),
 )
+export function runRulesOutsideClusters(edit: ClusterEdit): readonly RawFinding[] {
+  const { schemaChanges, keyspaces, operators } = edit
+  const errorSpan =
+    schemaChanges[0]?.span ??
+    (keyspaces.pairs[0]?.after ?? keyspaces.removed[0])?.nameSpan ??
+    (operators.pairs[0]?.after ?? operators.removed[0])?.name.span
+  if (!errorSpan) return noFindings
+  return (allRules as readonly AnyRule[]).flatMap(rule =>
+    collectFindings(
+      rule,
+      () => rule.checkOutsideClusters?.(edit) ?? [],
+      () => errorSpan,
+      [],
+    ),
+  )
+}
 /**
  * Rules that are based on a node's settings. For another product's file, their findings would be guesses (see
  * `migration/unsupported-distribution`).

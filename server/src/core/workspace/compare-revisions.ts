@@ -14,7 +14,7 @@ import type { Finding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
-import { runChangeRules, runTemplateEditRules } from './check-subjects.ts'
+import { runChangeRules, runRulesOutsideClusters, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -26,8 +26,12 @@ export interface RevisionComparison {
 }
 
 /** Compares two snapshots. `today` (`YYYY-MM-DD`) determines which suppressions have expired. */
-export function compareRevisions(before: Snapshot, after: Snapshot, today: string | undefined): RevisionComparison {
-  const comparison = compareModels(before, after)
+export function compareRevisions(
+  before: Snapshot,
+  after: Snapshot,
+  today: string | undefined,
+  comparison: ModelComparison = compareModels(before, after),
+): RevisionComparison {
   const resolver = createEntityResolver(after)
   const previous = {
     findings: before.findings,
@@ -42,6 +46,7 @@ export function compareRevisions(before: Snapshot, after: Snapshot, today: strin
   const changeFindings = [
     ...mergeClusterFindings(findingsByCluster, after.reportingClusters),
     ...comparison.templates.flatMap(runTemplateEditRules),
+    ...runRulesOutsideClusters(comparison.outsideClusters),
   ]
   const files = [...after.parsed.values()]
   const { configs } = after

@@ -13,6 +13,7 @@ import type { Finding, RawFinding } from '../findings/finding.ts'
 import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
 import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
+import { mergeFindingsOfSharedLines } from '../findings/shared-lines.ts'
 import { removeSupersededFindings } from '../findings/supersession.ts'
 import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
 import { isTestResource } from '../model/node/node-role.ts'
@@ -123,7 +124,7 @@ export function finalizeChangeFindings(
   )
   return [
     ...shownStateFindings,
-    ...createFindingsWithIds(groupFindingsByCause(shown, names, getGroupScope), names),
+    ...createFindingsWithIds(groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope), names),
   ].sort((a, b) => compareByLocation(a, b))
 }
 

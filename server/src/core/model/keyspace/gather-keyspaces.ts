@@ -15,7 +15,6 @@ import {
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
-import { baseName } from '../../source/source-file.ts'
 import { getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import {
@@ -37,6 +36,7 @@ import type { Cluster, Keyspace, KeyspaceStatementExecution, Table } from '../cl
 import { toKeyspaceName } from '../names.ts'
 import { resolveCompetingDefinitions } from './competing-definitions.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
+import { classifySchemaScript, findRollbackSection } from './schema-scripts.ts'
 
 interface KeyspaceDraft {
   readonly name: CqlName
@@ -76,13 +76,7 @@ interface TableDraft {
   readonly options: Map<string, Located<string>>
 }
 
-/** Matches the names of rollback and cleanup files, which are not part of the sequence that produces the schema. */
-const rollbackFilePattern = /(?:^|[._-])(?:down|rollback|undo|teardown|drop|cleanup|clean|destroy|delete)(?:[._-]|$)/i
-const flywayUndoPattern = /^U\d[\d._]{0,40}?__/
-/** dbmate, goose and sql-migrate keep the rollback in the same file, below this comment. */
-const rollbackSectionPattern = /^--[ \t]{0,9}(?:migrate:down|\+goose down|\+migrate down)\b/im
-
-const compareNaturally = (a: string, b: string): number => {
+export const compareNaturally = (a: string, b: string): number => {
   const pattern = /\d+|\D+/g
   const left = a.match(pattern) ?? []
   const right = b.match(pattern) ?? []
@@ -105,9 +99,7 @@ const compareNaturally = (a: string, b: string): number => {
 export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
   const sorted = files.toSorted((a, b) => compareNaturally(a.file.path, b.file.path))
   const scripts = sorted.filter(({ file }) => !getEmbedding(file))
-  const forwardScripts = scripts.filter(
-    ({ file }) => ![rollbackFilePattern, flywayUndoPattern].some(pattern => pattern.test(baseName(file.path))),
-  )
+  const forwardScripts = scripts.filter(({ file }) => classifySchemaScript(file.path) === 'forward')
   return [...sorted.filter(({ file }) => getEmbedding(file)), ...(forwardScripts.length > 0 ? forwardScripts : scripts)]
 }
 
@@ -116,10 +108,8 @@ export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readon
  * replication that an operator controls matters.
  */
 const listEffectiveStatements = memoize(({ file, statements, isSchemaDump }: ParsedCql): readonly CqlStatement[] => {
-  const rollbackIndex = statements.findIndex(({ from, span }) =>
-    rollbackSectionPattern.test(file.text.slice(from, span.start)),
-  )
-  const forward = rollbackIndex < 0 ? statements : statements.slice(0, rollbackIndex)
+  const rollbackOffset = findRollbackSection(file)
+  const forward = statements.filter(({ span }) => span.start < rollbackOffset)
   if (!isSchemaDump && getEmbedding(file) !== 'notes') return forward
   return forward.filter(statement => {
     if (isTableStatement(statement)) return !isInternalKeyspace(statement.keyspace?.text ?? '')

@@ -171,7 +171,8 @@ const requireTlsStep = createOptionsStep(
     verify: describeListenerCheck('encrypted'),
     outOfOrder: 'Any node that still connects without TLS will be cut off.',
   },
-  node => isOptional(node) !== false,
+  // A node that connects with TLS requires it unless `optional` is true (EncryptionOptions.applyConfig).
+  node => (connectsWithTls(node) ? isOptional(node) === true : isOptional(node) !== false),
   () => [['optional', 'false']],
 )
 

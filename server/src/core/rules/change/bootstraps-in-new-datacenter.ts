@@ -1,5 +1,6 @@
 /** Reports nodes that will bootstrap in a new datacenter, where there is no data to stream yet. */
 
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -51,6 +52,7 @@ seed_provider:
       const bootstrapping = datacenter.nodes.filter(
         node =>
           added.includes(node) &&
+          !isOperatorManaged(node) &&
           knownValue(getBooleanSetting(node, 'auto_bootstrap')) !== false &&
           !getSeedNodes(getResolvedSeedMap(after).allLists.get(node) ?? []).has(node),
       )

@@ -1,4 +1,7 @@
 /** Message text, spans and revert fixes that the change/* rules share. */
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import { code } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
@@ -32,4 +35,11 @@ export function createSettingRevertFixes(before: Node, after: Node, name: string
 /** Names a node at the start of a sentence. If several nodes share its file, returns a phrase that fits all of them. */
 export function describeNodeCapitalized({ name, yamlIsShared, role }: Node): string {
   return yamlIsShared || role === 'template' ? 'Any node with this file' : `Node ${name}`
+}
+
+/** Tells how to fill the nodes of a new datacenter, as a phrase in the imperative. */
+export function describeRebuild(cluster: Cluster | undefined, source: string): string {
+  return cluster?.nodes.every(isOperatorManaged)
+    ? `rebuild the new nodes from ${source} with a CassandraTask`
+    : `run ${code(`nodetool rebuild -- ${source}`)} on each new node`
 }

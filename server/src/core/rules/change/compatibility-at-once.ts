@@ -3,11 +3,22 @@
  * moves on to the next.
  */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
+import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { listSettingChanges } from '../../changes/setting-changes.ts'
+import { getVersionSpan } from '../../changes/version-changes.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
+import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { defineRule } from '../rule.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
+import { findUpgradeMode } from '../migration/upgrade-steps-table.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { createSettingRevertFixes, describeNodeCapitalized } from './change-messages.ts'
 
 const settingName = 'storage_compatibility_mode'
@@ -20,15 +31,16 @@ export default defineRule({
   versions: 'all',
   title: 'storage compatibility mode that skips UPGRADING',
   description:
-    'Reports a storage_compatibility_mode that changes directly from a mode such as CASSANDRA_4 to NONE. Applies ' +
-    'only to clusters with more than one node.',
+    'Reports a storage_compatibility_mode that changes directly from a mode such as CASSANDRA_4 to NONE, and an ' +
+    'upgrade that starts the new version in mode UPGRADING or NONE. NONE is the default in 6.0, and under ' +
+    'cass-operator and K8ssandra in 5.0. Applies only to clusters with more than one node.',
   rationale:
     'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
     'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +
     'nodes. Once a node has written an SSTable in the new format, you cannot roll back to 4.x.',
   remedy:
-    'Set storage_compatibility_mode to `UPGRADING` on every node and do a rolling restart. Then set it to `NONE` ' +
-    'and do another rolling restart.',
+    'Upgrade all nodes in the mode of the old version, such as `CASSANDRA_4`. Then set storage_compatibility_mode to ' +
+    '`UPGRADING` on every node and do a rolling restart. Finally, set it to `NONE` and do another rolling restart.',
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
   invalid: `
 #- cluster: 1x2
@@ -49,33 +61,63 @@ storage_compatibility_mode: CASSANDRA_4
 #- dc1/db1/cassandra.yaml (patch)
 storage_compatibility_mode: UPGRADING
 `,
-  *check({ before: cluster, nodes }) {
-    if (cluster.nodes.length < 2) return
-    for (const { before, after } of nodes) {
-      if (before === after) continue
-      const oldMode = knownValue(getStringSetting(before, settingName))
-      const newMode = getStringSetting(after, settingName)
-      if (newMode.kind !== 'known' || !newMode.span || newMode.value !== 'NONE' || !oldMode?.startsWith('CASSANDRA_'))
-        continue
-      yield {
-        span: newMode.span,
-        message: joinSentences(
-          `${describeNodeCapitalized(after)} will restart in mode NONE`,
-          `and use features that nodes in mode ${oldMode} do not support.`,
-          'Set storage_compatibility_mode to `UPGRADING` on every node first.',
-          'Once a node runs in mode UPGRADING, you cannot roll back to the previous version.',
-        ),
-        entities: [nodeSettingEntity(after, settingName)],
-        relatedEntities: [after],
-        fixes: () => [
-          {
-            title: `Set ${settingName} to UPGRADING`,
-            safe: false,
-            edits: [{ span: newMode.span!, newText: 'UPGRADING' }],
-          },
-          ...createSettingRevertFixes(before, after, settingName),
-        ],
-      }
+  *check({ before: oldCluster, after: cluster, nodes }) {
+    if (oldCluster.nodes.length < 2) return
+    for (const pair of nodes) {
+      if (pair.before === pair.after) continue
+      const violation = isUpgrade(pair) ? checkUpgrade(pair, cluster) : checkModeChange(pair)
+      if (violation)
+        yield { ...violation, entities: [nodeSettingEntity(pair.after, settingName)], relatedEntities: [pair.after] }
     }
   },
 })
+
+const isUpgrade = ({ before, after }: BeforeAfter<Node>) =>
+  before.version.stated && after.version.stated && isSeriesBefore(before.version.series, after.version.series)
+
+function checkModeChange({ before, after }: BeforeAfter<Node>): Violation | undefined {
+  const oldMode = knownValue(getStringSetting(before, settingName))
+  const newMode = getStringSetting(after, settingName)
+  if (newMode.kind !== 'known' || newMode.value !== 'NONE' || !oldMode?.startsWith('CASSANDRA_')) return undefined
+  const span = findWrittenSpan(newMode.span)
+  const removedSpan = listSettingChanges({ before, after }).find(({ name }) => name === settingName)?.span
+  return {
+    span: span ?? removedSpan ?? after.span,
+    message: joinSentences(
+      `${describeNodeCapitalized(after)} will restart in mode NONE`,
+      `and use features that nodes in mode ${oldMode} do not support.`,
+      'Set storage_compatibility_mode to `UPGRADING` on every node first.',
+      'Once a node runs in mode UPGRADING, you cannot roll back to the previous version.',
+    ),
+    fixes: () => [...createModeFixes(span, 'UPGRADING'), ...createSettingRevertFixes(before, after, settingName)],
+  }
+}
+
+/** An upgraded node must keep writing the old format until every node is upgraded. */
+function checkUpgrade({ before, after }: BeforeAfter<Node>, cluster: Cluster): Violation | undefined {
+  const [from, to] = [before.version.series, after.version.series]
+  const required = findUpgradeMode(before, to)
+  const mode = getStringSetting(after, settingName)
+  if (required === undefined || findIntermediateSeries(from, to) !== undefined) return undefined
+  if (mode.kind !== 'known' || mode.value.startsWith('CASSANDRA_')) return undefined
+  const span = findWrittenSpan(mode.span)
+  const needsBigFormat =
+    required === 'CASSANDRA_4' && knownValue(getStringSetting(after, 'sstable.selected_format')) === 'bti'
+  return {
+    span: span ?? getVersionSpan(cluster, after),
+    message: joinSentences(
+      `${describeNodeCapitalized(after)} will start Cassandra ${to} in mode ${mode.value}`,
+      `${span ? '' : `(the ${isOperatorManaged(after) ? "operator's " : ''}default) `}while other nodes still run ${from}.`,
+      `It will write SSTables that ${from} cannot read, so you cannot roll back.`,
+      `Set ${code(`${settingName}: ${required}`)}${needsBigFormat ? ' and `sstable: { selected_format: big }`' : ''} for the upgrade.`,
+      'Change the mode to `UPGRADING` and then to `NONE` in later edits.',
+    ),
+    fixes: () => createModeFixes(span, required),
+  }
+}
+
+const findWrittenSpan = (span: Span | undefined) => (span && !isDeploymentDefault(span) ? span : undefined)
+
+function createModeFixes(span: Span | undefined, mode: string): readonly Fix[] {
+  return span ? [{ title: `Set ${settingName} to ${mode}`, safe: false, edits: [{ span, newText: mode }] }] : []
+}

@@ -1,13 +1,19 @@
 /**
  * Reports a datacenter that is added to a keyspace's replication. Its replicas return no data until they are rebuilt.
  */
-import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listReplicationFactorChanges, type ReplicationFactorChange } from '../../changes/changed-factors.ts'
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { datacenterEntity } from '../../model/entity.ts'
-import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
-import { defineRule } from '../rule.ts'
+import { capitalize } from '../../format/text-format.ts'
+import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import { keyspaceDatacenterEntities } from '../../model/entity.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { describeRebuild } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/datacenter-added',
@@ -18,12 +24,12 @@ export default defineRule({
   title: 'empty replicas in a datacenter added to a keyspace',
   description:
     'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if ' +
-    'clients in other datacenters may miss data. That can happen if the new, empty replicas are enough for the ' +
-    'consistency level of a read.',
+    'clients in other datacenters may miss data. That can happen if the new, empty replicas count for the ' +
+    'consistency level of a read, as they do for ONE and QUORUM.',
   rationale:
     'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. A ' +
-    'read that only these replicas answer misses all existing rows. LOCAL_QUORUM reads in other datacenters never ' +
-    'use them.',
+    'read that only these replicas answer misses all existing rows, and a quorum that includes them can miss recent ' +
+    'writes. LOCAL_QUORUM reads in other datacenters never use them.',
   remedy:
     'Start the new nodes with `auto_bootstrap: false`, alter the keyspace, and run `nodetool rebuild -- SOURCE_DC` ' +
     'on each new node. Only then send clients to the new datacenter. Until the rebuild is done, use LOCAL_QUORUM in ' +
@@ -32,6 +38,7 @@ export default defineRule({
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
   ],
+  supersededBy: [{ rule: 'change/keyspace-moved', sharing: 'keyspace' }],
   invalid: `
 #- cluster: 2x3
 #- foretell.yaml
@@ -68,67 +75,66 @@ CREATE KEYSPACE shop WITH replication =
 #- edit
 #- cluster: 2x3
 `,
-  *check({ after: cluster, keyspaces }) {
-    for (const pair of keyspaces.pairs) {
-      const rfChanges = listReplicationFactorChanges(pair) ?? []
-      const source = findRebuildSource(pair.before)
-      if (source === undefined || pair.after.isSystem) continue
-      for (const rfChange of rfChanges) {
-        const { datacenter, before: oldRf, after: newRf } = rfChange
-        if (oldRf > 0 || !cluster.datacenters.some(({ name }) => name === datacenter)) continue
-        const level = findLevelMetByNewReplicas(pair.after, rfChange)
-        const keyspace = code(pair.after)
-        const rebuild = code(`nodetool rebuild -- ${source}`)
-        yield {
-          span: pair.after.replication.span,
-          effect: level === undefined ? 'informs' : 'breaks-later',
-          message:
-            level === undefined
-              ? joinSentences(
-                  msg`Keyspace ${keyspace} gets ${newRf} [replica|replicas] in datacenter ${datacenter},`,
-                  `which will have no data until you run ${rebuild} on each node there.`,
-                  `Do not send clients to ${datacenter} before that.`,
-                )
-              : joinSentences(
-                  `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,
-                  `The new replicas in datacenter ${datacenter} are empty, and a read may use only those replicas.`,
-                  `Use LOCAL_QUORUM until you have run ${rebuild} on each node of that datacenter.`,
-                ),
-          entities: [pair.after, datacenterEntity(cluster, datacenter)],
-        }
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit({ after: cluster, keyspaces }: ClusterEdit): Iterable<Violation> {
+  for (const pair of keyspaces.pairs) {
+    const source = findRebuildSource(pair.before)
+    if (source === undefined || pair.after.isSystem) continue
+    for (const rfChange of listReplicationFactorChanges(pair) ?? []) {
+      const { datacenter, before: oldRf } = rfChange
+      if (oldRf > 0 || cluster?.datacenters.every(({ name }) => name !== datacenter)) continue
+      yield {
+        span: pair.after.replication.span,
+        ...describeAddition(pair, rfChange, source),
+        entities: [pair.after, ...keyspaceDatacenterEntities(pair.after, datacenter)],
       }
     }
-  },
-})
+  }
+}
+
+function describeAddition(
+  pair: BeforeAfter<Keyspace>,
+  { datacenter, after: newRf }: ReplicationFactorChange,
+  source: string,
+): Required<Pick<Violation, 'effect' | 'message'>> {
+  const level = findAffectedLevel(pair)
+  const keyspace = code(pair.after)
+  const rebuild = isRebuiltByOperator(pair, datacenter)
+    ? 'Wait until the operator has rebuilt them'
+    : capitalize(describeRebuild(pair.after.cluster, source))
+  const message = joinSentences(
+    level !== undefined && `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,
+    msg`Keyspace ${keyspace} gets ${newRf} empty [replica|replicas] in datacenter ${datacenter}.`,
+    level !== undefined && `They count for ${level} in every datacenter, so switch the clients to LOCAL_QUORUM first.`,
+    `${rebuild} before you send clients to ${datacenter}.`,
+  )
+  return { effect: level === undefined ? 'informs' : 'breaks-later', message }
+}
+
+/** K8ssandra rebuilds a datacenter once, when it is added, with the keyspaces that its annotation lists. */
+function isRebuiltByOperator({ before, after }: BeforeAfter<Keyspace>, datacenter: string): boolean {
+  const findIn = ({ cluster }: Keyspace) => cluster?.datacenters.find(({ name }) => name === datacenter)
+  const requested = findIn(after)?.nodes[0]?.deployed?.operator?.requestedReplication
+  return !findIn(before) && (requested?.value.get(after.name) ?? 0) > 0
+}
 
 /** Finds the datacenter that already has the most replicas, as the source for `nodetool rebuild`. */
 function findRebuildSource(keyspace: Keyspace): string | undefined {
   const replication = getRingReplication(keyspace)
   if (replication?.kind !== 'networkTopology') return undefined
-  const replicated = [...replication.rfByDatacenter].filter(([, { total }]) => total > 0)
+  const { cluster } = keyspace
+  const mayExist = (name: string) =>
+    !cluster || !isClusterComplete(cluster) || cluster.datacenters.some(datacenter => datacenter.name === name)
+  const replicated = [...replication.rfByDatacenter].filter(([name, { total }]) => total > 0 && mayExist(name))
   return replicated.sort(([nameA, rfA], [nameB, rfB]) => rfB.total - rfA.total || (nameA < nameB ? -1 : 1))[0]?.[0]
 }
 
-/**
- * Finds a read consistency level, used by clients in other datacenters, that the replicas of the new datacenter can
- * meet on their own.
- */
-function findLevelMetByNewReplicas(
-  keyspace: Keyspace,
-  { datacenter, after: newRf }: ReplicationFactorChange,
-): string | undefined {
-  const replication = getRingReplication(keyspace)
-  if (!replication) return undefined
-  const uses = getWorkloads(keyspace).flatMap(({ uses, clients }) =>
-    clients.flatMap(client =>
-      uses.filter(({ kinds }) => kinds.includes('read')).map(({ level }) => ({ level, client })),
-    ),
-  )
-  return uses.find(
-    ({ level, client }) =>
-      client !== datacenter &&
-      !isLocalLevel(level) &&
-      level !== 'EACH_QUORUM' &&
-      computeBlockFor(level, replication, client) <= newRf,
-  )?.level
+/** Finds a consistency level at which reads can miss data in any datacenter, because empty replicas count for it. */
+function findAffectedLevel(pair: BeforeAfter<Keyspace>): string | undefined {
+  return listReplicationRisks(pair).find(
+    ({ kind, access }) => (kind === 'empty-read' || kind === 'stale-read') && access && !isLocalLevel(access.level),
+  )?.access?.level
 }

@@ -1,13 +1,16 @@
 /**
  * Reports a datacenter that is removed from a keyspace's replication while its nodes, and possibly its clients, remain.
  */
+
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-messages.ts'
 
 export default defineRule({
@@ -29,6 +32,7 @@ export default defineRule({
     'decommission` on each of its nodes as the last step.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
+  supersededBy: [{ rule: 'change/keyspace-moved', sharing: 'keyspace' }],
   invalid: `
 #- cluster: 2x3
 #- foretell.yaml
@@ -68,6 +72,7 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
+  checkOutsideClusters: checkWithoutNodes,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs)
       for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
@@ -83,7 +88,8 @@ CREATE KEYSPACE shop WITH replication =
                   `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter},`,
                   'but that datacenter still has nodes.',
                   'Before this change, move its clients away and run a full repair.',
-                  'If you are removing the datacenter, decommission its nodes one at a time afterward.',
+                  !remainingDatacenter.nodes.every(isOperatorManaged) &&
+                    'If you are removing the datacenter, decommission its nodes one at a time afterward.',
                 )
               : joinSentences(
                   `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,
@@ -95,6 +101,21 @@ CREATE KEYSPACE shop WITH replication =
       }
   },
 })
+
+function* checkWithoutNodes({ keyspaces }: ClusterEdit): Iterable<Violation> {
+  for (const pair of keyspaces.pairs)
+    for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? [])
+      if (newRf === 0)
+        yield {
+          span: pair.after.replication.span,
+          effect: 'breaks-later',
+          message: joinSentences(
+            `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter}.`,
+            'Before this change, move its clients away and run a full repair.',
+          ),
+          entities: [pair.after],
+        }
+}
 
 /** Finds a local consistency level that clients in the datacenter use. Only workloads from foretell.yaml count. */
 function findLocalClientLevel(keyspace: Keyspace, datacenter: string): string | undefined {

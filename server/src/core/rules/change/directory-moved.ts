@@ -1,4 +1,5 @@
 /** Reports a changed data, commit log or hints directory. The node no longer finds the files in the old directory. */
+import { findStorageChange, keepsStorage } from '../../changes/deployment/storage-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -52,7 +53,7 @@ data_file_directories: [/srv/a, /srv/b]
     for (const pair of nodes)
       for (const name of Object.keys(consequences)) {
         const abandoned = listAbandonedDirectories(pair, name)
-        if (abandoned.length === 0) continue
+        if (abandoned.length === 0 || isDecidedByVolumes(pair, name)) continue
         yield {
           span: getSettingSpan(pair.after, name),
           message: joinSentences(
@@ -68,6 +69,12 @@ data_file_directories: [/srv/a, /srv/b]
       }
   },
 })
+
+/** In a container, a new path may lead to the same files. `change/storage-replaced` reports a new volume. */
+function isDecidedByVolumes(pair: BeforeAfter<Node>, name: string): boolean {
+  const setting = name === 'commitlog_directory' ? name : 'data_file_directories'
+  return findStorageChange(pair) !== undefined || (name === setting && keepsStorage(pair, setting))
+}
 
 const consequences: Readonly<Record<string, string>> = {
   data_file_directories: joinSentences(

@@ -2,13 +2,16 @@
  * Reports a change of internode encryption that prevents restarted nodes from connecting to the remaining nodes during
  * a rolling restart.
  */
+
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { defineRule } from '../rule.ts'
 import { describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
@@ -39,7 +42,10 @@ export default defineRule({
     'cassandra.yaml: server_encryption_options',
     'Measured: a rolling restart of two nodes of 4.1.10 and 5.0.9',
   ],
-  supersededBy: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
+  supersededBy: [
+    { rule: 'security/internode-encryption-differs', sharing: 'setting' },
+    { rule: 'change/operator-keystore-missing', sharing: 'setting' },
+  ],
   invalid: `
 #- cluster: 1x2
 #- foretell.yaml
@@ -80,8 +86,11 @@ server_encryption_options:
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [oldTls, newTls] = [getTlsSupport(before), getTlsSupport(after)]
-      if (!oldTls || !newTls || (canAccept(oldTls, newTls) && canAccept(newTls, oldTls))) continue
+      const conflict = listLinks(cluster, before)
+        .map(link => [getTlsSupport(before, link), getTlsSupport(after, link)])
+        .find(([old, next]) => old && next && !(canAccept(old, next) && canAccept(next, old)))
+      const newTls = conflict?.[1]
+      if (!newTls) continue
       const isBeforeVersion4 = isCertainlyBefore(after.version, '4.0')
       yield {
         span: getSettingSpan(after, settingName),
@@ -92,6 +101,9 @@ server_encryption_options:
           isBeforeVersion4
             ? 'Before 4.0 there is no rolling procedure, so stop all nodes for this change.'
             : describeRollout(newTls),
+          !isBeforeVersion4 &&
+            after.deployment?.kind === 'k8ssandra' &&
+            'While internode_encryption is `none`, the operator mounts no keystore, so mount it yourself with `extraVolumes`.',
         ),
         entities: [nodeSettingEntity(after, 'server_encryption_options')],
         relatedEntities: [after],
@@ -124,25 +136,39 @@ interface TlsSupport {
 const canAccept = (server: TlsSupport, client: TlsSupport) =>
   (client.initiatesTls && server.acceptsTls) || (client.initiatesPlaintext && server.acceptsPlaintext)
 
-function getTlsSupport(node: Node): TlsSupport | undefined {
-  const encryption = getInternodeEncryption(node)
-  if (encryption.kind !== 'known') return undefined
-  const initiatesTls = encryption.value !== 'none'
+/** The nearest kind of connection that each mode encrypts, counted from 0 for a connection within a rack. */
+const firstEncryptedLink = { all: 0, rack: 1, dc: 2, none: 3 } as const
+
+/** Lists the kinds of connection that a node has: 0 within its rack, 1 to other racks and 2 to other datacenters. */
+function listLinks(cluster: Cluster, node: Node): readonly number[] {
+  const datacenter = cluster.datacenters.find(({ nodes }) => nodes.includes(node))
+  if (!datacenter || datacenter.racksUnknown || !isClusterComplete(cluster)) return [0, 1, 2]
+  const sharesRack = datacenter.racks.some(({ nodes }) => nodes.length > 1 && nodes.includes(node))
+  return [sharesRack, datacenter.racks.length > 1, cluster.datacenters.length > 1].flatMap((exists, link) =>
+    exists ? link : [],
+  )
+}
+
+/** Source: ServerEncryptionOptions.applyConfig. In modes `dc` and `rack`, a node always accepts both kinds. */
+function getTlsSupport(node: Node, link: number): TlsSupport | undefined {
+  const mode = knownValue(getInternodeEncryption(node))
+  if (mode === undefined) return undefined
+  const initiatesTls = link >= firstEncryptedLink[mode]
   if (isCertainlyBefore(node.version, '4.0'))
     return {
       initiatesTls,
       initiatesPlaintext: !initiatesTls,
-      acceptsTls: initiatesTls,
-      acceptsPlaintext: !initiatesTls,
+      acceptsTls: mode !== 'none',
+      acceptsPlaintext: mode !== 'all',
     }
   const optional = knownValue(getBooleanSetting(node, 'server_encryption_options.optional'))
   const keystore = getSetting(node, 'server_encryption_options.keystore')
   // A node without encryption accepts both kinds if it has a configured keystore, unless `optional` is false.
-  const hasKeystore = keystore.kind === 'known' && keystore.span !== undefined
+  const hasKeystore = keystore.kind === 'known' && keystore.span !== undefined && !isDeploymentDefault(keystore.span)
   return {
     initiatesTls,
     initiatesPlaintext: !initiatesTls || (optional === true && supportsTlsFallback(node)),
-    acceptsTls: initiatesTls || (hasKeystore && optional !== false),
-    acceptsPlaintext: !initiatesTls || optional === true,
+    acceptsTls: mode !== 'none' || (hasKeystore && optional !== false),
+    acceptsPlaintext: mode !== 'all' || optional === true,
   }
 }

@@ -1,5 +1,7 @@
 /** Reports an edit that has no effect because the node keeps the values that it saved when it joined the cluster. */
+
 import { getSettingActivation } from '../../catalog/setting-activation.ts'
+import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
@@ -45,8 +47,9 @@ allocate_tokens_for_local_replication_factor: 3
 #- dc1/db3/cassandra.yaml (patch)
 auto_bootstrap: true
 `,
-  *check({ nodes }) {
-    for (const pair of nodes) {
+  *check(change) {
+    for (const pair of change.nodes) {
+      if (listOverriddenNodes(change).has(pair.after)) continue
       yield* checkRegisteredState(pair)
       for (const { name, after, side } of listSettingChanges(pair)) {
         if (side === 'before' || after === undefined || exemptSettings.has(name)) continue

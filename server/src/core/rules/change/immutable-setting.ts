@@ -1,9 +1,13 @@
 /** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
+import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
+import { findEditedSpan } from '../../changes/edited-span.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
 import { appendLines } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { createRevertFixes, describeNodeCapitalized } from './change-messages.ts'
@@ -62,8 +66,8 @@ partitioner: RandomPartitioner
 #- dc1/db3/cassandra.yaml (patch)
 partitioner: Murmur3Partitioner
 `,
-  *check({ nodes }) {
-    for (const pair of nodes) yield* checkSavedState(pair)
+  *check(change) {
+    for (const pair of change.nodes) if (!listOverriddenNodes(change).has(pair.after)) yield* checkSavedState(pair)
   },
   checkTemplateEdit: checkSavedState,
 })
@@ -74,7 +78,7 @@ function* checkSavedState(pair: BeforeAfter<Node>): Iterable<Violation> {
     // A single line that changes both the datacenter and the rack is reported once.
     if (conflict.fact === 'rack' && sharesSpanWithDatacenter(pair, conflict)) continue
     yield {
-      span: conflict.span ?? pair.after.span,
+      span: locateConflict(pair.after, conflict),
       effect: conflict.reaction === 'refuses' ? 'refuses' : 'loses-data',
       message: describeConflict(pair.after, conflict),
       entities: [getConflictEntity(pair.after, conflict)],
@@ -82,6 +86,12 @@ function* checkSavedState(pair: BeforeAfter<Node>): Iterable<Violation> {
       fixes: () => createFixes(pair.after, conflict),
     }
   }
+}
+
+/** A default of the image changes with the image, so the finding belongs at the version. */
+function locateConflict({ deployed, span: nodeSpan }: Node, { span, previousSpan }: SavedStateConflict): Span {
+  if (!span || !isDeploymentDefault(span)) return span ?? nodeSpan
+  return findEditedSpan(previousSpan, span)?.span ?? deployed?.version?.span ?? span
 }
 
 function sharesSpanWithDatacenter(pair: BeforeAfter<Node>, rackConflict: SavedStateConflict): boolean {

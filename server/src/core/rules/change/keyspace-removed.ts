@@ -1,6 +1,8 @@
 /** Reports a keyspace that is removed from the files, which does not drop it from the cluster. */
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { listUndefinedKeyspaces } from '../../changes/schema/list-schema-changes.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
   id: 'change/keyspace-removed',
@@ -9,7 +11,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'keyspace removed from the files',
-  description: 'Reports a keyspace that the files defined before the edit and no longer define.',
+  description: 'Reports a keyspace that the files defined before the edit and no longer define or drop.',
   rationale:
     'Deleting a CREATE KEYSPACE statement from the files changes nothing in the cluster. The keyspace and its data ' +
     'remain, but readers of the files no longer know about them.',
@@ -36,19 +38,21 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- schema/all.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
-  *check({ after, keyspaces }) {
-    for (const keyspace of keyspaces.removed) {
-      if (keyspace.isSystem) continue
-      yield {
-        span: keyspace.nameSpan,
-        message: joinSentences(
-          `Keyspace ${code(keyspace)} is no longer defined in the files.`,
-          'If this edit adds `DROP KEYSPACE`, running that statement will delete the keyspace with all its data.',
-          'Otherwise, the keyspace stays in the cluster.',
-        ),
-        entities: [after],
-        relatedEntities: [keyspace],
-      }
-    }
-  },
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
 })
+
+function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
+  for (const keyspace of listUndefinedKeyspaces(edit)) {
+    if (keyspace.isSystem) continue
+    yield {
+      span: keyspace.nameSpan,
+      message: joinSentences(
+        `Keyspace ${code(keyspace)} is no longer defined in the files, but it stays in the cluster with its data.`,
+        'If you want to delete it, add a `DROP KEYSPACE` statement.',
+      ),
+      entities: [edit.after ?? keyspace],
+      relatedEntities: [keyspace],
+    }
+  }
+}

@@ -3,13 +3,14 @@
  * a time.
  */
 
-import type { ChangedCluster } from '../../changes/comparison.ts'
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
+import { findEditedSize } from '../../changes/list-changes.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { describeRackRejection, isOperatorManaged } from './operator-scaling.ts'
 
 export default defineRule({
   id: 'change/node-joining',
@@ -50,12 +51,15 @@ cluster_name: prod
     for (const datacenter of after.datacenters) {
       if (!before.datacenters.some(({ name }) => name === datacenter.name)) continue
       const joining = datacenter.nodes.filter(
-        node => added.includes(node) && knownValue(getBooleanSetting(node, 'auto_bootstrap')) !== false,
+        node =>
+          added.includes(node) &&
+          !listOverriddenNodes(change).has(node) &&
+          knownValue(getBooleanSetting(node, 'auto_bootstrap')) !== false,
       )
       if (joining.length === 0) continue
       yield {
-        span: joining[0]!.span,
-        message: describeJoin(change, datacenter.name, joining),
+        span: findEditedSize(change, joining[0]!) ?? joining[0]!.span,
+        message: describeJoin(datacenter.name, joining),
         entities: [datacenter],
         relatedEntities: joining,
       }
@@ -63,15 +67,10 @@ cluster_name: prod
   },
 })
 
-function describeJoin(change: ChangedCluster, datacenter: string, joining: readonly Node[]): string {
-  const rejection = describeRackRejection(change, datacenter)
-  if (rejection !== undefined) return joinSentences(msg`[Node|Nodes] ${joining} will not be added.`, rejection)
+function describeJoin(datacenter: string, joining: readonly Node[]): string {
   const takeover = msg`[Node|Nodes] ${joining} will join datacenter ${datacenter} and take over part of its data.`
   if (joining.every(isOperatorManaged))
-    return joinSentences(
-      takeover,
-      'The Kubernetes operator starts new nodes itself, and by default runs a cleanup afterward.',
-    )
+    return joinSentences(takeover, 'The operator starts new nodes itself, and by default runs a cleanup afterward.')
   return joinSentences(
     takeover,
     joining.length > 1 && 'Start them one at a time.',

@@ -1,28 +1,35 @@
 /** Reports nodes whose files are deleted. A node stays in the ring until it is decommissioned. */
+
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
+import { findEditedSize } from '../../changes/list-changes.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { defineRule } from '../rule.ts'
-import { describeRackRejection, isOperatorManaged } from './operator-scaling.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
   id: 'change/nodes-removed',
   scope: 'change',
-  effects: ['breaks-later'],
+  effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'node removed from the files',
-  description: 'Reports nodes that the files described before the edit and no longer describe.',
+  description:
+    'Reports nodes that the files described before the edit and no longer describe. The finding is only ' +
+    'informational if an operator removes them from a datacenter that stays.',
   rationale:
     'A node stays in the ring until it is decommissioned. If it is only shut down, the other nodes mark it down and ' +
     'still count it as a replica. Shutting down several nodes at once can leave too few replicas for a quorum.',
   remedy:
     'On one node at a time, run `nodetool decommission`, wait until it finishes, and then remove the files of the ' +
     'node. For a dead node, use `nodetool removenode`. K8ssandra and cass-operator decommission nodes themselves ' +
-    'when you lower the size of a datacenter, and they reject an edit that renames or removes a rack.',
+    'when you lower the size of a datacenter.',
   sources: ['Cassandra: StorageService.decommission', 'Cassandra: NodeTool'],
   invalid: `
 #- cluster: 1x4
@@ -32,38 +39,71 @@ cluster_name: prod
 #- edit
 #- removed: dc1/db4
 `,
+  moreInvalid: [
+    `
+#- east.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata: { name: east }
+spec: { clusterName: orders, serverVersion: 4.1.8, size: 4 }
+#- edit
+#- east.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata: { name: east }
+spec: { clusterName: orders, serverVersion: 4.1.8, size: 3 }
+#                                                        ^ info[change/nodes-removed]: The operator will decommission
+`,
+  ],
   valid: `
 #- cluster: 1x4
 #- edit
 #- cluster: 1x4
 `,
   *check(change) {
-    const { removed, after } = change
-    const [first] = removed
-    if (!first) return
-    yield {
-      span: first.span,
-      message: describeOperatorRemoval(change) ?? describeManualRemoval(change),
-      entities: [after],
-      relatedEntities: removed,
-    }
+    const overridden = listOverriddenNodes(change)
+    const removed = change.removed.filter(node => !overridden.has(node))
+    const manual = removed.filter(node => !isOperatorManaged(node))
+    const locate = (nodes: readonly Node[]) => ({
+      span: findEditedSize(change, nodes[0]!) ?? nodes[0]!.span,
+      entities: [change.after],
+      relatedEntities: nodes,
+    })
+    if (manual.length > 0)
+      yield {
+        ...locate(manual),
+        effect: 'breaks-later',
+        message: describeManualRemoval({ ...change, removed: manual }),
+      }
+    for (const [facts, nodes] of groupBy(removed, ({ deployed }) => deployed?.operator))
+      if (facts) yield { ...locate(nodes), ...describeOperatorRemoval(change, facts.datacenter, nodes) }
   },
 })
 
-/** Describes what the operator does with nodes that are removed from datacenters that remain. */
-function describeOperatorRemoval(change: ChangedCluster): string | undefined {
-  const { before, after, removed } = change
-  const shrunk = before.datacenters.filter(({ nodes }) => nodes.some(node => removed.includes(node)))
-  const allRemain = shrunk.every(datacenter => after.datacenters.some(({ name }) => name === datacenter.name))
-  if (!removed.every(isOperatorManaged) || !allRemain) return undefined
-  const [rejection] = shrunk.flatMap(({ name }) => describeRackRejection(change, name) ?? [])
-  return (
-    rejection ??
-    joinSentences(
-      msg`The Kubernetes operator will decommission [node|nodes] ${removed}.`,
+/** Sources: DecommissionNodes in cass-operator, and checkUserKeyspacesReplicationForDecommission in K8ssandra. */
+function describeOperatorRemoval(
+  { after }: ChangedCluster,
+  datacenter: string,
+  nodes: readonly Node[],
+): Required<Pick<Violation, 'effect' | 'message'>> {
+  if (after.datacenters.some(({ name }) => name === datacenter)) {
+    const message = joinSentences(
+      msg`The operator will decommission [node|nodes] ${nodes}${nodes.length > 1 && ', one at a time'}.`,
       'Do not run `nodetool decommission` yourself.',
     )
+    return { effect: 'informs', message }
+  }
+  const blocking = after.keyspaces.filter(
+    keyspace => !keyspace.isSystem && getReplicationFactors(keyspace)?.has(datacenter),
   )
+  const message = joinSentences(
+    blocking.length > 0
+      ? msg`The operator will not remove datacenter ${datacenter} while [keyspace|keyspaces] ${blocking.map(code)} [has|have] replicas there.`
+      : `The operator will decommission datacenter ${datacenter} and delete its data volumes.`,
+    'First move its clients away, run a full repair, and remove it from the replication of your keyspaces.',
+    'Do not run `nodetool decommission` yourself.',
+  )
+  return { effect: 'breaks-later', message }
 }
 
 function describeManualRemoval(change: ChangedCluster): string {
@@ -87,6 +127,8 @@ function describeManualRemoval(change: ChangedCluster): string {
     removed.length > 1
       ? 'Run `nodetool decommission` on one node at a time.'
       : msg`Run ${code('nodetool decommission')} on ${removed}.`,
+    removed.some(({ deployed }) => deployed?.container?.statefulSet) &&
+      'Do that before you apply this edit, because Kubernetes only deletes the pods.',
   )
 }
 

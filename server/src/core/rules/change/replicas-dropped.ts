@@ -1,24 +1,34 @@
 /**
- * Reports a lowered replication factor. Fault tolerance drops immediately, but disk space is only freed by a cleanup.
+ * Reports a lowered replication factor. Without a repair first, writes can be lost with the replicas that are dropped.
  */
+
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import { listAnyFactorChanges } from '../../changes/changed-factors.ts'
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { describeDataRisks } from '../../changes/data-risks.ts'
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { defineRule } from '../rule.ts'
+import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-messages.ts'
 
 export default defineRule({
   id: 'change/replicas-dropped',
   scope: 'change',
-  effects: ['informs'],
+  effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'lowered replication factor',
-  description: 'Reports a keyspace whose replication factor in a datacenter is lowered but stays above zero.',
+  description:
+    'Reports a keyspace whose replication factor is lowered but stays above zero. The finding is only informational ' +
+    'if the old factor was higher than the number of nodes, and every node stays a replica.',
   rationale:
-    'With a lower replication factor, the keyspace immediately tolerates fewer node failures. Nodes that are no ' +
-    'longer replicas keep the data on disk until a cleanup.',
+    'A write may be only on replicas that are dropped, so reads can miss it and a cleanup can delete its last copy. ' +
+    'The keyspace may also tolerate fewer node failures.',
   remedy:
     'Lower the replication factor only if the remaining replicas are enough. Run a full repair first, because some ' +
     'writes may exist only on the replicas that are dropped. After the change, run `nodetool cleanup` for the ' +
@@ -33,8 +43,20 @@ CREATE KEYSPACE shop WITH replication =
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[change/replicas-dropped]: cleanup
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/replicas-dropped]: cleanup
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'SimpleStrategy', 'replication_factor': 1};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[change/replicas-dropped]: no data moves
+`,
+  ],
   valid: `
 #- cluster: 1x3
 #- schema.cql
@@ -45,28 +67,51 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
-  *check({ keyspaces }) {
-    for (const pair of keyspaces.pairs) {
-      const lowered =
-        listReplicationFactorChanges(pair)?.filter(({ before: oldRf, after: newRf }) => 0 < newRf && newRf < oldRf) ??
-        []
-      for (const { datacenter, before: oldRf, after: newRf } of lowered) {
-        const getTolerance = (rf: number) => rf - computeQuorum(rf)
-        yield {
-          span: pair.after.replication.span,
-          message: joinSentences(
-            `Keyspace ${code(pair.after)} goes from RF ${oldRf} to RF ${newRf} in datacenter ${datacenter}.`,
-            getTolerance(newRf) < getTolerance(oldRf) &&
-              `A quorum there will tolerate ${pluralize(getTolerance(newRf), 'replica')} down ` +
-                `instead of ${getTolerance(oldRf)}.`,
-            'Run a full repair before this change, so that the remaining replicas have every write.',
-            `Afterward, run ${code(`nodetool cleanup ${pair.after.name}`)} on each node there to free disk space.`,
-          ),
-          entities: [pair.after],
-          cause: `${pair.after.name} ${oldRf} ${newRf}`,
-          fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
-        }
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {
+  for (const pair of keyspaces.pairs)
+    for (const { datacenter, before: oldRf, after: newRf } of listAnyFactorChanges(pair)) {
+      if (newRf === 0 || newRf >= oldRf || isGeneratedByOperator(pair.after)) continue
+      const subject = `Keyspace ${code(pair.after)} goes from RF ${oldRf} to RF ${newRf}${datacenter === undefined ? '' : ` in datacenter ${datacenter}`}.`
+      const dropsReplicas = newRf < countNodes(pair.before, datacenter)
+      yield {
+        span: pair.after.replication.span,
+        effect: dropsReplicas ? 'breaks-later' : 'informs',
+        message: joinSentences(
+          subject,
+          dropsReplicas ? describeDrop(pair, oldRf, newRf) : 'Every node keeps its replica, so no data moves.',
+        ),
+        entities: [pair.after],
+        cause: `${pair.after.name} ${oldRf} ${newRf}`,
+        fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
       }
     }
-  },
-})
+}
+
+const isGeneratedByOperator = ({ statement }: Keyspace) => isDeploymentDefault(statement)
+
+/** Counts the nodes that can be replicas. Returns infinity if the files may not show all of them. */
+function countNodes({ cluster }: Keyspace, datacenter: string | undefined): number {
+  if (!cluster || !isClusterComplete(cluster)) return Number.POSITIVE_INFINITY
+  const nodes =
+    datacenter === undefined ? cluster.nodes : cluster.datacenters.find(({ name }) => name === datacenter)?.nodes
+  return nodes?.length ?? 0
+}
+
+function describeDrop(pair: BeforeAfter<Keyspace>, oldRf: number, newRf: number): string {
+  const getTolerance = (rf: number) => rf - computeQuorum(rf)
+  const risks = listReplicationRisks(pair).filter(({ kind }) => kind === 'writes-lost' || kind === 'stale-read')
+  const { name, cluster } = pair.after
+  return joinSentences(
+    describeDataRisks(risks)[0] ?? 'Some writes may be only on the replicas that are dropped.',
+    getTolerance(newRf) < getTolerance(oldRf) &&
+      `A quorum will tolerate ${pluralize(getTolerance(newRf), 'replica')} down instead of ${getTolerance(oldRf)}.`,
+    `Run ${code(`nodetool repair --full ${name}`)} on each node before this change.`,
+    cluster?.nodes.every(isOperatorManaged)
+      ? 'Afterward, free the disk space with a cleanup CassandraTask.'
+      : `Afterward, run ${code(`nodetool cleanup ${name}`)} to free disk space.`,
+  )
+}

@@ -2,16 +2,20 @@
  * Reports a change of replication factor, strategy or rack that creates empty replicas. Cassandra uses the new replicas
  * immediately, but does not stream data to them.
  */
+
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import { listAnyFactorChanges } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import { describeDataRisks } from '../../changes/data-risks.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
+import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-messages.ts'
 
@@ -60,46 +64,53 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': '3'};
 `,
   *check(change) {
-    for (const pair of change.keyspaces.pairs) {
-      const message = describeReplicationChange(pair, change)
-      if (message === undefined) continue
-      yield {
-        span: pair.after.replication.span,
-        message,
-        entities: [pair.after],
-        fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
-      }
-    }
+    const moved = computeMovedData(change).flatMap(({ keyspace, copies }) => (copies === 0 ? [] : keyspace))
+    yield* checkKeyspaces(change.keyspaces.pairs.filter(({ after }) => moved.includes(after.name)))
     yield* checkRackChanges(change)
   },
+  checkOutsideClusters: ({ keyspaces }) => checkKeyspaces(keyspaces.pairs),
 })
 
-function describeReplicationChange(pair: BeforeAfter<Keyspace>, change: ChangedCluster): string | undefined {
+function* checkKeyspaces(pairs: readonly BeforeAfter<Keyspace>[]): Iterable<Violation> {
+  for (const pair of pairs) {
+    const message = describeReplicationChange(pair)
+    if (message === undefined) continue
+    yield {
+      span: pair.after.replication.span,
+      message,
+      entities: [pair.after],
+      fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
+    }
+  }
+}
+
+function describeReplicationChange(pair: BeforeAfter<Keyspace>): string | undefined {
   const { name } = pair.after
-  const kinds = [pair.before, pair.after].map(({ replication }) => replication.kind)
-  const moved = computeMovedData(change).find(({ keyspace }) => keyspace === name)
-  if (!moved || moved.copies === 0) return undefined
+  const [oldKind, newKind] = [pair.before, pair.after].map(keyspace => getRingReplication(keyspace)?.kind)
   const repairCommand = `\`nodetool repair --full ${name}\``
-  if (kinds[0] !== kinds[1])
+  if (oldKind && newKind && oldKind !== newKind)
     return joinSentences(
       `Keyspace ${code(name)} changes its replication strategy,`,
-      'so token ranges will move to nodes that do not have their data.',
+      'so token ranges may move to nodes that do not have their data.',
       `Reads may miss data until you have run ${repairCommand} on every node.`,
+      listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost') &&
+        'Some ranges may keep none of their old replicas, and a repair cannot restore those. Use `foretell plan` for a safe order.',
     )
-  const raised =
-    listReplicationFactorChanges(pair)?.filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf) ?? []
+  const raised = listAnyFactorChanges(pair).filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf)
   if (raised.length === 0) return undefined
-  const rfChanges = formatList(
-    raised.map(({ datacenter, before: oldRf, after: newRf }) => `${datacenter}: ${oldRf} → ${newRf}`),
+  const rfChanges = raised.map(
+    ({ datacenter, before, after }) => msg`${datacenter}${datacenter && ': '}${before} → ${after}`,
   )
+  const datacenters = raised.flatMap(({ datacenter }) => datacenter ?? [])
   const canQuorumBeEmpty = raised.some(({ before: oldRf, after: newRf }) => newRf - oldRf >= computeQuorum(newRf))
+  const [risk] = describeDataRisks(listReplicationRisks(pair))
   return joinSentences(
-    `Keyspace ${code(name)} gets a higher replication factor (${rfChanges}).`,
+    `Keyspace ${code(name)} gets a higher replication factor (${formatList(rfChanges)}).`,
     `The new replicas will be empty until you have run ${repairCommand}`,
-    msg`on each node of [datacenter|datacenters] ${raised.map(({ datacenter }) => datacenter)}.`,
+    datacenters.length > 0 ? msg`on each node of [datacenter|datacenters] ${datacenters}.` : 'on each node.',
     canQuorumBeEmpty
       ? 'Until then, even quorum reads may miss data, so raise the replication factor by 1 at a time.'
-      : 'Until then, reads at ONE may miss data.',
+      : (risk ?? 'Until then, reads at ONE may miss data.'),
   )
 }
 

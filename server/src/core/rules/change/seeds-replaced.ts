@@ -22,7 +22,7 @@ export default defineRule({
   title: 'seed list with every seed replaced',
   description:
     'Reports a node whose new seed list keeps none of the old seeds. Before Cassandra 6.0, the finding is an error ' +
-    'if the new list contains no known node, not even the node itself.',
+    'if the new list contains no known node, and the node has no peer to contact instead.',
   rationale:
     'After every seed is replaced, a restarting node depends on the new seeds. ' +
     'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +
@@ -70,25 +70,15 @@ seed_provider:
   *check(change) {
     const index = buildAddressIndex(change)
     for (const pair of change.nodes) {
-      const effect = pair.before === pair.after ? undefined : findEffect(pair, index)
+      const problem = pair.before === pair.after ? undefined : findProblem(pair, index)
       const { seeds } = pair.after
-      if (effect === undefined || seeds.kind !== 'known') continue
+      if (problem === undefined || seeds.kind !== 'known') continue
+      // Gossiper.doShadowRound also asks the peers that the node has saved, in 3.11 to 5.0.
+      const isFatal = problem === 'no-known-seed' && change.before.nodes.length === 1
       yield {
         span: seeds.span ?? pair.after.span,
-        effect,
-        message:
-          effect === 'refuses'
-            ? joinSentences(
-                `${describeNodeCapitalized(pair.after)} will not start`,
-                'unless it can reach a node that it knew before the restart.',
-                'Its seed list contains neither itself nor any other known node.',
-                'Add a running node to the seed list.',
-              )
-            : joinSentences(
-                `${describeNodeCapitalized(pair.after)} keeps none of its old seeds.`,
-                'If it restarts while the new seeds are down, it may not find the cluster.',
-                'Replace the seeds one at a time.',
-              ),
+        effect: isFatal ? 'refuses' : 'breaks-later',
+        message: `${describeNodeCapitalized(pair.after)} ${descriptions[isFatal ? 'no-peer' : problem]}`,
         entities: [nodeSettingEntity(pair.after, 'seed_provider')],
         relatedEntities: [pair.after],
         fixes: () =>
@@ -97,6 +87,21 @@ seed_provider:
     }
   },
 })
+
+const descriptions = {
+  'no-peer': joinSentences(
+    'will not start, because its seed list contains neither itself nor any other known node,',
+    'and it has no peer to contact instead. Add its own address to the seed list.',
+  ),
+  'no-known-seed': joinSentences(
+    'has no known node in its seed list. It will start only if a peer that it knew before the restart is up,',
+    'so it cannot be the first node to start after an outage. Add a running node to the seed list.',
+  ),
+  'all-replaced': joinSentences(
+    'keeps none of its old seeds. If it restarts while the new seeds are down, it depends on the peers that it has',
+    'saved. Replace the seeds one at a time.',
+  ),
+}
 
 interface AddressIndex {
   /** Maps every address that a node has in either revision to the node, as it is after the edit. */
@@ -121,24 +126,24 @@ function buildAddressIndex({ nodes, added, removed }: ChangedCluster): AddressIn
   return { nodeByAddress, hasUnknownSeeds }
 }
 
-function findEffect(
+function findProblem(
   { before, after }: BeforeAfter<Node>,
   { nodeByAddress, hasUnknownSeeds }: AddressIndex,
-): 'refuses' | 'breaks-later' | undefined {
+): 'no-known-seed' | 'all-replaced' | undefined {
   const [oldSeeds, newSeeds] = [listSeedAddresses(before), listSeedAddresses(after)]
   if (!oldSeeds || !newSeeds || oldSeeds.length === 0 || newSeeds.length === 0) return undefined
   const getBroadcastAddress = (node: Node) => knownValue(node.addresses.effectiveBroadcast)
   const ownAddress = getBroadcastAddress(after)
   if (ownAddress === undefined || newSeeds.includes(ownAddress))
-    return areAllReplaced(oldSeeds, newSeeds, nodeByAddress) ? 'breaks-later' : undefined
+    return areAllReplaced(oldSeeds, newSeeds, nodeByAddress) ? 'all-replaced' : undefined
   const knownSeeds = newSeeds.filter(address => nodeByAddress.has(address) && nodeByAddress.get(address) !== after)
   const isUnchanged = String(oldSeeds) === String(newSeeds) && getBroadcastAddress(before) === ownAddress
   if (knownSeeds.length === 0 && !hasUnknownSeeds && !isUnchanged) {
     // Cassandra 6.0 reads the ring from its own metadata log.
-    if (listRunningSeries(after.version).every(series => !isSince(series, '6.0'))) return 'refuses'
+    if (listRunningSeries(after.version).every(series => !isSince(series, '6.0'))) return 'no-known-seed'
     return undefined
   }
-  return areAllReplaced(oldSeeds, newSeeds, nodeByAddress) ? 'breaks-later' : undefined
+  return areAllReplaced(oldSeeds, newSeeds, nodeByAddress) ? 'all-replaced' : undefined
 }
 
 /** Checks that no new seed refers to a node that the old list referred to, under any of its addresses. */

@@ -2,7 +2,7 @@
  * Reports a replication change after which client requests no longer tolerate a single failure that they tolerated
  * before.
  */
-import { formatKeyspaceReplication } from '../../changes/list-changes.ts'
+import { formatKeyspaceReplication } from '../../changes/changed-factors.ts'
 import { listResilienceChanges, type ResilienceChange } from '../../changes/resilience-changes.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -35,6 +35,7 @@ export default defineRule({
     { rule: 'replication/*', sharing: 'keyspace', minSeverity: 'warning' },
     { rule: 'consistency/*', sharing: 'keyspace', minSeverity: 'warning' },
     { rule: 'change/datacenter-dropped', sharing: 'keyspace' },
+    { rule: 'change/keyspace-moved', sharing: 'keyspace' },
   ],
   // The failure/* rules are turned off, and the edit is still reported.
   invalid: `

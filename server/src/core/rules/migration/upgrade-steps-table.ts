@@ -172,14 +172,7 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
       `Start each upgraded node with ${code(`storage_compatibility_mode: ${compatibilityMode}`)}.`,
     legacySslPortKey !== undefined &&
       `Start each upgraded node with ${code(`${legacySslPortKey}: true`)} in server_encryption_options.`,
-    joinSentences(
-      cluster.nodes.length > 1 &&
-        joinSentences(
-          'Upgrade one node and check it,',
-          `then the others${cluster.datacenters.length > 1 ? ', one datacenter at a time' : ''}.`,
-        ),
-      describeRollbackLimit(upgrade),
-    ),
+    joinSentences(describeRollout(cluster), describeRollbackLimit(upgrade)),
     initializesCms &&
       joinSentences(
         `When all nodes run ${target.series},`,
@@ -193,4 +186,11 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
       : 'Resume repairs.',
   ]
   return steps.filter(step => typeof step === 'string')
+}
+
+function describeRollout({ nodes, datacenters }: Cluster): string | undefined {
+  if (nodes.every(({ deployed }) => deployed?.operator))
+    return 'Apply the edit. The operator restarts the nodes itself.'
+  if (nodes.length === 1) return undefined
+  return `Upgrade one node and check it, then the others${datacenters.length > 1 ? ', one datacenter at a time' : ''}.`
 }

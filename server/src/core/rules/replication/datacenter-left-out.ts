@@ -63,7 +63,10 @@ CREATE KEYSPACE shop WITH replication =
     )
       return
     const operational = listClientFacingDatacenters(cluster)
-    const missing = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
+    // K8ssandra alters the keyspaces that its annotation lists when it adds a datacenter.
+    const missing = operational
+      .filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
+      .filter(({ nodes }) => !nodes[0]?.deployed?.operator?.requestedReplication?.value.has(name))
     const replicated = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
     if (missing.length === 0 || replicated.length === 0) return
     const names = missing.map(datacenter => datacenter.name as string)

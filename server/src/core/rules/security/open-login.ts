@@ -37,7 +37,7 @@ export default defineRule({
     '(7) Set the authorizer on the other nodes, one at a time.',
   ),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
-  supersededBy: [supersededByMisspelledKey],
+  supersededBy: [supersededByMisspelledKey, { rule: 'change/authentication-disabled', sharing: 'node' }],
   invalid: `
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)

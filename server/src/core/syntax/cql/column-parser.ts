@@ -17,7 +17,11 @@ interface MutableColumns {
 
 /** Parses the column list, from its opening parenthesis to the closing one. */
 export function parseCqlColumns(parser: CqlParserState): CqlColumns {
-  if (!consumeCqlSymbol(parser, '(')) return noCqlColumns
+  return consumeCqlSymbol(parser, '(') ? parseCqlColumnDefinitions(parser) : noCqlColumns
+}
+
+/** Parses column definitions up to a closing parenthesis or the last token. */
+export function parseCqlColumnDefinitions(parser: CqlParserState): CqlColumns {
   const result: MutableColumns = { columns: [], partitionKey: [], clusteringKey: [] }
   while (parser.index < parser.tokens.length && !consumeCqlSymbol(parser, ')')) {
     if (consumeCqlSymbol(parser, ',')) continue

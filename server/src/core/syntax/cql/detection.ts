@@ -90,16 +90,32 @@ function dropFirstWord(text: string): string {
   }
 }
 
+const objectName = '[\\w."]{1,200}'
+
+/** Statements about views, types and indexes. The patterns exclude Cypher's `CREATE INDEX ON :Label(property)`. */
+const migrationPattern = new RegExp(
+  `^(?:${[
+    '(?:create|alter|drop) materialized view ',
+    `create type (?:if not exists )?${objectName}\\s{0,9}\\(`,
+    `alter type (?:if exists )?${objectName} (?:add|rename) `,
+    `drop (?:type|index) (?:if exists )?${objectName}\\s{0,9}(?:;|$)`,
+    `create (?:custom )?index (?:if not exists )?(?:${objectName} )?on ${objectName}\\s{0,9}\\(`,
+  ]
+    .join('|')
+    .replaceAll(' ', '\\s{1,99}')})`,
+  'i',
+)
+
 /**
  * Returns whether a text contains Cassandra statements. The `.cql` extension alone proves nothing.
  *
- * CREATE, ALTER or DROP of a KEYSPACE or COLUMNFAMILY is conclusive. The same statements for a SCHEMA or TABLE, and
- * USE, count only if nothing indicates another language.
+ * CREATE, ALTER or DROP of a KEYSPACE or COLUMNFAMILY is conclusive. Other schema statements, TRUNCATE and USE
+ * count only if nothing indicates another language.
  */
 export function looksLikeCql(text: string): boolean {
   let isCertain = false
   let isLikely = false
-  splitCqlStatements(text, range => {
+  const { dataExtents } = splitCqlStatements(text, range => {
     if (/-(?:keyspace|table)$/.test(range.kind)) {
       const prefix = text.slice(range.start, range.start + 400)
       isCertain = /^(?:keyspaces?|columnfamily)\b/i.test(dropFirstWord(prefix))
@@ -108,10 +124,14 @@ export function looksLikeCql(text: string): boolean {
           text.slice(range.start, range.end),
         )
       isLikely = true
-    } else if (range.kind === 'use')
-      isLikely ||= isUseStatement(text.slice(range.start, Math.min(range.end, range.start + 400)))
+    } else {
+      const prefix = text.slice(range.start, Math.min(range.end, range.start + 400))
+      isLikely ||= range.kind === 'use' ? isUseStatement(prefix) : migrationPattern.test(prefix)
+    }
     return !isCertain
   })
+  for (let i = 0; i < dataExtents.length && !isLikely; i += 3)
+    isLikely = text.slice(dataExtents[i + 1], dataExtents[i + 1]! + 8).toLowerCase() === 'truncate'
   if (!isCertain && !isLikely) isLikely = mayContainConsistencyClause(text) && legacyConsistencyPattern.test(text)
   return isCertain || (isLikely && !otherLanguagePattern.test(stripCqlCommentsAndStrings(text)))
 }

@@ -1,0 +1,57 @@
+/**
+ * Compares two revisions with the knowledge of plans, which the lower layers do not have: an edit that takes steps out
+ * of order becomes a finding, and a new version comes with its upgrade steps.
+ */
+
+import type { RevisionChange } from '../changes/change.ts'
+import { type ChangedCluster, compareModels, type MisorderedProcedure } from '../changes/comparison.ts'
+import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
+import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
+import { compareRevisions, type RevisionComparison } from '../workspace/compare-revisions.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { addUpgradeSteps } from './upgrade-change.ts'
+
+export interface RevisionReview extends RevisionComparison {
+  readonly changes: readonly RevisionChange[]
+  readonly procedures: readonly RecognizedProcedure[]
+}
+
+/** `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
+export function reviewRevisions(before: Snapshot, after: Snapshot, today: string | undefined): RevisionReview {
+  const comparison = compareModels(before, after)
+  const procedures = comparison.clusters.map(cluster => recognizeProcedures(before, after, cluster))
+  const clusters = comparison.clusters.map((cluster, index) => {
+    const misordered = procedures[index]!.filter(({ isOutOfOrder }) => isOutOfOrder)
+    if (misordered.length === 0) return cluster
+    return { ...cluster, misorderedProcedures: misordered.map(procedure => locateProcedure(procedure, cluster)) }
+  })
+  return {
+    ...compareRevisions(before, after, today, { ...comparison, clusters }),
+    changes: listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison)),
+    procedures: procedures.flat(),
+  }
+}
+
+/** The kinds or settings of the changes that belong to each procedure, the most telling first. */
+const changesByProcedure: Readonly<Record<string, readonly string[]>> = {
+  upgrade: ['storage_compatibility_mode', 'release'],
+  'internode-encryption': ['server_encryption_options'],
+  'client-encryption': ['client_encryption_options'],
+  login: ['authorizer', 'authenticator'],
+  'change-seeds': ['seed_provider'],
+  'change-snitch': ['endpoint_snitch'],
+  'change-client-port': ['native_transport_port'],
+  'change-address': ['listen_address', 'broadcast_address'],
+}
+const topologyChanges = ['replication', 'node-added', 'node-removed']
+
+function locateProcedure(
+  { name, title, explanation }: RecognizedProcedure,
+  cluster: ChangedCluster,
+): MisorderedProcedure {
+  const changes = listClusterChanges(cluster)
+  const [change = changes[0]] = (changesByProcedure[name] ?? topologyChanges).flatMap(wanted =>
+    changes.filter(({ kind, key }) => kind === wanted || (kind === 'setting' && key.split('.')[0] === wanted)),
+  )
+  return { name, title, explanation, span: change?.span ?? cluster.after.nodes[0]!.span }
+}

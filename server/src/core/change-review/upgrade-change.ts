@@ -1,0 +1,29 @@
+/** Completes the change of a Cassandra version with the steps of the upgrade and the defaults that change with it. */
+
+import { findIntermediateSeries } from '../catalog/upgrade-path.ts'
+import type { RevisionChange } from '../changes/change.ts'
+import type { ModelComparison } from '../changes/comparison.ts'
+import { listChangedDefaults } from '../changes/setting-changes.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import { isOlderVersion, listUpgradeSteps } from '../rules/migration/upgrade-steps-table.ts'
+
+const maxListedDefaults = 6
+
+export function addUpgradeSteps(change: RevisionChange, { clusters }: ModelComparison): RevisionChange {
+  if (change.kind !== 'release') return change
+  const cluster = clusters.find(({ after }) => after.nodes.includes(change.nodes[0]!))
+  const pair = cluster?.nodes.find(({ after }) => after === change.nodes[0])
+  if (!cluster || !pair) return change
+  const [from, to] = [pair.before.version, pair.after.version]
+  if (!isOlderVersion(from, to) || findIntermediateSeries(from.series, to.series) !== undefined) return change
+  const defaults = listChangedDefaults(pair).map(({ name }) => name)
+  return {
+    ...change,
+    description: joinSentences(
+      msg`Cassandra is upgraded from ${change.before} to ${change.after} on [node|nodes] ${change.nodes}.`,
+      defaults.length > 0 && `That also changes the defaults of ${formatList(defaults, maxListedDefaults)}.`,
+    ),
+    steps: listUpgradeSteps(cluster.before, to),
+  }
+}

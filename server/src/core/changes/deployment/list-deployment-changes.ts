@@ -1,0 +1,82 @@
+/** Lists the changes to images, volumes, StatefulSets and operator resources as rows of a change report. */
+
+import { joinSentences } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
+import { containsSecret } from '../../source/redact-secrets.ts'
+import type { ChangeEffect, RevisionChange } from '../change.ts'
+import type { ClusterEdit } from '../comparison.ts'
+import type { BeforeAfter } from '../match-by-keys.ts'
+import { isRejected, listOperatorChanges, type OperatorChange } from './operator-changes.ts'
+import { describeStorage, findStorageChange, listStatefulSetRejections } from './storage-changes.ts'
+
+export function listContainerChanges(pair: BeforeAfter<Node>): readonly RevisionChange[] {
+  const nodes = [pair.after]
+  const rejections = listStatefulSetRejections(pair).map(
+    (field): RevisionChange => ({ ...field, kind: 'resource', nodes, takesEffect: 'refused' }),
+  )
+  const storage = findStorageChange(pair)
+  if (!storage) return rejections
+  const { setting, span, side } = storage
+  const [before, after] = [storage.before, storage.after].map(location => describeStorage(location).replaceAll('`', ''))
+  return [...rejections, { kind: 'storage', nodes, key: setting, before, after, takesEffect: 'loses-data', span, side }]
+}
+
+export function listImageChanges({ before, after }: BeforeAfter<Node>): readonly RevisionChange[] {
+  const [oldImage, newImage] = [before.deployed?.container?.image, after.deployed?.container?.image]
+  if (!oldImage || !newImage || oldImage.value === newImage.value) return []
+  const isShown = !containsSecret(oldImage.value) && !containsSecret(newImage.value)
+  return [
+    {
+      kind: 'image',
+      nodes: [after],
+      key: 'image',
+      before: isShown ? oldImage.value : undefined,
+      after: isShown ? newImage.value : undefined,
+      takesEffect: 'restart',
+      span: newImage.span,
+      side: 'after',
+    },
+  ]
+}
+
+export function listResourceChanges(edit: ClusterEdit): readonly RevisionChange[] {
+  return listOperatorChanges(edit).map(change => {
+    const { key, before, after, span, side, datacenter } = change
+    const description = describeResourceChange(change)
+    return {
+      kind: 'resource',
+      nodes: datacenter.after.nodes,
+      key,
+      before,
+      after,
+      takesEffect: getEffect(change),
+      span,
+      side,
+      ...(description === undefined ? {} : { description }),
+    }
+  })
+}
+
+function describeResourceChange({ outcome, before, after, datacenter }: OperatorChange): string | undefined {
+  const name = datacenter.after.datacenter
+  switch (outcome) {
+    case 'storage-expanded':
+      return joinSentences(
+        `The operator will expand the data volumes of datacenter ${name} from ${before} to ${after}.`,
+        'Their storage class must allow volume expansion.',
+      )
+    case 'datacenter-added':
+      return `Datacenter ${name} is new.`
+    case 'datacenter-removed':
+    case 'resource-deleted':
+      return `Datacenter ${name} is no longer in the files.`
+    default:
+      return undefined
+  }
+}
+
+function getEffect(change: OperatorChange): ChangeEffect {
+  if (isRejected(change)) return 'refused'
+  if (change.outcome === 'storage-expanded') return 'live'
+  return change.outcome.startsWith('resource-') ? 'loses-data' : 'moves-data'
+}

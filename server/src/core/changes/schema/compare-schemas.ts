@@ -1,0 +1,196 @@
+/**
+ * Works out what edited CQL files do to a cluster that has run the old files. The new statements run on top of the old
+ * schema. Editing or deleting an old statement changes nothing in the cluster, and is reported as such.
+ */
+
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { compareNaturally } from '../../model/keyspace/gather-keyspaces.ts'
+import { isNumberedScript, isTrackedMigration } from '../../model/keyspace/schema-scripts.ts'
+import { listScriptedOperations, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
+import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
+import type { Span } from '../../source/span.ts'
+import type { SchemaAttribute } from '../../syntax/cql/schema-operations.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { BeforeAfter } from '../match-by-keys.ts'
+import type { StatementMatch } from './match-statements.ts'
+import {
+  createRunningSchema,
+  getAttributeKey,
+  getObjectKey,
+  indexAttributes,
+  isSameObject,
+  type RunningSchema,
+  type SchemaAttributes,
+} from './running-schema.ts'
+import type { SchemaChange, SchemaEffect } from './schema-change.ts'
+
+type LocatedEffect = SchemaEffect & { readonly span?: Span }
+type OperationLookup = (operation: ScriptedOperation) => readonly ScriptedOperation[]
+
+interface Replay {
+  readonly schema: RunningSchema
+  readonly oldPaths: ReadonlySet<string>
+  /** Finds the removed statements about the object of an operation. */
+  readonly findRemoved: OperationLookup
+  readonly isNewObject: (operation: ScriptedOperation) => boolean
+}
+
+/** `scripts` are the files of one cluster, or the files that belong to no cluster. */
+export function compareSchemas(
+  scripts: BeforeAfter<readonly ParsedCql[]>,
+  match: StatementMatch,
+): readonly SchemaChange[] {
+  if (match.added.size + match.removed.size === 0) return []
+  const [oldOperations, newOperations] = [listOperations(scripts.before), listOperations(scripts.after)]
+  const added = newOperations.filter(operation => match.added.has(operation))
+  const removed = oldOperations.filter(operation => match.removed.has(operation))
+  const schema = createRunningSchema(oldOperations.filter(({ role }) => role === 'forward'))
+  const findRemoved = indexByObject(removed)
+  const isNewObject = createNewObjectTest(added, schema, findRemoved)
+  const replay: Replay = { schema, oldPaths: match.oldPaths, findRemoved, isNewObject }
+  const editedCreates: ScriptedOperation[] = []
+  const changes = added.flatMap(operation => {
+    if (!isCreateOfExistingObject(operation, replay)) return runStatement(operation, replay)
+    editedCreates.push(operation)
+    return []
+  })
+  const findAdded = indexByObject(added)
+  const deleted = removed.filter(operation => !findAdded(operation).some(other => isEditOf(other, operation)))
+  return [
+    ...changes,
+    // These come after all new statements, because an ALTER of the same edit may apply what a CREATE now describes.
+    ...editedCreates.flatMap(operation => compareCreate(operation, replay)),
+    ...deleted.map(operation => createChange({ action: 'deleted' }, operation, replay)),
+  ]
+}
+
+function listOperations(scripts: readonly ParsedCql[]): readonly ScriptedOperation[] {
+  return scripts.toSorted((a, b) => compareNaturally(a.file.path, b.file.path)).flatMap(listScriptedOperations)
+}
+
+function indexByObject(operations: readonly ScriptedOperation[]): OperationLookup {
+  const byKey = groupBy(operations, getObjectKey)
+  return operation => byKey.get(getObjectKey(operation))?.filter(other => isSameObject(other, operation)) ?? []
+}
+
+const isEditOf = (edited: ScriptedOperation, old: ScriptedOperation) =>
+  edited.verb === old.verb &&
+  edited.role === old.role &&
+  (old.verb === 'create' || edited.script.file.path === old.script.file.path)
+
+const isCreate = ({ verb, role }: ScriptedOperation) => verb === 'create' && role !== 'rollback'
+
+/** An object is new if the edit creates it or its keyspace, and the old files know neither. */
+function createNewObjectTest(
+  added: readonly ScriptedOperation[],
+  oldSchema: RunningSchema,
+  findRemoved: OperationLookup,
+): Replay['isNewObject'] {
+  const known = new Set(added.filter(operation => oldSchema.find(operation) || findRemoved(operation).length > 0))
+  const creates = added.filter(operation => isCreate(operation) && !known.has(operation))
+  const findCreates = indexByObject(creates)
+  const newKeyspaces = new Set(creates.flatMap(({ objectKind, name }) => (objectKind === 'keyspace' ? name.value : [])))
+  return operation =>
+    !known.has(operation) && (findCreates(operation).length > 0 || newKeyspaces.has(operation.keyspace ?? ''))
+}
+
+function isCreateOfExistingObject(operation: ScriptedOperation, { schema }: Replay): boolean {
+  return isCreate(operation) && schema.find(operation)?.isDefined === true
+}
+
+function createChange(effect: LocatedEffect, operation: ScriptedOperation, replay: Replay): SchemaChange {
+  const keyspace = operation.keyspace ?? replay.schema.find(operation)?.keyspace
+  const name = keyspace === undefined ? operation.name.value : `${keyspace}.${operation.name.value}`
+  return {
+    span: operation.name.span,
+    ...effect,
+    operation,
+    name: redactWireGuardKeysInName(name),
+    isNewObject: effect.action !== 'deleted' && replay.isNewObject(operation),
+  }
+}
+
+function runStatement(operation: ScriptedOperation, replay: Replay): readonly SchemaChange[] {
+  if (operation.role === 'rollback') return [createChange({ action: 'none' }, operation, replay)]
+  const changes = listEffects(operation, replay.schema).map(effect => createChange(effect, operation, replay))
+  if (operation.role === 'forward') replay.schema.apply(operation)
+  if (!isInAppliedMigration(operation, replay)) return changes
+  return changes.map(change => (change.action === 'none' ? change : { ...change, skippedBecause: 'applied-migration' }))
+}
+
+/** Without a migration tool, a script whose statements have IF NOT EXISTS may well be run again. */
+function isInAppliedMigration({ script, role, conditional, verb }: ScriptedOperation, { oldPaths }: Replay): boolean {
+  const { path } = script.file
+  if (role !== 'forward' || !oldPaths.has(path) || !isNumberedScript(path)) return false
+  return isTrackedMigration(path) || !(conditional && verb === 'create')
+}
+
+function listEffects(operation: ScriptedOperation, schema: RunningSchema): readonly LocatedEffect[] {
+  const { verb, attributes, droppedColumns, renamedColumns } = operation
+  if (verb === 'create') return [{ action: 'created' }]
+  if (verb !== 'alter') return [{ action: verb === 'drop' ? 'dropped' : 'truncated' }]
+  const current = schema.find(operation)?.attributes
+  const effects = [
+    ...attributes.flatMap(attribute => compareAttribute(current?.get(getAttributeKey(attribute)), attribute, current)),
+    ...droppedColumns.map(({ value, span }): LocatedEffect => ({ action: 'column-dropped', column: value, span })),
+    ...renamedColumns.map(
+      ({ from, to }): LocatedEffect => ({ action: 'column-renamed', column: from, newName: to.value, span: to.span }),
+    ),
+  ]
+  // An ALTER without attributes is a form that is not analyzed, and must not be reported as harmless.
+  return effects.length === 0 && attributes.length > 0 ? [{ action: 'none' }] : effects
+}
+
+const defaultOptions: ReadonlyMap<string, string> = new Map([
+  ['gc_grace_seconds', String(defaultGcGraceSeconds)],
+  ['default_time_to_live', '0'],
+  ['durable_writes', 'true'],
+])
+
+/** Compares two values of an attribute. The default of an option applies only to an object with known `attributes`. */
+function compareAttribute(
+  before: SchemaAttribute | undefined,
+  after: SchemaAttribute | undefined,
+  attributes: SchemaAttributes | undefined,
+): readonly LocatedEffect[] {
+  const written = (after ?? before)!
+  const text = written.kind === 'option' && attributes ? defaultOptions.get(written.name) : undefined
+  const fallback = text === undefined ? undefined : { ...written, normalized: text, display: text }
+  const [oldValue, newValue] = [before ?? fallback, after ?? fallback]
+  if (oldValue?.normalized === newValue?.normalized) return []
+  const attribute = { kind: written.kind, name: written.name }
+  return [{ action: 'changed', attribute, before: oldValue, after: newValue, ...(after ? { span: after.span } : {}) }]
+}
+
+/** Lists what a CREATE statement for an existing object now describes and the cluster does not have. */
+function compareCreate(operation: ScriptedOperation, replay: Replay): readonly SchemaChange[] {
+  const none = [createChange({ action: 'none' }, operation, replay)]
+  const running: SchemaAttributes = replay.schema.find(operation)?.attributes ?? new Map()
+  const oldCreate = replay.findRemoved(operation).find(isCreate)
+  // A second definition outside the migrations is usually meant for another environment.
+  if (!oldCreate && !isNumberedScript(operation.script.file.path)) return none
+  const [oldAttributes, newAttributes] = [oldCreate ? indexAttributes(oldCreate) : running, indexAttributes(operation)]
+  const editedKeys = [...new Set([...newAttributes.keys(), ...(oldCreate ? oldAttributes.keys() : [])])].filter(
+    key => compareAttribute(oldAttributes.get(key), newAttributes.get(key), running).length > 0,
+  )
+  if (editedKeys.length === 0) return oldCreate ? [] : none
+  const effects = editedKeys
+    .filter(key => running.has(key) || newAttributes.has(key))
+    .flatMap(key => compareAttribute(running.get(key), newAttributes.get(key), running))
+  if (effects.length === 0) return none
+  const skipped = isRecreatedByScript(operation) ? {} : ({ skippedBecause: 'create' } as const)
+  return effects.map(effect => ({ ...createChange(effect, operation, replay), ...skipped }))
+}
+
+/** Checks whether the script drops the object or its keyspace first, so that every run creates the object again. */
+function isRecreatedByScript(create: ScriptedOperation): boolean {
+  const dropsIt = (drop: ScriptedOperation) =>
+    isSameObject(drop, create) || (drop.objectKind === 'keyspace' && drop.name.value === create.keyspace)
+  return (
+    !isTrackedMigration(create.script.file.path) &&
+    listScriptedOperations(create.script).some(
+      other => other.verb === 'drop' && other.span.start < create.span.start && dropsIt(other),
+    )
+  )
+}

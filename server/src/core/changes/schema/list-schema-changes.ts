@@ -1,0 +1,191 @@
+/** Lists the changes to keyspaces, tables, views, types and indexes as rows of a change report. */
+
+import { code, joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { containsSecret } from '../../source/redact-secrets.ts'
+import type { SchemaAttribute } from '../../syntax/cql/schema-operations.ts'
+import type { RevisionChange } from '../change.ts'
+import { formatKeyspaceReplication } from '../changed-factors.ts'
+import type { ClusterEdit } from '../comparison.ts'
+import type { BeforeAfter } from '../match-by-keys.ts'
+import type { SchemaChange } from './schema-change.ts'
+
+export function listSchemaChanges(edit: ClusterEdit): readonly RevisionChange[] {
+  const { keyspaces, schemaChanges } = edit
+  const keyspaceChanges = [
+    ...keyspaces.pairs.flatMap(diffReplication),
+    ...keyspaces.added.map(keyspace => createKeyspaceChange('keyspace-added', keyspace)),
+    ...listUndefinedKeyspaces(edit).map(keyspace => createKeyspaceChange('keyspace-removed', keyspace)),
+  ]
+  const listed = new Set(keyspaceChanges.map(({ key }) => key))
+  const isListed = (change: SchemaChange) =>
+    change.operation.objectKind === 'keyspace' &&
+    listed.has(change.name) &&
+    (change.action === 'changed'
+      ? change.attribute.name === 'replication'
+      : change.operation.verb === 'create' && change.action !== 'none')
+  return [...keyspaceChanges, ...schemaChanges.filter(change => !isListed(change)).map(toRevisionChange)]
+}
+
+/** Lists the keyspaces that the files no longer define and that the edit does not drop. They stay in the cluster. */
+export function listUndefinedKeyspaces({ keyspaces, schemaChanges }: ClusterEdit): readonly Keyspace[] {
+  const dropped = schemaChanges.filter(
+    ({ action, operation }) => action === 'dropped' && operation.objectKind === 'keyspace',
+  )
+  return keyspaces.removed.filter(keyspace => !dropped.some(({ name }) => name === keyspace.name))
+}
+
+function createKeyspaceChange(kind: 'keyspace-added' | 'keyspace-removed', keyspace: Keyspace): RevisionChange {
+  const isAdded = kind === 'keyspace-added'
+  const text = formatKeyspaceReplication(keyspace)
+  return {
+    kind,
+    nodes: [],
+    key: keyspace.name,
+    before: isAdded ? undefined : text,
+    after: isAdded ? text : undefined,
+    takesEffect: isAdded ? 'live' : 'ignored',
+    span: keyspace.nameSpan,
+    side: isAdded ? 'after' : 'before',
+  }
+}
+
+function diffReplication({ before, after }: BeforeAfter<Keyspace>): readonly RevisionChange[] {
+  const [oldText, newText] = [formatKeyspaceReplication(before), formatKeyspaceReplication(after)]
+  if (oldText === undefined || newText === undefined || oldText === newText) return []
+  return [
+    {
+      kind: 'replication',
+      nodes: [],
+      key: after.name,
+      before: oldText,
+      after: newText,
+      takesEffect: 'moves-data',
+      span: after.replication.span,
+      side: 'after',
+    },
+  ]
+}
+
+/** Names the object of a change, such as "table `shop.orders`". */
+export function describeSchemaObject({ operation: { objectKind }, name }: SchemaChange): string {
+  return `${objectKind === 'view' ? 'materialized view' : objectKind} ${code(name)}`
+}
+
+type Row = Pick<RevisionChange, 'kind' | 'takesEffect'> & Partial<RevisionChange>
+
+function toRevisionChange(change: SchemaChange): RevisionChange {
+  const { name, span, action } = change
+  const side = action === 'deleted' ? 'before' : 'after'
+  return { nodes: [], key: name, before: undefined, after: undefined, span, side, ...createRow(change) }
+}
+
+function createRow(change: SchemaChange): Row {
+  const { objectKind, verb, role } = change.operation
+  const object = describeSchemaObject(change)
+  const holdsData = !change.isNewObject && objectKind !== 'type' && objectKind !== 'index'
+  const takesEffect = holdsData ? 'loses-data' : 'live'
+  const statement = `${verb.toUpperCase()} statement for ${object}`
+  switch (change.action) {
+    case 'created':
+      return { kind: `${objectKind}-added`, takesEffect: 'live', description: describeCreation(change) }
+    case 'dropped': {
+      const warning = objectKind === 'index' && !change.isNewObject && 'Queries that need it will fail.'
+      const description = joinSentences(`${capitalize(object)} is dropped.`, warning)
+      return { kind: `${objectKind}-dropped`, takesEffect, description }
+    }
+    case 'truncated':
+      return { kind: 'table-truncated', takesEffect, description: `${capitalize(object)} is truncated.` }
+    case 'column-dropped': {
+      const description = `${capitalize(describeColumn(change, change.column))} is dropped.`
+      return { kind: 'column-dropped', key: `${change.name}.${change.column}`, takesEffect, description }
+    }
+    case 'column-renamed': {
+      const { column, newName } = change
+      const description = `${capitalize(describeColumn(change, column))} is renamed to ${code(newName)}. Queries that use the old name will fail.`
+      const values = { key: `${change.name}.${column}`, before: column, after: newName }
+      return { kind: 'column-renamed', ...values, takesEffect: 'live', description }
+    }
+    case 'changed':
+      return createAttributeRow(change)
+    case 'deleted':
+      return verb === 'create' && role === 'forward'
+        ? { kind: `${objectKind}-removed`, takesEffect: 'ignored', description: describeDeletion(statement) }
+        : { kind: 'statement-removed', takesEffect: 'ignored', description: describeDeletion(statement) }
+    case 'none': {
+      const reason = role === 'rollback' ? 'runs only in a rollback' : 'describes what the cluster will already have'
+      return { kind: 'statement', takesEffect: 'ignored', description: `The ${statement} ${reason}.` }
+    }
+  }
+}
+
+const describeDeletion = (statement: string) =>
+  `The ${statement} is deleted from the files. That does not undo it in a cluster that has run it.`
+
+function describeCreation(change: SchemaChange): string {
+  const { objectKind } = change.operation
+  return joinSentences(
+    `${capitalize(describeSchemaObject(change))} is new.`,
+    (objectKind === 'index' || objectKind === 'view') && 'Every node will build it from the existing rows.',
+  )
+}
+
+function describeColumn(change: SchemaChange, column: string): string {
+  return `${change.operation.objectKind === 'type' ? 'field' : 'column'} ${code(column)} of ${describeSchemaObject(change)}`
+}
+
+export type AttributeChange = Extract<SchemaChange, { action: 'changed' }>
+
+/** Names what a change sets, such as "column `total` of table `shop.orders`". */
+export function describeSchemaAttribute(change: AttributeChange): string {
+  const { kind, name } = change.attribute
+  if (kind === 'column') return describeColumn(change, name)
+  return `${kind === 'option' ? name : `the ${name}`} of ${describeSchemaObject(change)}`
+}
+
+const maxDisplayLength = 80
+
+function createAttributeRow(change: AttributeChange): Row {
+  const { attribute, operation, name } = change
+  const isShown = (value: SchemaAttribute | undefined) =>
+    !value || (value.display.length <= maxDisplayLength && !containsSecret(`${value.name}=${value.display}`))
+  // Show both values or neither, because a hidden value next to a visible one would look as if it were not set.
+  const areShown = isShown(change.before) && isShown(change.after)
+  const [before, after] = areShown ? [change.before?.display, change.after?.display] : []
+  const command = `ALTER ${operation.objectKind === 'view' ? 'MATERIALIZED VIEW' : operation.objectKind.toUpperCase()}`
+  const isAlterable = canAlter(change)
+  const subject =
+    attribute.kind === 'option' ? describeSchemaAttribute(change) : capitalize(describeSchemaAttribute(change))
+  const isNewColumn = attribute.kind === 'column' && !change.before
+  const difference = areShown ? `: ${before ?? 'not set'} → ${after ?? 'not set'}.` : ' changes.'
+  return {
+    kind: getAttributeKind(change),
+    key: `${name}${attribute.kind === 'column' ? '.' : ' '}${attribute.name}`,
+    before,
+    after,
+    takesEffect: isAlterable ? 'live' : 'ignored',
+    ...(isAlterable ? { command } : {}),
+    description: joinSentences(
+      isNewColumn ? `${subject} is new.` : subject + difference,
+      attribute.name === 'default_time_to_live' &&
+        change.after?.normalized !== '0' &&
+        'Rows that are written from then on will expire after that many seconds.',
+      change.skippedBecause === 'create' &&
+        isAlterable &&
+        `A running cluster needs ${code(command)}, because CREATE does not change what exists.`,
+    ),
+  }
+}
+
+/** No ALTER changes a primary key, a clustering order, the query of a view or the type of a column. */
+export function canAlter({ attribute: { kind }, before, after }: AttributeChange): boolean {
+  return kind === 'option' || (kind === 'column' && !(before && after))
+}
+
+function getAttributeKind({ attribute, operation, before, after }: AttributeChange): RevisionChange['kind'] {
+  if (attribute.kind === 'structure') return 'definition'
+  if (attribute.kind === 'option') return operation.objectKind === 'keyspace' ? 'keyspace-option' : 'table-option'
+  if (before && after) return 'column-type'
+  return after ? 'column-added' : 'column-removed'
+}

@@ -1,0 +1,37 @@
+/** One effect of an edited CQL statement on the schema of a running cluster. */
+
+import type { ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
+import type { Span } from '../../source/span.ts'
+import type { SchemaAttribute } from '../../syntax/cql/schema-operations.ts'
+
+export type SchemaEffect =
+  | { readonly action: 'created' | 'dropped' | 'truncated' }
+  | { readonly action: 'column-dropped'; readonly column: string }
+  | { readonly action: 'column-renamed'; readonly column: string; readonly newName: string }
+  /** A column, option or key gets another value. `before` is undefined if no statement has set it. */
+  | {
+      readonly action: 'changed'
+      readonly attribute: Pick<SchemaAttribute, 'kind' | 'name'>
+      readonly before: SchemaAttribute | undefined
+      readonly after: SchemaAttribute | undefined
+    }
+  /** The statement is deleted from the files, which does not undo it. */
+  | { readonly action: 'deleted' }
+  /** The statement describes what the cluster already has, or it is part of a rollback script. */
+  | { readonly action: 'none' }
+
+export type SchemaChange = SchemaEffect & {
+  /** The statement in the new revision, or in the old revision if it is deleted. */
+  readonly operation: ScriptedOperation
+  /** The name of the object, with its keyspace if that is known. */
+  readonly name: string
+  readonly span: Span
+  /** The same edit creates the object, so it has no data yet. */
+  readonly isNewObject: boolean
+  /**
+   * Why running the files will not apply the change to an existing cluster.
+   * - `create`: it is written into the CREATE statement of an object that exists.
+   * - `applied-migration`: it is written into a numbered script that has already run.
+   */
+  readonly skippedBecause?: 'create' | 'applied-migration'
+}

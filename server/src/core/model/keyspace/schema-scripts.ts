@@ -1,0 +1,54 @@
+/** Tells from the name of a CQL script how it is run: as a migration, as a rollback, or only on request. */
+
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+
+/**
+ * - `forward`: the script is part of the sequence that produces the schema.
+ * - `rollback`: it undoes a migration.
+ * - `cleanup`: it removes a schema, and someone runs it on request.
+ */
+export type SchemaScriptRole = 'forward' | 'rollback' | 'cleanup'
+
+const rollbackWords: ReadonlySet<string> = new Set(['down', 'rollback', 'undo'])
+const cleanupWords: ReadonlySet<string> = new Set(['teardown', 'drop', 'cleanup', 'clean', 'destroy', 'delete'])
+/** Words that name no particular object. */
+const generalWords: ReadonlySet<string> = new Set(
+  'all and create data database db everything keyspace keyspaces schema table tables up'.split(' '),
+)
+
+const flywayUndoPattern = /^U\d[\d._]{0,40}?__/
+const flywayPattern = /^V\d[\d._]{0,40}?__/
+const numberPattern = /^v?\d[\d._-]{0,40}/i
+
+export function classifySchemaScript(path: string): SchemaScriptRole {
+  const name = baseName(path)
+  if (flywayUndoPattern.test(name) || rollbackWords.has(baseName(dirName(path)))) return 'rollback'
+  const words = name.replace(numberPattern, '').toLowerCase().split(/[._-]/).slice(0, -1)
+  const isNumbered = isNumberedScript(path)
+  // In `004_scale_down_rf.cql` and `V7__undo_rename.cql`, the word describes a change like any other.
+  const outerWords = flywayPattern.test(name) ? [] : [words[0] ?? '', words.at(-1) ?? '']
+  if ((isNumbered ? outerWords : words).some(word => rollbackWords.has(word))) return 'rollback'
+  if (!words.some(word => cleanupWords.has(word)) || flywayPattern.test(name)) return 'forward'
+  // `003_drop_legacy_orders.cql` is a migration, and `99_drop_all.cql` is not.
+  const namesObject = words.some(word => !cleanupWords.has(word) && !generalWords.has(word))
+  return isNumbered && namesObject ? 'forward' : 'cleanup'
+}
+
+/** A numbered script runs once, in the order of its number. */
+export function isNumberedScript(path: string): boolean {
+  return numberPattern.test(baseName(path))
+}
+
+/** Checks whether the path suggests a migration tool, which records each script that it has run. */
+export function isTrackedMigration(path: string): boolean {
+  const name = baseName(path)
+  return isNumberedScript(path) && (flywayPattern.test(name) || name.includes('.up.') || /migrat/i.test(path))
+}
+
+/** dbmate, goose and sql-migrate keep the rollback in the same file, below this comment. */
+const rollbackSectionPattern = /^--[ \t]{0,9}(?:migrate:down|\+goose down|\+migrate down)\b/im
+
+/** Returns the offset at which the rollback section of a script starts, or the length of the text if it has none. */
+export function findRollbackSection({ text }: SourceFile): number {
+  return rollbackSectionPattern.exec(text)?.index ?? text.length
+}

@@ -1,0 +1,86 @@
+/** Reports an edit that turns off authentication or authorization on a node that had it. */
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { listSettingChanges } from '../../changes/setting-changes.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getClassSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
+
+/** An authorizer needs an authenticator, so only the first that is turned off is reported. */
+const protections = [
+  {
+    setting: 'authenticator',
+    offClass: 'AllowAllAuthenticator',
+    effect:
+      'will accept clients without credentials after its restart. Anyone who can reach it can read and change all data.',
+  },
+  {
+    setting: 'authorizer',
+    offClass: 'AllowAllAuthorizer',
+    effect: 'will stop checking permissions after its restart. Every role can then read and change all data.',
+  },
+] as const
+
+export default defineRule({
+  id: 'change/authentication-disabled',
+  scope: 'change',
+  effects: ['exposes'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'authentication or authorization that is turned off',
+  description: joinSentences(
+    'Reports a node whose authenticator changes to AllowAllAuthenticator, or whose authorizer changes to',
+    'AllowAllAuthorizer. Deleting the setting has the same effect.',
+  ),
+  rationale: joinSentences(
+    'Any node can coordinate requests for all data, so one such node opens the whole cluster.',
+    'Clients that send credentials keep working, so nothing fails that would reveal the mistake.',
+  ),
+  remedy: 'Restore the old value.',
+  sources: ['cassandra.yaml: authenticator, authorizer'],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+authenticator: AllowAllAuthenticator
+#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/authentication-disabled]: without credentials
+`,
+  valid: `
+#- cluster: 1x1
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+authenticator: AllowAllAuthenticator
+`,
+  *check({ nodes }) {
+    for (const pair of nodes) yield* checkNode(pair)
+  },
+  checkTemplateEdit: checkNode,
+})
+
+function* checkNode(pair: BeforeAfter<Node>): Iterable<Violation> {
+  const { before, after } = pair
+  if (before === after) return
+  for (const { setting, offClass, effect } of protections) {
+    const oldClass = knownValue(getClassSetting(before, setting))
+    const newFact = getClassSetting(after, setting)
+    const isOff = newFact.kind === 'absent' || knownValue(newFact) === offClass
+    if (oldClass === undefined || oldClass === offClass || !isOff) continue
+    const operatorField = after.deployed?.operator?.authSpan
+    const isWritten = !after.deployed && newFact.kind === 'known' && newFact.span !== undefined
+    const editedSpan = isWritten ? undefined : listSettingChanges(pair).find(({ name }) => name === setting)?.span
+    const restored = operatorField && editedSpan === operatorField ? 'auth: true' : `${setting}: ${oldClass}`
+    yield {
+      span: editedSpan ?? getSettingSpan(after, setting),
+      message: `${describeNodeCapitalized(after)} ${effect} Restore ${code(restored)}.`,
+      entities: [nodeSettingEntity(after, setting)],
+      relatedEntities: [after],
+      fixes: () => createSettingRevertFixes(before, after, setting),
+    }
+    return
+  }
+}

@@ -1,0 +1,74 @@
+/** Reports a new compaction strategy for an existing table, which all nodes start to apply at the same time. */
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { listOptionChanges, locateSchemaChange } from './schema-messages.ts'
+
+export default defineRule({
+  id: 'change/compaction-changed',
+  scope: 'change',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  appliesTo: 'production',
+  title: 'new compaction strategy for an existing table',
+  description: 'Reports an existing table or materialized view whose compaction class changes.',
+  rationale: joinSentences(
+    'A schema change reaches all nodes within seconds, so every replica starts to reorganize the table at the same',
+    'time. For a large table, that raises latency in all datacenters and needs extra disk space for hours.',
+  ),
+  remedy: joinSentences(
+    'For a large table, first set the new strategy on one node at a time, through the JMX attribute',
+    '`CompactionParametersJson` of the table. Run the ALTER statement after the last node has finished compacting.',
+    'A node forgets the JMX setting when it restarts.',
+  ),
+  sources: ['Cassandra: ColumnFamilyStoreMBean.setCompactionParametersJson'],
+  invalid: `
+#- cluster: 1x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
+#- edit
+#- 002_leveled.cql
+ALTER TABLE shop.orders WITH compaction = {'class': 'LeveledCompactionStrategy'};
+--                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/compaction-changed]: same time
+`,
+  valid: `
+#- cluster: 1x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
+#- edit
+#- 002_threshold.cql
+ALTER TABLE shop.orders WITH compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': 6};
+`,
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
+  for (const change of listOptionChanges(edit, 'compaction')) {
+    const fallback = findDefaultStrategy(edit)
+    const [oldClass, newClass] = [change.before, change.after].map(option => (option ? option.className : fallback))
+    if (oldClass === undefined || newClass === undefined || oldClass === newClass) continue
+    yield {
+      ...locateSchemaChange(edit, change),
+      message: joinSentences(
+        `All nodes will start to recompact ${describeSchemaObject(change)} at the same time,`,
+        `because it changes from ${oldClass}${change.before ? '' : ' (the default)'} to ${newClass}.`,
+        'If the table is large, latency and disk usage will rise on every replica.',
+        'In that case, first switch one node at a time with the JMX attribute `CompactionParametersJson`.',
+      ),
+    }
+  }
+}
+
+/** Returns the strategy of a table that does not name one. */
+function findDefaultStrategy({ after: cluster }: ClusterEdit): string {
+  const setting = cluster && getSetting(cluster.nodes[0]!, 'default_compaction')
+  const value = setting?.kind === 'known' ? setting.value : undefined
+  const name = typeof value === 'object' && 'class_name' in value ? String(value.class_name) : undefined
+  return name?.split('.').at(-1) ?? 'SizeTieredCompactionStrategy'
+}

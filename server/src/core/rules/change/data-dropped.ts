@@ -1,0 +1,115 @@
+/** Reports a new DROP or TRUNCATE statement that deletes existing data. */
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
+import type { SchemaChange } from '../../changes/schema/schema-change.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { locateSchemaChange } from './schema-messages.ts'
+
+export default defineRule({
+  id: 'change/data-dropped',
+  scope: 'change',
+  effects: ['loses-data', 'breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'new statement that deletes existing data',
+  description: joinSentences(
+    'Reports a new statement that drops a keyspace, table, materialized view or column, or that truncates a table.',
+    'Objects that the same edit creates and statements in rollback scripts are not reported.',
+    'The finding is a warning instead of an error for a view, a cleanup script and a single development node.',
+  ),
+  rationale: joinSentences(
+    'These statements take effect on all replicas in all datacenters at once, and no statement undoes them.',
+    'With `auto_snapshot: true`, each node keeps a snapshot of a dropped or truncated table.',
+    'No snapshot is taken for a dropped column.',
+  ),
+  remedy: joinSentences(
+    'Make sure that no client uses the data, and take a backup.',
+    'Then confirm the statement with the comment `-- foretell: ignore change/data-dropped REASON` on the line above.',
+  ),
+  sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: DropKeyspaceStatement'],
+  invalid: `
+#- cluster: 1x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
+#- edit
+#- 002_drop_orders.cql
+DROP TABLE shop.orders;
+--              ^^^^^^ error[change/data-dropped]: all its data
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- edit
+#- 002_drop_by_day.cql
+DROP MATERIALIZED VIEW shop.by_day;
+--                          ^^^^^^ warning[change/data-dropped]: Queries
+`,
+  ],
+  valid: `
+#- cluster: 1x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- 002_carts.cql
+DROP TABLE IF EXISTS shop.carts;
+CREATE TABLE shop.carts (id uuid PRIMARY KEY, total decimal);
+`,
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
+  for (const change of edit.schemaChanges) {
+    const loss = change.isNewObject ? undefined : describeLoss(change)
+    if (loss === undefined) continue
+    const { objectKind, role } = change.operation
+    const isMinor = objectKind === 'view' || role === 'cleanup' || (edit.after && isDevelopmentCluster(edit.after))
+    yield {
+      ...locateSchemaChange(edit, change),
+      effect: isMinor ? 'breaks-later' : 'loses-data',
+      message: joinSentences(
+        role === 'cleanup' ? `If someone runs this script, it will ${loss}.` : `This statement will ${loss}.`,
+        objectKind === 'view'
+          ? 'Queries that read the view will fail. Make sure that no client uses it.'
+          : joinSentences(
+              describeSnapshot(edit, change),
+              'Make sure that no client needs the data, and take a backup first.',
+            ),
+      ),
+    }
+  }
+}
+
+function describeLoss(change: SchemaChange): string | undefined {
+  const { objectKind } = change.operation
+  if (objectKind === 'type' || objectKind === 'index') return undefined
+  const object = describeSchemaObject(change)
+  switch (change.action) {
+    case 'dropped':
+      return objectKind === 'view' ? `delete ${object}` : `delete ${object} and all its data on every node`
+    case 'truncated':
+      return `delete all rows of ${object} on every node`
+    case 'column-dropped':
+      return `delete column ${code(change.column)} of ${object} and its values in every row`
+    default:
+      return undefined
+  }
+}
+
+function describeSnapshot({ after: cluster }: ClusterEdit, { action }: SchemaChange): string {
+  if (action === 'column-dropped')
+    return 'Cassandra takes no snapshot for this, and adding the column again does not restore the values.'
+  const settings = (cluster?.nodes ?? []).map(
+    node => [node, knownValue(getBooleanSetting(node, 'auto_snapshot'))] as const,
+  )
+  const without = settings.flatMap(([node, isEnabled]) => (isEnabled === false ? [node] : []))
+  if (without.length > 0) return msg`[Node|Nodes] ${without} will keep no snapshot, because auto_snapshot is false.`
+  return cluster && settings.every(([, isEnabled]) => isEnabled)
+    ? 'Only the snapshot that each node takes (auto_snapshot) will remain.'
+    : 'The nodes keep a snapshot only if auto_snapshot is true.'
+}

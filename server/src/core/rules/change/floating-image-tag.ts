@@ -1,0 +1,105 @@
+/** Reports an edit to or from an image tag that does not say which Cassandra version it runs. */
+import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
+import { latestStableSeries } from '../../catalog/versions/version-series.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'change/floating-image-tag',
+  scope: 'change',
+  effects: ['breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  appliesTo: 'production',
+  title: 'image tag without a version',
+  description: joinSentences(
+    'Reports an existing node whose image changes to `latest` or to no tag.',
+    'It also reports such a tag that is replaced with a version, because that may be a downgrade.',
+  ),
+  rationale: joinSentences(
+    'The tag `latest` moves to each new major version. A node then upgrades whenever its image is pulled, with no',
+    'snapshot and in no order, and an upgraded node may be unable to go back.',
+  ),
+  remedy: 'Use a tag with the version that the nodes run. `nodetool version` shows it. Upgrade in a separate edit.',
+  sources: ['Cassandra: MessagingService.accept_messaging', 'Docker Official Images: cassandra, supported tags'],
+  invalid: `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+  db2:
+    image: cassandra:4.1
+    environment: [CASSANDRA_SEEDS=db1]
+#- edit
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:latest
+#          ^^^^^^^^^^^^^^^^ warning[change/floating-image-tag]: newest
+  db2:
+    image: cassandra:4.1
+    environment: [CASSANDRA_SEEDS=db1]
+`,
+  moreInvalid: [
+    `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra
+  db2:
+    image: cassandra
+    environment: [CASSANDRA_SEEDS=db1]
+#- edit
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+#          ^^^^^^^^^^^^^ info[change/floating-image-tag]: nodetool version
+  db2:
+    image: cassandra
+    environment: [CASSANDRA_SEEDS=db1]
+`,
+  ],
+  valid: `
+#- compose.yaml
+services:
+  db:
+    image: cassandra:4.1.8
+#- edit
+#- compose.yaml
+services:
+  db:
+    image: cassandra:4.1.9
+`,
+  *check({ nodes }) {
+    for (const { before, after } of nodes) {
+      const [oldContainer, newContainer] = [before.deployed?.container, after.deployed?.container]
+      if (!oldContainer || !newContainer || oldContainer.hasFloatingTag === newContainer.hasFloatingTag) continue
+      const location = { span: newContainer.image.span, entities: [after] }
+      const version = after.deployed?.version?.value
+      if (newContainer.hasFloatingTag)
+        yield { ...location, effect: 'breaks-later', message: describeFloatingTag(before, after) }
+      else if (version !== undefined)
+        yield {
+          ...location,
+          effect: 'informs',
+          message: joinSentences(
+            `Node ${after.name} may already run a newer Cassandra than ${version}, because its old image tag had no version.`,
+            'In that case, it may not start on its data. Check with `nodetool version` first.',
+          ),
+        }
+    }
+  },
+})
+
+function describeFloatingTag({ version, deployed }: Node, after: Node): string {
+  const intermediate = version.stated ? findIntermediateSeries(version.series, latestStableSeries) : undefined
+  return joinSentences(
+    `Node ${after.name} will run the newest Cassandra (${latestStableSeries} or later) whenever its image is pulled,`,
+    'because the tag has no version.',
+    intermediate !== undefined &&
+      `That version cannot communicate with ${version.series}, so the cluster must be upgraded to ${intermediate} first.`,
+    `Restore ${deployed?.version ? `version ${code(deployed.version.value)}` : 'the old tag'}, or name the version that you want.`,
+  )
+}

@@ -1,0 +1,74 @@
+/** Reports a lowered `gc_grace_seconds`, after which existing tombstones can be purged before they are repaired. */
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { listOptionChanges, locateSchemaChange } from './schema-messages.ts'
+
+export default defineRule({
+  id: 'change/gc-grace-lowered',
+  scope: 'change',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  appliesTo: 'multi-node',
+  title: 'lowered gc_grace_seconds',
+  description: 'Reports an existing table or materialized view whose gc_grace_seconds is lowered.',
+  rationale: joinSentences(
+    'The new value also applies to existing tombstones, so the next compaction can purge those that are older.',
+    'If a replica has missed such a deletion, the deleted data comes back.',
+  ),
+  remedy: joinSentences(
+    'Run a full repair of the table right before the change.',
+    'From then on, finish a repair within every period of the new length.',
+    'A table whose data only expires by TTL, and is never deleted or overwritten, does not need this.',
+  ),
+  sources: ['Cassandra: ColumnFamilyStore.gcBefore'],
+  invalid: `
+#- cluster: 1x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
+#- edit
+#- 002_grace.cql
+ALTER TABLE shop.orders WITH gc_grace_seconds = 86400;
+--                                              ^^^^^ warning[change/gc-grace-lowered]: from 10 d to 1 d
+`,
+  valid: `
+#- cluster: 1x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
+#- edit
+#- 002_grace.cql
+ALTER TABLE shop.orders WITH gc_grace_seconds = 1728000;
+`,
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
+  for (const change of listOptionChanges(edit, 'gc_grace_seconds')) {
+    const oldSeconds = Number(change.before?.normalized ?? defaultGcGraceSeconds)
+    const newSeconds = Number(change.after?.normalized)
+    if (!(newSeconds >= 0 && newSeconds < oldSeconds)) continue
+    const [oldPeriod, newPeriod] = [oldSeconds, newSeconds].map(seconds => formatDuration(seconds * 1000))
+    const repair = code(
+      `nodetool repair --full ${change.name.includes('.') ? '' : 'KEYSPACE '}${change.name.replace('.', ' ')}`,
+    )
+    yield {
+      ...locateSchemaChange(edit, change),
+      message: joinSentences(
+        `Deleted data can come back in ${describeSchemaObject(change)},`,
+        `because gc_grace_seconds goes from ${oldPeriod}${change.before ? '' : ' (the default)'} to ${newPeriod}.`,
+        'Existing tombstones can then be purged before every replica has them.',
+        `Run ${repair} on every node right before this change.`,
+        newSeconds > 0
+          ? `From then on, no more than ${newPeriod} may pass between repairs.`
+          : 'Use 0 only if clients never delete or overwrite data in it.',
+      ),
+    }
+  }
+}

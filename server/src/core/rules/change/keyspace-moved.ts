@@ -1,0 +1,74 @@
+/** Reports a replication change that keeps none of the replicas that have the keyspace's data. */
+import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { listReplicationRisks } from '../../changes/replication-risks.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { createRevertFixes, describeRebuild } from './change-messages.ts'
+
+export default defineRule({
+  id: 'change/keyspace-moved',
+  scope: 'change',
+  effects: ['loses-data'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'replication change that keeps no replica with data',
+  description: 'Reports an edit that takes a keyspace out of every datacenter that has its data.',
+  rationale: joinSentences(
+    'Changing the replication streams no data. If no old replica remains, every read finds nothing.',
+    'A rebuild or repair cannot help, because they stream only from current replicas.',
+    'A cleanup or decommission of the old nodes then deletes the only copy.',
+  ),
+  remedy: joinSentences(
+    'Use two edits. First add the new datacenter and keep the old one, and rebuild the new nodes from the old',
+    'datacenter. Then move the clients, run a full repair and remove the old datacenter.',
+    'If the statement has already been run, restore the old replication before any cleanup.',
+  ),
+  errorMessages: ['Unable to find sufficient sources for streaming range …'],
+  sources: ['Cassandra: AlterKeyspaceStatement'],
+  invalid: `
+#- cluster: 2x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- 002_move.cql
+ALTER KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc2': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/keyspace-moved]: rebuild -- dc1
+`,
+  valid: `
+#- cluster: 2x3
+#- 001_init.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- 002_extend.cql
+ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit({ keyspaces, after: cluster }: ClusterEdit): Iterable<Violation> {
+  for (const pair of keyspaces.pairs) {
+    const rfChanges = listReplicationFactorChanges(pair) ?? []
+    const oldNames = rfChanges.flatMap(({ datacenter, after }) => (after === 0 ? datacenter : []))
+    if (oldNames.length === 0 || !listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost')) continue
+    const newNames = rfChanges.flatMap(({ datacenter, before }) => (before === 0 ? datacenter : []))
+    yield {
+      span: pair.after.replication.span,
+      message: joinSentences(
+        `Keyspace ${code(pair.after)} will lose access to all its data,`,
+        msg`because it keeps no replica in [datacenter|datacenters] ${oldNames}.`,
+        newNames.length > 0
+          ? joinSentences(
+              msg`The replicas in ${newNames} will be empty, and a rebuild will find no source.`,
+              msg`First add ${newNames} and keep ${oldNames}, and ${describeRebuild(cluster, oldNames[0]!)}.`,
+              msg`Remove ${oldNames} in a later edit.`,
+            )
+          : 'Restore the old replication.',
+      ),
+      entities: [pair.after],
+      fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
+    }
+  }
+}

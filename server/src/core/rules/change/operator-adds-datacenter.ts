@@ -1,0 +1,144 @@
+/** Reports what K8ssandra does with a new datacenter, and what is left to do. */
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import type { ChangedCluster } from '../../changes/comparison.ts'
+import type { ManagedDatacenter } from '../../changes/deployment/match-operators.ts'
+import { listOperatorChanges } from '../../changes/deployment/operator-changes.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { getWorkloads } from '../../model/keyspace/workload.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { locateOperatorChange } from './operator-messages.ts'
+
+const annotation = code('k8ssandra.io/dc-replication')
+
+export default defineRule({
+  id: 'change/operator-adds-datacenter',
+  scope: 'change',
+  effects: ['informs', 'breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'new datacenter in a K8ssandraCluster',
+  description: joinSentences(
+    'Reports a datacenter that is added to an existing K8ssandraCluster.',
+    `The finding is a warning if the annotation ${annotation} leaves out a keyspace, or if clients read a keyspace`,
+    'at a consistency level that can use the new, empty replicas.',
+  ),
+  rationale: joinSentences(
+    'The operator starts the nodes, replicates the system keyspaces to them, and rebuilds them.',
+    `It alters your own keyspaces only as ${annotation} requests, and stops with an error if that annotation does not`,
+    'list all of them.',
+  ),
+  remedy: joinSentences(
+    'Add the annotation in the same edit, with an RF for every keyspace, such as `{"west": {"shop": 3, "audit": 0}}`.',
+    'Let clients use LOCAL_QUORUM or LOCAL_ONE in the old datacenters until the rebuild is done.',
+  ),
+  errorMessages: ['the k8ssandra.io/dc-replication annotation must include all user keyspaces for each specified DC'],
+  sources: ['k8ssandra-operator: updateUserKeyspacesReplication, reconcileDcRebuild'],
+  invalid: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'east': 3};
+CREATE KEYSPACE audit WITH replication = {'class': 'NetworkTopologyStrategy', 'east': 3};
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec: { cassandra: { serverVersion: 4.1.8, datacenters: [{ metadata: { name: east }, size: 3 }] } }
+#- edit
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata:
+  name: orders
+  annotations:
+    k8ssandra.io/dc-replication: '{"west": {"shop": 3}}'
+#                                ^^^^^^^^^^^^^^^^^^^^^^^ warning[change/operator-adds-datacenter]: audit
+spec:
+  cassandra:
+    serverVersion: 4.1.8
+    datacenters: [{ metadata: { name: east }, size: 3 }, { metadata: { name: west }, size: 3 }]
+`,
+  moreInvalid: [
+    `
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec: { cassandra: { serverVersion: 4.1.8, datacenters: [{ metadata: { name: east }, size: 3 }] } }
+#- edit
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec:
+  cassandra:
+    serverVersion: 4.1.8
+    datacenters:
+      - { metadata: { name: east }, size: 3 }
+      - { metadata: { name: west }, size: 3 }
+#                           ^^^^ info[change/operator-adds-datacenter]: only the system keyspaces
+`,
+  ],
+  valid: `
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec: { cassandra: { serverVersion: 4.1.8, datacenters: [{ metadata: { name: east }, size: 3 }] } }
+#- edit
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec: { cassandra: { serverVersion: 4.1.8, datacenters: [{ metadata: { name: east }, size: 6 }] } }
+`,
+  *check(change) {
+    for (const addition of listOperatorChanges(change)) {
+      if (addition.outcome !== 'datacenter-added') continue
+      const datacenter = addition.datacenter.after
+      yield {
+        ...locateOperatorChange(change, addition),
+        span: datacenter.requestedReplication?.span ?? addition.span,
+        relatedEntities: datacenter.nodes,
+        ...describeAddition(change, datacenter),
+      }
+    }
+  },
+})
+
+function describeAddition(
+  { after: cluster }: ChangedCluster,
+  { datacenter, requestedReplication }: ManagedDatacenter,
+): Required<Pick<Violation, 'effect' | 'message'>> {
+  if (!requestedReplication) {
+    const message = joinSentences(
+      `The operator will start datacenter ${datacenter}, but replicate only the system keyspaces to it.`,
+      `To let it alter and rebuild your keyspaces too, add the annotation ${annotation} in this edit.`,
+    )
+    return { effect: 'informs', message }
+  }
+  const keyspaces = cluster.keyspaces.filter(({ isSystem }) => !isSystem)
+  const missing = keyspaces.filter(({ name }) => !requestedReplication.value.has(name))
+  if (missing.length > 0) {
+    const message = joinSentences(
+      `The operator will stop with an error before it rebuilds datacenter ${datacenter},`,
+      msg`because this annotation leaves out [keyspace|keyspaces] ${missing.map(code)}.`,
+      'List every keyspace, with RF 0 if it should have no replicas there.',
+    )
+    return { effect: 'breaks-later', message }
+  }
+  const replicated = [...requestedReplication.value].flatMap(([name, rf]) => (rf > 0 ? name : []))
+  const level = keyspaces
+    .filter(({ name }) => replicated.includes(name))
+    .flatMap(keyspace => getWorkloads(keyspace).flatMap(({ uses }) => uses))
+    .find(
+      ({ level, kinds }) =>
+        kinds.includes('read') && !isLocalLevel(level) && level !== 'EACH_QUORUM' && level !== 'ALL',
+    )?.level
+  const message = joinSentences(
+    level !== undefined &&
+      `Reads at ${level} may miss data until datacenter ${datacenter} is rebuilt, so switch the clients to LOCAL_QUORUM first.`,
+    `The operator will start datacenter ${datacenter},`,
+    msg`add it to ${replicated.length > 0 ? msg`[keyspace|keyspaces] ${replicated.map(code)}` : 'the system keyspaces'}, and rebuild its nodes.`,
+    'Do not send clients there before its rebuild task has finished.',
+  )
+  return { effect: level === undefined ? 'informs' : 'breaks-later', message }
+}

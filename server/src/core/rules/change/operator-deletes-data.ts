@@ -1,0 +1,119 @@
+/** Reports an operator resource that is renamed or deleted. The operator deletes the volumes of a deleted resource. */
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { listOperatorChanges, type OperatorChange } from '../../changes/deployment/operator-changes.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { locateOperatorChange } from './operator-messages.ts'
+
+const decommissionAnnotation = 'cassandra.datastax.com/decommission-on-delete'
+const deleteClaimsAnnotation = 'cassandra.datastax.com/delete-pvc'
+
+export default defineRule({
+  id: 'change/operator-deletes-data',
+  scope: 'change',
+  effects: ['loses-data', 'breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'renamed or deleted operator resource',
+  description: joinSentences(
+    'Reports a K8ssandraCluster or CassandraDatacenter that gets another name or namespace, which is an error,',
+    'or that is deleted from the files, which is a warning.',
+  ),
+  rationale: joinSentences(
+    'Kubernetes cannot rename a resource. It creates a second one, and tools such as Argo CD, Flux and Helm delete the',
+    'first. The operator then deletes its pods and their PersistentVolumeClaims.',
+    'It decommissions the nodes of a deleted CassandraDatacenter only if an annotation requests that.',
+  ),
+  remedy: joinSentences(
+    'Restore the name. To remove one CassandraDatacenter of a cluster, first move its clients away, repair, and remove',
+    `it from the replication of every keyspace. Then add the annotation ${code(decommissionAnnotation)} and apply`,
+    'it. Delete the resource in a later edit.',
+  ),
+  sources: ['cass-operator: ProcessDeletion', 'k8ssandra-operator: checkDeletion'],
+  invalid: `
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec: { cassandra: { serverVersion: 4.1.8, datacenters: [{ metadata: { name: east }, size: 3 }] } }
+#- edit
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: shop }
+#                 ^^^^ error[change/operator-deletes-data]: Restore
+spec: { cassandra: { serverVersion: 4.1.8, datacenters: [{ metadata: { name: east }, size: 3 }] } }
+`,
+  moreInvalid: [
+    `
+#- east.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata: { name: east }
+#                 ^^^^ warning[change/operator-deletes-data]: data volumes
+spec: { clusterName: orders, serverVersion: 4.1.8, size: 3 }
+#- edit
+#- removed: east.yaml
+`,
+  ],
+  valid: `
+#- east.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata: { name: east }
+spec:
+  clusterName: orders
+  serverVersion: 4.1.8
+  size: 3
+#- edit
+#- removed: east.yaml
+#- datacenters/east.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata: { name: east }
+spec:
+  clusterName: orders
+  serverVersion: 4.1.8
+  size: 3
+`,
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
+  const reported = new Set<string>()
+  for (const change of listOperatorChanges(edit)) {
+    const { kind, name } = change.datacenter.before
+    const resource = `${kind} ${name.value}`
+    if (!change.outcome.startsWith('resource-') || reported.has(resource)) continue
+    reported.add(resource)
+    const isReplaced = change.outcome === 'resource-replaced'
+    yield {
+      ...locateOperatorChange(edit, change),
+      effect: isReplaced ? 'loses-data' : 'breaks-later',
+      message: isReplaced
+        ? joinSentences(
+            `A new ${change.key} makes this a second resource, which does not take over the data of ${resource}.`,
+            `Once the old resource is deleted or pruned, ${describeDeletion(change)}.`,
+            `Restore the ${change.key} ${code(change.before!)}.`,
+          )
+        : joinSentences(
+            `${resource} is no longer in the files. Once it is deleted or pruned, ${describeDeletion(change)}.`,
+            edit.after && kind === 'CassandraDatacenter' ? describeDatacenterRemoval(change) : 'Take a backup first.',
+          ),
+    }
+  }
+}
+
+function describeDeletion({ datacenter: { before } }: OperatorChange): string {
+  const keepsClaims = before.annotations.get(deleteClaimsAnnotation)?.value === 'false'
+  return `the operator will delete its pods${keepsClaims ? '' : ' and their data volumes'}`
+}
+
+function describeDatacenterRemoval({ datacenter: { before } }: OperatorChange): string {
+  return joinSentences(
+    !before.annotations.has(decommissionAnnotation) &&
+      `Its nodes will stay in the ring as down, unless you first apply the annotation ${code(decommissionAnnotation)}.`,
+    `Before you delete it, run a full repair and remove datacenter ${before.datacenter} from every keyspace.`,
+  )
+}

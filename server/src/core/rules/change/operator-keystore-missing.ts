@@ -1,0 +1,112 @@
+/** Reports an edit after which K8ssandra no longer mounts the keystore that Cassandra opens at startup. */
+import { listSettingChanges } from '../../changes/setting-changes.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import { defineRule } from '../rule.ts'
+import { getSettingSpan } from './change-messages.ts'
+
+const section = 'server_encryption_options'
+
+export default defineRule({
+  id: 'change/operator-keystore-missing',
+  scope: 'change',
+  effects: ['refuses'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'optional internode TLS without a keystore under K8ssandra',
+  description: joinSentences(
+    'Reports a K8ssandraCluster that is edited to `internode_encryption: none` with `optional: true`,',
+    'and that does not name a keystore of its own.',
+  ),
+  rationale: joinSentences(
+    'The operator mounts `serverEncryptionStores` only while internode_encryption is not `none`.',
+    'Cassandra opens the keystore at startup whenever `optional` is true.',
+    'So the first node that restarts stays down, and the rolling restart stops there.',
+  ),
+  remedy: joinSentences(
+    'For this step, mount the keystore and truststore yourself with `extraVolumes`,',
+    'and set their paths and passwords in server_encryption_options.',
+  ),
+  sources: ['k8ssandra-operator: ServerEncryptionEnabled', 'cassandra.yaml: server_encryption_options'],
+  invalid: `
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec:
+  cassandra:
+    serverVersion: 4.1.8
+    datacenters: [{ metadata: { name: east }, size: 3 }]
+    config:
+      cassandraYaml:
+        server_encryption_options: { optional: true, internode_encryption: all }
+#- edit
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec:
+  cassandra:
+    serverVersion: 4.1.8
+    datacenters: [{ metadata: { name: east }, size: 3 }]
+    config:
+      cassandraYaml:
+        server_encryption_options: { optional: true, internode_encryption: none }
+#                                                                          ^^^^ error[change/operator-keystore-missing]: extraVolumes
+`,
+  valid: `
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec: { cassandra: { serverVersion: 4.1.8, datacenters: [{ metadata: { name: east }, size: 3 }] } }
+#- edit
+#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: orders }
+spec:
+  cassandra:
+    serverVersion: 4.1.8
+    datacenters: [{ metadata: { name: east }, size: 3 }]
+    config:
+      cassandraYaml:
+        server_encryption_options: { optional: true, keystore: /mnt/tls/keystore.jks }
+`,
+  *check({ nodes }) {
+    for (const pair of nodes) {
+      const { before, after } = pair
+      if (after.deployment?.kind !== 'k8ssandra' || !lacksKeystore(after) || lacksKeystore(before)) continue
+      const edited = listSettingChanges(pair).find(({ name }) => name.startsWith(section))
+      yield {
+        span: edited?.side === 'before' ? edited.span : getSettingSpan(after, edited?.name ?? `${section}.optional`),
+        message: joinSentences(
+          `Node ${after.name} will not start, because \`optional: true\` needs a keystore.`,
+          'The operator mounts one only while internode_encryption is not `none`.',
+          'Mount the keystore and truststore yourself with `extraVolumes`, and set their paths and passwords.',
+        ),
+        entities: [nodeSettingEntity(after, section)],
+        relatedEntities: [after],
+      }
+    }
+  },
+})
+
+function lacksKeystore(node: Node): boolean {
+  const keystore = getStringSetting(node, `${section}.keystore`)
+  const isOwnKeystore =
+    keystore.kind === 'known' &&
+    keystore.span !== undefined &&
+    !isDeploymentDefault(keystore.span) &&
+    !keystore.value.startsWith('/mnt/server-keystore/')
+  return (
+    knownValue(getInternodeEncryption(node)) === 'none' &&
+    knownValue(getBooleanSetting(node, `${section}.optional`)) === true &&
+    !isOwnKeystore
+  )
+}

@@ -1,0 +1,106 @@
+/** Reports an edit of a CQL file that a running cluster will never execute. */
+import type { ClusterEdit } from '../../changes/comparison.ts'
+import { canAlter, describeSchemaAttribute, describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
+import type { SchemaChange } from '../../changes/schema/schema-change.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
+import { getEmbedding } from '../../source/rendered-file.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { locateSchemaChange } from './schema-messages.ts'
+
+export default defineRule({
+  id: 'change/schema-edit-ignored',
+  scope: 'change',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  appliesTo: 'production',
+  title: 'schema edit that never reaches a running cluster',
+  description: joinSentences(
+    'Reports an edit of `CREATE … IF NOT EXISTS` for an object that exists, an edit of a numbered migration that the',
+    'base revision already has, and a new primary key, clustering order or column type in any CREATE statement.',
+    'A CREATE statement is not reported if the same edit adds the matching ALTER statement.',
+  ),
+  rationale: joinSentences(
+    'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',
+    'once, and many stop with an error if its checksum changes. New clusters get the edited schema while existing',
+    'clusters keep the old one, so tests pass and production differs.',
+  ),
+  remedy: joinSentences(
+    'Put the change in a new migration, as an ALTER statement.',
+    'For another primary key, clustering order or column type, create a new table or column and copy the data.',
+  ),
+  sources: ['Cassandra: CreateTableStatement.ifNotExists'],
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE IF NOT EXISTS shop.orders (id uuid PRIMARY KEY);
+#- edit
+#- schema.cql
+CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE IF NOT EXISTS shop.orders (id uuid PRIMARY KEY, total decimal);
+--                                                           ^^^^^ warning[change/schema-edit-ignored]: ALTER TABLE shop.orders ADD total decimal
+`,
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE IF NOT EXISTS shop.orders (id uuid PRIMARY KEY);
+#- edit
+#- 002_total.cql
+ALTER TABLE shop.orders ADD total decimal;
+`,
+  check: checkEdit,
+  checkOutsideClusters: checkEdit,
+})
+
+function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
+  const skipped = edit.schemaChanges.filter(
+    ({ skippedBecause, isNewObject, operation }) =>
+      !operation.script.isSchemaDump && skippedBecause && !(isNewObject && skippedBecause === 'create'),
+  )
+  for (const changes of groupBy(skipped, ({ operation }) => operation).values()) {
+    const change = changes.find(other => other.action === 'changed' && !canAlter(other)) ?? changes[0]!
+    const message = describeSkippedChange(change, changes.length > 1)
+    if (message !== undefined) yield { ...locateSchemaChange(edit, change), message }
+  }
+}
+
+function describeSkippedChange(change: SchemaChange, hasOthers: boolean): string | undefined {
+  const { conditional, script, objectKind } = change.operation
+  if (change.action !== 'changed' || change.skippedBecause === 'applied-migration')
+    return joinSentences(
+      'A cluster that has already run this migration will never run the edited statement,',
+      'and a migration tool may reject the changed checksum.',
+      'Restore the file, and put the statement in a new migration.',
+    )
+  if (!canAlter(change))
+    return joinSentences(
+      `${capitalize(describeSchemaAttribute(change))} will stay as it is in a running cluster,`,
+      'because no statement can change it.',
+      change.attribute.kind === 'column'
+        ? 'Restore its type, and add a column with a new name.'
+        : `Restore it, and create a new ${objectKind}${objectKind === 'table' ? ' into which you copy the data' : ''}.`,
+    )
+  const isMigration = !getEmbedding(script.file) && isNumberedScript(script.file.path)
+  // A plain CREATE outside the migrations cannot be run again, so it is read as a record of the intended schema.
+  if (!conditional && !isMigration) return undefined
+  return joinSentences(
+    `This edit of ${describeSchemaObject(change)} will never reach a running cluster,`,
+    conditional
+      ? 'because `CREATE … IF NOT EXISTS` does nothing if the object exists.'
+      : 'because the CREATE statement has already been run.',
+    `Add ${formatAlter(change, hasOthers)} ${isMigration ? 'to a new migration, and restore this file' : 'to the scripts that you run'}.`,
+  )
+}
+
+function formatAlter(change: Extract<SchemaChange, { action: 'changed' }>, hasOthers: boolean): string {
+  const { attribute, after, name, operation } = change
+  const start = `ALTER ${operation.objectKind === 'view' ? 'MATERIALIZED VIEW' : operation.objectKind.toUpperCase()} ${name}`
+  if (hasOthers) return `${code(start)} statements`
+  if (attribute.kind === 'option') return code(`${start} WITH ${attribute.name} = …`)
+  return code(after ? `${start} ADD ${attribute.name} ${after.display}` : `${start} DROP ${attribute.name}`)
+}

@@ -1,0 +1,83 @@
+/** Reports an edit of a StatefulSet field that the Kubernetes API server does not allow to change. */
+import { findStorageChange, listStatefulSetRejections } from '../../changes/deployment/storage-changes.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'change/statefulset-rejected',
+  scope: 'change',
+  effects: ['refuses'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'changed field of a StatefulSet that cannot be updated',
+  description: 'Reports an edit of `volumeClaimTemplates`, `serviceName`, `selector` or `podManagementPolicy`.',
+  rationale: joinSentences(
+    'The API server rejects the whole update, including any other change in it.',
+    'A claim template applies only to new claims, so recreating the StatefulSet does not change existing volumes.',
+  ),
+  remedy: joinSentences(
+    'Restore the field. To grow the volumes, edit each PersistentVolumeClaim.',
+    'If the StatefulSet must change, delete it with `kubectl delete statefulset NAME --cascade=orphan`, which keeps',
+    'the pods and claims, and apply it again.',
+  ),
+  errorMessages: ['updates to statefulset spec for fields other than … are forbidden'],
+  sources: ['Kubernetes: ValidateStatefulSetUpdate'],
+  invalid: `
+#- cassandra-nodes.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  serviceName: db
+  template: { spec: { containers: [{ name: db, image: "cassandra:5.0" }] } }
+#- edit
+#- cassandra-nodes.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  serviceName: nodes
+#              ^^^^^ error[change/statefulset-rejected]: serviceName
+  template: { spec: { containers: [{ name: db, image: "cassandra:5.0" }] } }
+`,
+  valid: `
+#- cassandra-nodes.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  template: { spec: { containers: [{ name: db, image: "cassandra:5.0" }] } }
+#- edit
+#- cassandra-nodes.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  podManagementPolicy: OrderedReady
+  template: { spec: { containers: [{ name: db, image: "cassandra:5.0" }] } }
+`,
+  *check({ nodes, after: cluster }) {
+    const reported = new Set<string>()
+    for (const pair of nodes) {
+      // `change/storage-replaced` reports a template that puts the data on other claims.
+      const [field] = listStatefulSetRejections(pair).filter(
+        ({ key }) => !key.startsWith('volumeClaimTemplates') || !findStorageChange(pair),
+      )
+      const name = pair.after.deployed?.container?.statefulSet?.name.value
+      if (!field || name === undefined || reported.has(name)) continue
+      reported.add(name)
+      const recreate = code(`kubectl delete statefulset ${name} --cascade=orphan`)
+      yield {
+        span: field.span,
+        message: joinSentences(
+          `Kubernetes will reject this edit of StatefulSet ${name}, because ${code(field.key)} cannot be changed.`,
+          field.key.endsWith('.requests.storage')
+            ? `To grow the volumes, edit each PersistentVolumeClaim. Then run ${recreate} and apply this file.`
+            : `Restore the old value. If the StatefulSet must change, run ${recreate} and apply this file.`,
+          field.key.startsWith('volumeClaimTemplates') && 'The template does not change the existing claims.',
+        ),
+        entities: [cluster],
+      }
+    }
+  },
+})
