@@ -4,8 +4,10 @@
  */
 import { expect, test } from 'vitest'
 import { knownValue } from '../../server/src/core/source/fact.ts'
+import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { buildSnapshot, check } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
+import { createProject, mainTasks, writeYaml, yamlPath } from './ansible/playbook-project.ts'
 
 const inventory = `
 #- hosts
@@ -40,6 +42,35 @@ seed_provider:
     parameters:
       - seeds: "{{ groups.cassandra[:2] | map('extract', hostvars, 'ansible_host') | join(',') }}"
 ${otherSettings}`)
+})
+
+test('an expression that stands for whole lines of a WireGuard file may be any lines', () => {
+  check(`${inventory}
+#- templates/cassandra.yaml.j2
+cluster_name: shop
+num_tokens: 16
+listen_address: {{ ansible_host }}
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.0.0.1,10.0.0.2"
+${otherSettings}
+#- templates/wg0.conf.j2
+[Interface]
+Address = 10.0.0.{{ inventory_hostname[-1] }}/24
+MTU = {{ ansible_default_ipv4.mtu
+         - 80 }}
+{{ ansible_local.peers | join('\\n') }}
+`)
+})
+
+test('a command that changes cassandra.yaml makes its settings unknown', () => {
+  const files = createProject({ [mainTasks]: `${writeYaml}- command: tune ${yamlPath}\n` })
+  const workspace = createWorkspace()
+  workspace.apply({ set: files })
+  const { nodes, findings } = workspace.snapshot()
+  expect(nodes.map(({ clusterName }) => clusterName.kind)).toEqual(['unknown', 'unknown'])
+  expect(findings).toEqual([])
 })
 
 test('an encrypted value does not make the other values in its file unknown', () => {

@@ -11,7 +11,14 @@ import { located } from '../../source/span.ts'
 import type { DeployedNode } from '../deployment.ts'
 import type { SkippedInput } from '../skipped-input.ts'
 import type { InventoryHost } from './inventory/inventory.ts'
-import { type AnsibleHostFile, createUnknownFile, mergeAlternatives } from './plays/host-file.ts'
+import { createJinjaString } from './jinja/value.ts'
+import {
+  type AnsibleHostFile,
+  createUnknownFile,
+  mergeAlternatives,
+  spliceFile,
+  unknownLines,
+} from './plays/host-file.ts'
 import type { AnsibleDestinationKind } from './plays/target-file.ts'
 
 export interface AnsibleHostResult {
@@ -67,9 +74,15 @@ function combinePlaybookResults(alternatives: readonly AnsibleHostFile[]): Ansib
 /** Without a file, rules would report that the node lacks it. Nodes do not need the files for the JVM. */
 function fillUnknownFile(hostFile: AnsibleHostFile, host: InventoryHost, inventoryPath: string): AnsibleHostFile {
   const { file, target, span } = hostFile
-  if (file || target.kind === 'jvm-options' || target.kind === 'environment') return hostFile
+  if (target.kind === 'jvm-options' || target.kind === 'environment') return hostFile
   const location = { path: `${inventoryPath}/${host.name}/${target.name}`, declaration: host.span }
-  return { ...hostFile, file: createUnknownFile(target.kind, span, location) }
+  const content = file ?? createUnknownFile(target.kind, span, location)
+  if (target.kind !== 'yaml' || !`\n${content.text}`.includes(`\n${unknownLines}`))
+    return { ...hostFile, file: content }
+  // A file needs two settings to be recognized as a cassandra.yaml.
+  const missing = ['cluster_name', 'endpoint_snitch'].filter(key => !`\n${content.text}`.includes(`\n${key}:`))
+  const parts = missing.map(key => createJinjaString(`${key}: ${unknownLines}`))
+  return { ...hostFile, file: spliceFile(content, [{ start: 0, end: 0, parts }], span) }
 }
 
 function explainMissingNode({ target, span, gaps }: AnsibleHostFile): readonly SkippedInput[] {

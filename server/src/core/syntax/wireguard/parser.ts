@@ -108,10 +108,17 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
   }
 }
 
-/** Returns whether a text has template control structures, including lines that start with `%% `. */
+/** Returns whether a text has template control structures, lines that start with `%% `, or whole-line expressions. */
 function hasTemplateControl(text: string): boolean {
-  return containsControlStructure(text) || /^%%[ \t]+[a-z]/m.test(text)
+  return (
+    containsControlStructure(text) ||
+    /^%%[ \t]+[a-z]/m.test(text) ||
+    (text.includes('{{') && text.split('\n').some(isExpressionLine))
+  )
 }
+
+const isExpressionLine = (line: string): boolean =>
+  line.trimStart().startsWith('{{') && !line.includes('ansible_managed')
 
 /**
  * Returns whether a peer has no PublicKey line. wg checks this at the end, so an invalid PublicKey would have stopped
@@ -131,7 +138,8 @@ function parseLines(parser: ParserState, isTemplate: boolean): void {
       if (text.slice(start, lineEnd).includes(pendingDelimiter)) pendingDelimiter = undefined
     } else if (isTemplate && isTemplateLine(text.slice(start, lineEnd))) {
       pendingDelimiter = findMissingDelimiter(text.slice(start, lineEnd))
-    } else if (line.end > start) handleLine(parser, line)
+    } else if (isTemplate && hasOpenExpression(text.slice(start, line.end))) pendingDelimiter = '}}'
+    else if (line.end > start) handleLine(parser, line)
     else if (line.comment < lineEnd) handleComment(parser, line)
     if (lineEnd - lineStart > longLineThreshold) recordLongLine(parser, line)
     lineStart = lineEnd + 1
@@ -155,8 +163,11 @@ function isTemplateLine(line: string): boolean {
   return /^(?:\{[%#{]|<%|%%?(?:\s|[a-z]))/.test(line) && !/^\{\{.*\}\}\s*=/.test(line)
 }
 
+const hasOpenExpression = (line: string): boolean => line.lastIndexOf('{{') > line.lastIndexOf('}}')
+
 function findMissingDelimiter(line: string): string | undefined {
   for (const [open, close] of [
+    ['{{', '}}'],
     ['{%', '%}'],
     ['{#', '#}'],
     ['<%', '%>'],

@@ -74,7 +74,12 @@ function createFileOutput(source: SourceFile, builder: FileBuilder): JinjaOutput
   }
   return {
     data: copy,
-    undecided: copy,
+    undecided(range) {
+      // Parsers recognize a placeholder in a value only if it is short and on one line.
+      const text = source.text.slice(range.start, range.end)
+      if (!text.startsWith('{{') || (text.length < 900 && !text.includes('\n'))) copy(range)
+      else append(builder, '{{ unknown }}', 'made', originOfLiteral(source, range))
+    },
     value(value, expressionSpan) {
       for (const part of value.parts ?? [value]) appendValue(builder, part, expressionSpan)
     },
