@@ -14,6 +14,7 @@ import {
 import { describeFileError, fileTooLargeError } from './file-errors.ts'
 import { decodeFileText, type FileText, readBytes, readFileStart } from './file-text.ts'
 import { addIgnoreFile, skippedFolderNames, walkFolder } from './folder-walk.ts'
+import { createTrackedFileTest } from './git-index.ts'
 import { type IgnoreFile, isIgnored } from './ignore-file.ts'
 import {
   describeLink,
@@ -170,6 +171,7 @@ export function readSourceFile(absolute: string, path: string): Result<SourceFil
 export function createIgnoreMatcher(root: string): (path: string) => 'folder' | 'file' | undefined {
   const ignoreFiles = new Map<string, readonly IgnoreFile[]>([['', addIgnoreFile([], root)]])
   const ignoredFolders = new Map<string, boolean>([['', false]])
+  const isTracked = createTrackedFileTest(root)
   const getParent = (path: string) => path.slice(0, Math.max(0, path.lastIndexOf('/')))
   const toAbsolute = (path: string) => toForwardSlashes(join(root, path))
   const getIgnoreFiles = (folder: string): readonly IgnoreFile[] => {
@@ -186,7 +188,9 @@ export function createIgnoreMatcher(root: string): (path: string) => 'folder' | 
   }
   return path => {
     if (isFolderIgnored(getParent(path))) return 'folder'
-    return isIgnored(toAbsolute(path), false, getIgnoreFiles(getParent(path))) ? 'file' : undefined
+    return isIgnored(toAbsolute(path), false, getIgnoreFiles(getParent(path))) && !isTracked(join(root, path))
+      ? 'file'
+      : undefined
   }
 }
 

@@ -23,6 +23,8 @@ import { findRepositoryRoot, getEntryKind, isBelow, resolveLink, toForwardSlashe
 
 export const skippedFolderNames: ReadonlySet<string> = new Set(['.git', 'node_modules'])
 
+import { createTrackedFileTest } from './git-index.ts'
+
 export interface WalkOptions {
   /** The folder that symbolic links must stay in. */
   readonly workspace: string
@@ -42,6 +44,7 @@ export type WalkResult =
 interface Walk extends WalkOptions {
   /** Links can make a small tree arbitrarily large, so the entries below them are counted. */
   linkedEntryCount: number
+  readonly isTracked: (path: string) => boolean
 }
 
 interface Folder {
@@ -63,7 +66,11 @@ interface Entry {
 /** Yields the results in path order. */
 export function walkFolder(path: string, options: WalkOptions): Generator<WalkResult> {
   const folder = { path, ignoreFiles: readParentIgnoreFiles(path), linkParents: [] }
-  return visitFolder(folder, { ...options, linkedEntryCount: 0 })
+  return visitFolder(folder, {
+    ...options,
+    linkedEntryCount: 0,
+    isTracked: createTrackedFileTest(findRepositoryRoot(path)),
+  })
 }
 
 function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
@@ -93,7 +100,9 @@ function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
 function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkResult> {
   const { name, path, isFolder, target, linkError } = entry
   const isGitIgnored = () =>
-    (isFolder || !isWellKnownConfigName(name)) && isIgnored(toForwardSlashes(path), isFolder, folder.ignoreFiles)
+    (isFolder || !isWellKnownConfigName(name)) &&
+    isIgnored(toForwardSlashes(path), isFolder, folder.ignoreFiles) &&
+    (isFolder || !walk.isTracked(path))
   // Linux allows any bytes in a name, but such a file cannot be opened by its decoded name.
   if (name.includes('\ufffd') && getEntryKind(path) === undefined)
     yield { kind: 'bad-name', path, reason: 'its name is not valid UTF-8' }

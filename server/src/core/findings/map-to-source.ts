@@ -129,5 +129,10 @@ function toSourceSpan(span: Span): Span {
  */
 function mapFixToSource(fix: Fix): readonly Fix[] {
   const edits = fix.edits.map(mapEditToSource).filter(edit => edit !== undefined)
-  return edits.length === fix.edits.length ? [{ ...fix, edits }] : []
+  if (edits.length < fix.edits.length) return []
+  // The files of several nodes can come from one template, which needs the edit only once.
+  const distinct = new Map(
+    edits.map(edit => [`${edit.span.start} ${edit.span.end} ${edit.span.file.path}\n${edit.newText}`, edit]),
+  )
+  return [{ ...fix, edits: [...distinct.values()] }]
 }
