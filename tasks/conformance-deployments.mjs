@@ -34,6 +34,19 @@ const programs = {
     }
     return program
   },
+  yaml() {
+    const folder = join(cache, 'yaml-go')
+    const program = join(folder, 'ask-yaml')
+    if (!existsSync(program)) {
+      mkdirSync(folder, { recursive: true })
+      copyFileSync(join(root, 'test/deployments/yaml/main.go'), join(folder, 'main.go'))
+      const modules = 'require go.yaml.in/yaml/v4 v4.0.0-rc.4\nrequire sigs.k8s.io/yaml v1.6.0\n'
+      writeFileSync(join(folder, 'go.mod'), `module asked\n\n${modules}`)
+      run('go', ['-C', folder, 'mod', 'tidy'])
+      run('go', ['-C', folder, 'build', '-o', program, '.'])
+    }
+    return `${program}\n${programs.ansible()}`
+  },
 }
 
 function run(command, given) {

@@ -6,8 +6,8 @@ export interface YamlDialect {
   readonly allowsSeveralDocuments: boolean
   /** go-yaml accepts `\'` in double quotes. */
   readonly allowsEscapedApostrophe: boolean
-  /** go-yaml skips tabs before a comment, and in the blank lines that follow one. */
-  readonly allowsTabsAroundComments: boolean
+  /** go-yaml skips tabs in the comments and blank lines that follow a comment. */
+  readonly allowsTabsAfterComments: boolean
   /** In go-yaml v2, `<<` overrides the keys that stand before it. */
   readonly mergeOverridesEarlierKeys: boolean
   /** The tags that are accepted in addition to the standard ones. If undefined, any tag is accepted. */
@@ -20,7 +20,7 @@ export const yamlDialects = {
     allowsDuplicateKeys: false,
     allowsSeveralDocuments: true,
     allowsEscapedApostrophe: true,
-    allowsTabsAroundComments: true,
+    allowsTabsAfterComments: true,
     mergeOverridesEarlierKeys: false,
     localTags: undefined,
   },
@@ -29,7 +29,7 @@ export const yamlDialects = {
     allowsDuplicateKeys: true,
     allowsSeveralDocuments: true,
     allowsEscapedApostrophe: true,
-    allowsTabsAroundComments: false,
+    allowsTabsAfterComments: false,
     mergeOverridesEarlierKeys: true,
     localTags: undefined,
   },
@@ -38,7 +38,7 @@ export const yamlDialects = {
     allowsDuplicateKeys: true,
     allowsSeveralDocuments: false,
     allowsEscapedApostrophe: false,
-    allowsTabsAroundComments: false,
+    allowsTabsAfterComments: false,
     mergeOverridesEarlierKeys: false,
     localTags: ['!vault', '!vault-encrypted', '!unsafe'],
   },
@@ -47,7 +47,7 @@ export const yamlDialects = {
     allowsDuplicateKeys: true,
     allowsSeveralDocuments: false,
     allowsEscapedApostrophe: false,
-    allowsTabsAroundComments: true,
+    allowsTabsAfterComments: true,
     mergeOverridesEarlierKeys: false,
     localTags: [],
   },

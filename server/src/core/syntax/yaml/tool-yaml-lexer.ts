@@ -1,5 +1,5 @@
 /**
- * Adjusts the lexemes of the `yaml` package to libyaml and its ports, which differ from YAML 1.2 in two ways. The lines
+ * Adjusts the lexemes of the `yaml` package to libyaml and its ports, which differ from YAML 1.2. The lines
  * of a quoted scalar or flow collection need no indentation, and tabs are allowed in fewer places.
  */
 import { CST, Lexer } from 'yaml'
@@ -35,7 +35,11 @@ export function* lexToolYaml(scan: ToolYamlScan): Generator<string> {
         break
       }
       recordMultilineValues(group, scan)
-      for (const lexeme of group) yield checkTabs(lexeme)
+      for (const lexeme of group) {
+        // As in `[cat, -]`, a lone dash in a flow collection is a plain scalar.
+        if (group.length > 1 && lexeme.type === 'seq-item-ind' && ',]}'.includes(scan.text[lexeme.end]!)) yield CST.SCALAR
+        yield checkTabs(lexeme)
+      }
     }
   }
 }
@@ -101,9 +105,8 @@ function createTabCheck({ text, dialect, problems }: ToolYamlScan): (lexeme: Lex
     if (depth > 0 || !canStartKey) return true
     const next = text[end] ?? '\n'
     if (!'#\r\n'.includes(next)) return false
-    if (dialect.allowsTabsAroundComments && (next === '#' || previous === 'comment')) return true
     // The blank lines after a plain scalar are scanned with it, and tabs may follow their indentation.
-    return dialect.allowsTabsAroundComments && previous === 'text' ? true : previous === 'text' && source[0] !== '\t'
+    return previous === 'comment' ? dialect.allowsTabsAfterComments : previous === 'text' && source[0] !== '\t'
   }
   return lexeme => {
     const { type, source, start } = lexeme

@@ -1,6 +1,7 @@
 /** Converts the nodes of the `yaml` package to a tree with spans, resolving aliases and merge keys. */
 import {
   type Alias,
+  type Document,
   isAlias,
   isMap,
   isScalar,
@@ -36,13 +37,10 @@ const styles: Readonly<Record<Scalar.Type, YamlScalarStyle>> = {
   BLOCK_FOLDED: 'folded',
 }
 
-/** Converts the contents of a document, and adds to the problems of `scan`. */
-export function buildToolYamlTree(
-  node: ParsedNode | null,
-  scan: ToolYamlScan,
-  toSpan: SpanFactory,
-): YamlNode | undefined {
-  return convertNode({ ...scan, toSpan, anchors: new Map(), expansion: { size: 0 }, end: 0 }, node)
+/** Converts the contents of each document, and adds to the problems of `scan`. Anchors stay defined in later documents. */
+export function buildToolYamlTrees(documents: readonly Document.Parsed[], scan: ToolYamlScan, toSpan: SpanFactory): readonly (YamlNode | undefined)[] {
+  const builder: TreeBuilder = { ...scan, toSpan, anchors: new Map(), expansion: { size: 0 }, end: 0 }
+  return documents.map(({ contents }) => convertNode(builder, contents))
 }
 
 function report({ problems }: TreeBuilder, detail: YamlErrorDetail, start: number, end: number): undefined {
@@ -141,7 +139,8 @@ function convertMapping(builder: TreeBuilder, node: YAMLMap.Parsed): YamlMapping
   }
   const entries = resolveMergeKeys(
     builder.dialect.mergeOverridesEarlierKeys ? dropKeysOverriddenByMerge(written) : written,
-    entry => reportAt('merge-without-block', entry),
+    // An alias that could not be resolved has been reported already.
+    entry => builder.problems.length === 0 && reportAt('merge-without-block', entry),
   )
   if (node.flow) builder.end = end
   return {

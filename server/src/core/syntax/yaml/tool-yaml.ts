@@ -12,7 +12,7 @@ import { createSpan } from '../../source/span.ts'
 import { type YamlDialect, yamlDialects } from './tool-yaml-dialects.ts'
 import { lexToolYaml, type ToolYamlScan } from './tool-yaml-lexer.ts'
 import { selectFirstProblem, toLexerProblem } from './tool-yaml-problems.ts'
-import { buildToolYamlTree } from './tool-yaml-tree.ts'
+import { buildToolYamlTrees } from './tool-yaml-tree.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import type { YamlProblem } from './yaml-problem.ts'
 import type { YamlNode } from './yaml-tree.ts'
@@ -69,7 +69,7 @@ export function parseToolYaml(
   const scan: ToolYamlScan = { text, dialect, problems: [], multilineValues: [] }
   const toSpan = (start: number, end: number) => createSpan(file, offset + start, offset + end)
   const documents = composeDocuments(scan)
-  const roots = documents.map(({ contents }) => buildToolYamlTree(contents, scan, toSpan))
+  const roots = buildToolYamlTrees(documents, scan, toSpan)
   const errors = documents.flatMap(({ errors }) => errors.flatMap(error => toLexerProblem(error, scan) ?? []))
   const secondStart = dialect.allowsSeveralDocuments ? undefined : documents[1]?.range[0]
   if (secondStart !== undefined)
