@@ -61,7 +61,9 @@ for (const { name, answers, parse } of tools) {
   const results = texts.map((text, i) => ({ text, isAccepted: answers[i]![name], problem: parse(text) }))
   const rejected = results.filter(({ isAccepted }) => !isAccepted)
   const missed = rejected.filter(({ problem }) => !problem)
-  const falseErrors = results.filter(({ isAccepted, problem }) => isAccepted && problem && problem.kind !== 'recursive-alias')
+  const falseErrors = results.filter(
+    ({ isAccepted, problem }) => isAccepted && problem && problem.kind !== 'recursive-alias',
+  )
   console.log(
     `${name}: ${texts.length} texts, ${rejected.length} rejected, ${missed.length} missed, ${falseErrors.length} false errors`,
   )

@@ -9,7 +9,7 @@ import {
   parseConfigSize,
 } from '../../../server/src/core/model/project-config/foretell-yaml-values.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
-import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
+import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/foretell-yaml.ts'
 
 const parseConfig = (text: string) => readForetellYaml(parseForetellYaml({ path: 'foretell.yaml', text }))
 const listProblems = (text: string) =>

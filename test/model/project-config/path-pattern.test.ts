@@ -6,7 +6,7 @@ import {
   matchesAnyPathPattern,
   parsePathPattern,
 } from '../../../server/src/core/model/project-config/path-pattern.ts'
-import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
+import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/foretell-yaml.ts'
 
 const getCaptures = (pattern: string, path: string) => {
   const captures = matchConfigGlobPattern(parsePathPattern(pattern), path)

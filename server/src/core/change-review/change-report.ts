@@ -13,6 +13,7 @@ import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/cluster-projection.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
+import { addUnreadableBaseFiles } from '../workspace/align-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { reviewRevisions } from './review-revisions.ts'
 
@@ -43,6 +44,6 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
     moved: clusters.flatMap(computeMovedData),
     procedures,
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
-    coverage: after.coverage,
+    coverage: addUnreadableBaseFiles(after.coverage, before, after),
   }
 }

@@ -7,6 +7,7 @@ import type { RevisionChange } from '../changes/change.ts'
 import { type ChangedCluster, compareModels, type MisorderedProcedure } from '../changes/comparison.ts'
 import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
+import { copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, type RevisionComparison } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addUpgradeSteps } from './upgrade-change.ts'
@@ -18,6 +19,17 @@ export interface RevisionReview extends RevisionComparison {
 
 /** `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
 export function reviewRevisions(before: Snapshot, after: Snapshot, today: string | undefined): RevisionReview {
+  const [alignedBefore, alignedAfter] = [copyUnreadableFiles(after, before), copyUnreadableFiles(before, after)]
+  const review = reviewAlignedRevisions(alignedBefore, alignedAfter, today)
+  if (alignedBefore === before && alignedAfter === after) return review
+  return {
+    ...review,
+    added: [...listFindingsHiddenByAlignment(after, before, alignedAfter), ...review.added],
+    fixed: [...listFindingsHiddenByAlignment(before, after), ...review.fixed],
+  }
+}
+
+function reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: string | undefined): RevisionReview {
   const comparison = compareModels(before, after)
   const procedures = comparison.clusters.map(cluster => recognizeProcedures(before, after, cluster))
   const clusters = comparison.clusters.map((cluster, index) => {

@@ -10,6 +10,7 @@ import type { Deployment, DeploymentSources } from './deployment.ts'
 import { findEmbeddedSchemas } from './embedded-cql/embedded-schemas.ts'
 import { readShellSchemaDeployments } from './embedded-cql/schemas-in-scripts.ts'
 import { readKubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
+import { readIntactDeployments } from './unreadable/withhold-deployments.ts'
 
 const readers = [
   { kind: 'compose', scope: 'compose files', read: readComposeDeployments },
@@ -26,7 +27,7 @@ export function collectDeployments(files: readonly SourceFile[], cache: Generati
   const sources = createSources(files, cache)
   return readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {
     try {
-      return read(sources)
+      return readIntactDeployments(kind, read, sources)
     } catch (error) {
       const span = error instanceof LimitExceededError ? error.span : createSpan(files[0]!, 0, 0)
       return [{ kind, scope, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), readError: { error, span } }]

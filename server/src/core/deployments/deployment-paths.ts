@@ -1,6 +1,7 @@
 /** Lists the workspace files that a deployment is built from. */
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { Deployment } from './deployment.ts'
+import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
 
 /**
  * Returns the paths of the files that declare the deployment, and of those that its nodes start with or are rendered
@@ -17,4 +18,11 @@ export function listDeploymentPaths({ nodes, nonNodes, schemas, usedPaths, readE
     ...[...nodes, ...nonNodes].map(({ span }) => span.file.path),
     ...rendered.flatMap(file => (file ? listOriginFiles(file).map(({ path }) => path) : [])),
   ]
+}
+
+/** Lists the deployment files that have a syntax error. Templates do not count. */
+export function listSyntaxErrors(deployments: readonly Deployment[]): readonly UnreadableDeploymentFile[] {
+  return deployments.flatMap(({ unreadableFile }) =>
+    unreadableFile && !unreadableFile.isTemplate ? unreadableFile : [],
+  )
 }

@@ -10,6 +10,7 @@ import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
 import type { ContainerFacts, OperatorFacts } from './runtime-facts.ts'
+import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
 
 export type DeploymentKind =
   | 'compose'
@@ -186,6 +187,8 @@ export interface Deployment {
   readonly mayHaveOtherNodes?: boolean
   /** What the reader skipped although it may affect the nodes. A deployment without nodes may carry only this. */
   readonly notAnalyzed?: readonly NotAnalyzed[]
+  /** Set if this deployment has no nodes and stands in for those that depend on a file with a syntax error. */
+  readonly unreadableFile?: UnreadableDeploymentFile
   /** Set if a reader threw an error. This deployment then stands in for everything that the reader would have found. */
   readonly readError?: { readonly error: unknown; readonly span: Span }
 }

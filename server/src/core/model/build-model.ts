@@ -29,6 +29,7 @@ import {
   type SchemaClusterAssignment,
   type UnassignedKeyspace,
 } from './keyspace/schema-assignment.ts'
+import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
@@ -262,7 +263,7 @@ function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: Mo
 }
 
 function buildPartModel(
-  { config, files, groups, nodes: provisional, draftByNode }: ProvisionalPart,
+  { config, files, deployments, groups, nodes: provisional, draftByNode }: ProvisionalPart,
   names: readonly string[],
   getOverride: VersionOverride,
   caches: ModelCaches,
@@ -294,7 +295,7 @@ function buildPartModel(
     [config, ...wireguardFiles, ...nodes],
     () => buildMeshes(wireguardFiles, nodes, config),
   )
-  const assignment = assignSchemas(files, finalGroups, configFolder)
+  const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), finalGroups, configFolder)
   const { schemasByCluster, standaloneSchemas } = assignment
   const clusters = finalGroups.map((group, i) => {
     const schemas = schemasByCluster.get(i) ?? []

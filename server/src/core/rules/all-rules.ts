@@ -219,6 +219,7 @@ import suppressionsUnknownRule from './suppressions/unknown-rule.ts'
 import suppressionsWithoutReason from './suppressions/without-reason.ts'
 import syntaxCqlConsistencyClause from './syntax/cql-consistency-clause.ts'
 import syntaxCqlUnreadable from './syntax/cql-unreadable.ts'
+import syntaxDeploymentUnreadable from './syntax/deployment-unreadable.ts'
 import syntaxEncryptedFile from './syntax/encrypted-file.ts'
 import syntaxForetellUnreadable from './syntax/foretell-unreadable.ts'
 import syntaxMergeConflict from './syntax/merge-conflict.ts'
@@ -482,6 +483,7 @@ export const allRules: readonly AnyRule[] = [
   suppressionsWithoutReason,
   syntaxCqlConsistencyClause,
   syntaxCqlUnreadable,
+  syntaxDeploymentUnreadable,
   syntaxEncryptedFile,
   syntaxForetellUnreadable,
   syntaxMergeConflict,

@@ -27,8 +27,9 @@ import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
 import type { YamlBlockCache } from './yaml/block-cache.ts'
-import { parseCassandraYaml, parseForetellYaml } from './yaml/cassandra-yaml.ts'
+import { parseCassandraYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
+import { parseForetellYaml } from './yaml/foretell-yaml.ts'
 
 export { maxSchemaSearchLength, mentionsCqlSchema }
 

@@ -87,7 +87,7 @@ function splitValues(line: string): readonly string[] {
   const content = expandDefaults(line.split(' #', 1)[0]!)
   if (content.includes('{{')) return []
   return content.split(/[,[\]{}]/).map(part => {
-    const value = `${part.trim()} `.split(/[:-] |=/).at(-1)!
+    const value = `${part.trim()} `.split(/[:-][ \t]|=/).at(-1)!
     return unquote(value)
   })
 }
@@ -115,7 +115,7 @@ const templateNamePattern = /\.(?:j2|jinja2?|ya?ml|properties|options|conf|sh|tm
 function listAnsibleNames({ path, text }: SourceFile): readonly string[] {
   const root = baseName(dirName(path)) === 'tasks' ? '../' : ''
   const writesNodeFiles = /cassandra|wireguard/i.test(path) || /cassandra|wireguard/i.test(text)
-  const sources = writesNodeFiles ? [...text.matchAll(/\bsrc(?:=|: )["']?([\w./-]+)/g)].map(match => match[1]!) : []
+  const sources = writesNodeFiles ? [...text.matchAll(/\bsrc(?:=|:[ \t])["']?([\w./-]+)/g)].map(match => match[1]!) : []
   return [
     ...listValues(text, ansibleIncludeKeyPattern),
     ...listValues(text, ansibleVariablesKeyPattern).flatMap(name => (name ? [name, `${root}vars/${name}`] : [])),

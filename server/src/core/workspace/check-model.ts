@@ -4,12 +4,14 @@
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { Task } from '../control-flow/task.ts'
+import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { createEntityResolver, type EntityResolver } from '../findings/entity-names.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
+import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import {
   runClusterRules,
@@ -64,7 +66,9 @@ export function* checkModel(
   for (const keyspace of model.keyspaces) if (isolated || !keyspace.cluster) add(runKeyspaceRules(keyspace))
   if (!isolated) {
     for (const mesh of model.meshes) add(runMeshRules(mesh))
-    for (const project of model.projects) add(runProjectConfigRules(project))
+    // foretell.yaml may name the nodes and keyspaces that are missing because of a syntax error.
+    for (const project of model.projects.filter(({ config }) => !hasMissingNodes(model, config)))
+      add(runProjectConfigRules(project))
   }
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model
@@ -75,6 +79,7 @@ export function* checkModel(
     today: options.today,
     isolated,
     hasRenderedFiles: renderedFiles.length > 0,
+    hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     assumedPaths: collectAssumedPaths(model),
   }
   return {
@@ -83,6 +88,10 @@ export function* checkModel(
     subjects,
     crossNodeFindings: rawFindings.slice(localCount),
   }
+}
+
+function hasMissingNodes({ deployments, configs }: Model, config: ProjectConfig): boolean {
+  return listSyntaxErrors(deployments).some(({ problem }) => configs.getConfig(problem.span.file.path) === config)
 }
 
 function collectAssumedPaths({ nodes }: Model): ReadonlySet<string> {

@@ -5,7 +5,8 @@ import type { Deployment } from '../deployments/deployment.ts'
 import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { isTestResource } from '../model/node/node-role.ts'
-import { LimitExceededError } from '../source/limits.ts'
+import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
+import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import { type Coverage, createCoverage, type NotAnalyzed, notAnalyzedAt } from '../source/not-analyzed.ts'
 import { dirName } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
@@ -33,6 +34,7 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...files.filter(isDeployable).flatMap(listUnreadForms),
     ...files.filter(isDeployable).flatMap(listLimitGaps),
     ...model.deployments.flatMap(listDeploymentGaps),
+    ...model.configs.all.flatMap(listOmittedConfigParts),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, files.filter(isDeployable))),
   ])
 }
@@ -48,6 +50,7 @@ function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   if (parsed.kind === 'unrecognised' && parsed.error !== undefined)
     return [{ file: path, reason: 'It could not be parsed because of a bug in Foretell.' }]
   const [problem] = parsed.problems
+  if (problem?.kind === 'over-limit') return [notAnalyzedAt(problem.span, `It has ${describeLimit(problem.limit)}.`)]
   if (problem) {
     const reason = problem.kind === 'merge-conflict' ? 'It has an unresolved merge conflict.' : 'It has a syntax error.'
     return [notAnalyzedAt(problem.span, reason)]
@@ -82,7 +85,9 @@ function listDeploymentGaps({ notAnalyzed = [], readError, scope }: Deployment):
 
 /** A template that no deployment renders is checked on its own, but the nodes that it stands for are not. */
 function listUnrenderedTemplates({ deployments }: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
-  const rendered = new Set(deployments.filter(({ nodes }) => nodes.length > 0).flatMap(listDeploymentPaths))
+  const rendered = new Set(
+    deployments.filter(({ nodes, unreadableFile }) => nodes.length > 0 || unreadableFile).flatMap(listDeploymentPaths),
+  )
   const reason = 'It is a template, and the hosts and values for it were not found. Only its fixed values were checked.'
   return files
     .filter(parsed => 'template' in parsed && parsed.template && !parsed.encryption && !rendered.has(parsed.file.path))

@@ -2,6 +2,7 @@
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
 import { type Model, serializeVersion } from '../model/build-model.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
@@ -25,6 +26,7 @@ export function createFileSubjects(
   for (const keyspace of model.keyspaces)
     if (keyspace.cluster) schemaVersions.set(keyspace.statement.file.path, keyspace.version)
   const readErrors = collectReadErrors(model, files)
+  const syntaxErrors = new Map(listSyntaxErrors(model.deployments).map(error => [error.problem.span.file, error]))
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -35,8 +37,25 @@ export function createFileSubjects(
     const wireguardTools = owner?.config.wireguardTools ?? config.wireguardTools
     const belongsToNode = isolated ? undefined : owner !== undefined
     const reasons = unreadableFiles.map(({ reason }) => reason).join()
-    const inputs = [parsed, serializeVersion(version), wireguardTools, belongsToNode, underlayMtu, reasons]
-    const create = (): FileSubject => ({ parsed, version, wireguardTools, belongsToNode, underlayMtu, unreadableFiles })
+    const unreadableDeployment = syntaxErrors.get(parsed.file)
+    const inputs = [
+      parsed,
+      serializeVersion(version),
+      wireguardTools,
+      belongsToNode,
+      underlayMtu,
+      reasons,
+      unreadableDeployment?.problem.span.start,
+    ]
+    const create = (): FileSubject => ({
+      parsed,
+      version,
+      wireguardTools,
+      belongsToNode,
+      underlayMtu,
+      unreadableFiles,
+      unreadableDeployment,
+    })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
   cache.endGeneration()

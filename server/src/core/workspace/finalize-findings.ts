@@ -49,6 +49,8 @@ export interface FinalizeFindingsContext {
    * findings in.
    */
   readonly assumedPaths: ReadonlySet<string>
+  /** Whether a syntax error hides nodes of a project. Its suppressions and baseline entries may then only seem unused. */
+  readonly hasMissingNodes?: (config: ProjectConfig) => boolean
 }
 
 /** Applies supersession and suppressions, groups the findings by cause, and sorts them by file, position and rule. */
@@ -80,7 +82,11 @@ export function finalizeFindings(
   return {
     failedRules,
     findings: scopes
-      .flatMap(scope => applyConfiguredBaseline(scope.filterFindings(named), scope))
+      .flatMap(scope =>
+        applyConfiguredBaseline(scope.filterFindings(named), scope).filter(
+          ({ rule }) => rule !== 'suppressions/needless' || !finalizeContext.hasMissingNodes?.(scope.config),
+        ),
+      )
       .sort((a, b) => compareByLocation(a, b)),
     suppressed: applied.flatMap(({ suppressed }) =>
       suppressed.map(entry => ({
@@ -181,7 +187,8 @@ function dropFindingsInUnreadableFiles(findings: readonly RawFinding[]): readonl
   const blockingRules = new Map<string, string>()
   for (const finding of findings) {
     const path = finding.span.file.path
-    if (finding.rule === 'syntax/merge-conflict') blockingRules.set(path, finding.rule)
+    if (finding.rule === 'syntax/merge-conflict' || finding.rule === 'syntax/deployment-unreadable')
+      blockingRules.set(path, finding.rule)
     else if (finding.rule === 'syntax/yaml-unreadable' && !blockingRules.has(path))
       blockingRules.set(path, finding.rule)
   }

@@ -32,11 +32,23 @@ export function createRuleErrorFinding(
   }
 }
 
-/** Creates a finding for each file whose parser threw. */
+/** Creates a finding for each file whose parser threw or reached a limit. */
 export function listParserErrorFindings(files: readonly ParsedFile[]): readonly RawFinding[] {
   return files.flatMap(file =>
-    file.kind === 'unrecognised' && file.error !== undefined ? [createParserErrorFinding(file)] : [],
+    file.kind === 'unrecognised' && file.error !== undefined
+      ? [createParserErrorFinding(file)]
+      : listLimitFindings(file),
   )
+}
+
+function listLimitFindings({ file, problems }: ParsedFile): readonly RawFinding[] {
+  for (const problem of problems) {
+    if (problem.kind !== 'over-limit') continue
+    const error = new LimitExceededError(problem.limit, problem.span)
+    const violation = createLimitViolation(`settings in ${baseName(file.path)}`, error, problem.span)
+    return [{ ...createFinding(parserPseudoRule, violation, [fileEntity(file)]), rule: internalErrorRuleId }]
+  }
+  return []
 }
 
 const parserPseudoRule = { id: 'reader of files', effects: ['informs'], certainty: 'proven' } as const

@@ -7,7 +7,7 @@ import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import { matchesAnyPathPattern } from '../model/project-config/path-pattern.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import { dirName, type SourceFile } from '../source/source-file.ts'
-import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
+import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 
 export function loadProjectConfig(file: SourceFile): ProjectConfig {
   return getProjectConfig(parseForetellYaml(file))

@@ -29,7 +29,7 @@ import { isIrrelevantFile, isSchemaCandidate, parseFile } from '../syntax/file-k
 import { collectNamedFiles } from '../syntax/named-files.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
-import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
+import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
 import { computeCoverage } from './coverage.ts'
 import { ignoreForeignJvmOptions } from './foreign-jvm-options.ts'

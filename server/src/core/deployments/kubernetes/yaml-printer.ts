@@ -37,7 +37,7 @@ function printEntry(printer: Printer, entry: YamlEntry, indent: number): void {
 
 function printValue(printer: Printer, value: YamlNode, indent: number): void {
   const { output } = printer
-  if (value.kind === 'scalar' || (value.flow && isSelfContained(value))) {
+  if (value.kind === 'scalar' || (value.flow && isSelfContained(value) && !hasTab(value.span))) {
     output.appendComputed(' ', value.span)
     printInline(output, value)
   } else if (value.kind === 'mapping') {
@@ -87,9 +87,13 @@ function copyLines(output: RenderedFileBuilder, { file, start, end: blockEnd }: 
   }
 }
 
+/** Kubernetes accepts tabs between tokens, but SnakeYAML, which reads the printed file, does not. */
+const hasTab = (span: Span): boolean => getSpanText(span).includes('\t')
+
 /** Checks whether an entry can be copied verbatim, with nothing merged from elsewhere or referenced by an alias. */
 function isContiguous({ key, value, span }: YamlEntry): boolean {
   const { file } = span
+  if (hasTab(span)) return false
   if (!value) return file.text[span.end - 1] === ':'
   const between = file.text.slice(key.span.end, Math.min(value.span.start, key.span.end + 2))
   return /^:\s/.test(between) && value.span.file === file && value.span.end <= span.end && isSelfContained(value)

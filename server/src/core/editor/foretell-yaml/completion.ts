@@ -108,8 +108,8 @@ function suggestValues(
     return allVersionSeries.map((series, index) =>
       suggestValue(isQuoted ? series : `"${series}"`, series, allVersionSeries.length - index),
     )
-  if (item.enum)
-    return item.enum.map((word, index) => suggestValue(word === 'off' && !isQuoted ? '"off"' : word, word, index))
+  const words = item.enum ?? item.examples
+  if (words) return words.map((word, index) => suggestValue(word === 'off' && !isQuoted ? '"off"' : word, word, index))
   if (item.type === 'boolean') return ['true', 'false'].map((word, index) => suggestValue(word, word, index))
   const number = /^\d+(?:\.\d+)?/.exec(prefix)?.[0]
   if (number === undefined) return []

@@ -10,6 +10,7 @@ export interface ProjectConfigKeySchema {
   readonly description?: string
   readonly type?: string | readonly string[]
   readonly enum?: readonly string[]
+  readonly examples?: readonly string[]
   readonly pattern?: string
   readonly properties?: Readonly<Record<string, ProjectConfigKeySchema>>
   readonly additionalProperties?: ProjectConfigKeySchema | false

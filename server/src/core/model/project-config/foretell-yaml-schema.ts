@@ -369,5 +369,14 @@ export type ForetellYaml = z.output<typeof foretellYamlSchema>
 
 /** Returns the JSON Schema (draft 2020-12) of foretell.yaml. */
 export function createForetellJsonSchema(): unknown {
-  return { title: 'foretell.yaml', ...z.toJSONSchema(foretellYamlSchema, { io: 'input', unrepresentable: 'any' }) }
+  const schema = z.toJSONSchema(foretellYamlSchema, { io: 'input', unrepresentable: 'any', override: acceptAnyCase })
+  return { title: 'foretell.yaml', ...schema }
+}
+
+/** Consistency levels are not case-sensitive. Editors complete the `examples`, so those are only in upper case. */
+function acceptAnyCase({ jsonSchema }: { readonly jsonSchema: z.core.JSONSchema.BaseSchema }): void {
+  const names = jsonSchema.enum
+  if (!names?.includes('LOCAL_SERIAL')) return
+  const pattern = names.join('|').replace(/[A-Z]/g, letter => `[${letter}${letter.toLowerCase()}]`)
+  Object.assign(jsonSchema, { enum: undefined, examples: names, pattern: `^(?:${pattern})$` })
 }

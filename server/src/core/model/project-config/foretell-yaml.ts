@@ -7,9 +7,10 @@ import { memoize } from '../../cache/memoize.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
-import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import type { YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import { type InvalidAssertion, parseAssertion } from './assertion.ts'
 import { buildProjectConfig } from './build-project-config.ts'
+import { isStrayKey, rejoinSplitNumbers } from './flow-entries.ts'
 import { type ForetellYaml, foretellYamlSchema } from './foretell-yaml-schema.ts'
 import type { ProjectConfig, ProjectConfigProblem } from './project-config.ts'
 
@@ -89,23 +90,35 @@ function toPlainValue(
   if (!node) return null
   spans.values.set(toPathKey(path), node.span)
   if (node.kind === 'sequence') return node.items.map((item, i) => toPlainValue(item, [...path, i], spans, problems))
-  if (node.kind === 'mapping') {
-    const result: { [key: string]: PlainValue } = Object.create(null)
-    for (const entry of node.entries) {
-      const key = entry.key.text
-      const keyPath = [...path, key]
-      if (Object.hasOwn(result, key))
-        problems.push({
-          kind: 'foretell',
-          detail: `Duplicate key \`${key}\``,
-          span: entry.key.span,
-          setting: toDottedKey(keyPath),
-        })
-      spans.keys.set(toPathKey(keyPath), entry.key.span)
-      result[key] = toPlainValue(entry.value, keyPath, spans, problems)
-    }
-    return result
+  if (node.kind === 'scalar') return toPlainScalar(node, path)
+  const result: { [key: string]: PlainValue } = Object.create(null)
+  for (const entry of rejoinSplitNumbers(node)) {
+    const key = entry.key.text
+    const keyPath = [...path, key]
+    if (isStrayKey(entry))
+      problems.push({
+        kind: 'foretell',
+        detail: `YAML reads \`${key}\` as a key without a value. Add a colon, a space and a value. If the text belongs to the previous value, put that value in quotes, or in brackets if it is a list`,
+        span: entry.key.span,
+        setting: toDottedKey(path),
+      })
+    else if (Object.hasOwn(result, key))
+      problems.push({
+        kind: 'foretell',
+        detail: `Duplicate key \`${key}\``,
+        span: entry.key.span,
+        setting: toDottedKey(keyPath),
+      })
+    if (isStrayKey(entry)) continue
+    spans.keys.set(toPathKey(keyPath), entry.key.span)
+    result[key] = toPlainValue(entry.value, keyPath, spans, problems)
   }
+  return result
+}
+
+function toPlainScalar(node: YamlScalar, path: YamlPath): PlainValue {
+  const isLevel = /^workloads\.(?:read|write|serial)$/.test(toDottedKey(path))
+  if (isLevel && node.text !== 'null' && /^[a-z_]+$/i.test(node.text)) return node.text.toUpperCase()
   if (node.style !== 'plain') return node.text
   if (/^(?:~|null|Null|NULL|)$/.test(node.text)) return null
   if (/^(?:true|True|TRUE)$/.test(node.text)) return true

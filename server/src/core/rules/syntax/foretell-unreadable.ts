@@ -107,7 +107,7 @@ network:
         entities: [settingEntity(parsed, file.purpose === 'tokens' ? 'nodes.tokens' : file.purpose)],
       }
     for (const problem of getProjectConfig(parsed).problems) {
-      if (problem.kind === 'merge-conflict') continue
+      if (problem.kind === 'merge-conflict' || problem.kind === 'over-limit') continue
       const suggestion = findSuggestion(problem)
       yield {
         span: problem.span,

@@ -44,8 +44,8 @@ rack=r1
 `,
   ],
   valid: '#- cluster: 1x1',
-  *check({ parsed }) {
-    for (const problem of parsed.problems)
+  *check({ parsed, unreadableDeployment }) {
+    for (const problem of unreadableDeployment ? [unreadableDeployment.problem] : parsed.problems)
       if (problem.kind === 'merge-conflict')
         yield {
           span: problem.span,

@@ -1,5 +1,6 @@
 /** Messages for YAML syntax errors. */
 import { code } from '../../format/message-template.ts'
+import { describeLimit } from '../../source/limits.ts'
 import type { SimpleYamlProblemKind, YamlErrorDetail } from '../../syntax/yaml/yaml-problem.ts'
 
 const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
@@ -61,7 +62,7 @@ export function describeYamlProblem(detail: YamlErrorDetail): string {
     case 'non-ascii-space':
       return `This character (${formatCodePoint(detail.character)}) looks like a space, but YAML treats it as text. Replace it with an ordinary space.`
     case 'over-limit':
-      return `The file has more than ${detail.limit.max.toLocaleString('en-US')} ${detail.limit.counted}.`
+      return `The file has ${describeLimit(detail.limit)}.`
     case 'too-many-aliases':
       return `The file has more than ${detail.limit} aliases of lists and mappings.`
     default:

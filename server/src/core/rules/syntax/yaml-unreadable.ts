@@ -40,7 +40,7 @@ partitioner: a: b
   *check({ parsed }) {
     if (parsed.kind !== 'cassandra-yaml') return
     for (const problem of parsed.problems.slice(0, maxReportedProblems)) {
-      if (problem.kind === 'merge-conflict') continue
+      if (problem.kind === 'merge-conflict' || problem.kind === 'over-limit') continue
       yield {
         span: problem.span,
         message: `Cassandra will not start because it cannot parse this file. ${describeYamlProblem(problem)}`,

@@ -1,10 +1,9 @@
-/** Parsers for cassandra.yaml and foretell.yaml. A cassandra.yaml may also be a template. */
-import { memoize } from '../../cache/memoize.ts'
+/** Parser for cassandra.yaml, which may also be a template. */
 import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
-import type { ParsedCassandraYaml, ParsedForetellYaml } from '../parsed-file.ts'
+import type { ParsedCassandraYaml } from '../parsed-file.ts'
 import { parseYamlWithBlockCache, type YamlBlockCache } from './block-cache.ts'
 import { advanceTemplateDepth } from './template-depth.ts'
 import { markUppercasePlaceholders } from './uppercase-placeholders.ts'
@@ -91,18 +90,6 @@ function checkEncoding(file: SourceFile): readonly YamlProblem[] {
   return offset === undefined ? [] : [{ kind: 'byte-not-utf8', span: createSpan(file, offset, offset + 1) }]
 }
 
-/** Parses foretell.yaml into a YAML tree. The model interprets its keys. */
-export const parseForetellYaml = memoize((file: SourceFile): ParsedForetellYaml => {
-  const { root, problems } = parseYamlDocument(file)
-  const conflict = findMergeConflict(file)
-  return {
-    kind: 'foretell-yaml',
-    file,
-    root: root?.kind === 'mapping' ? root : undefined,
-    problems: conflict ? [conflict] : [...problems, ...checkRootIsMapping(file, root, problems)],
-  }
-})
-
 /** Returns whether a node is a placeholder that stands for many values. An encrypted scalar stands for only one. */
 function isTemplateValue(node: YamlNode | undefined): boolean {
   return node?.kind === 'scalar' && node.placeholder && !node.text.startsWith('ENC[')
@@ -135,7 +122,7 @@ function isOnTemplateLine(problem: YamlProblem, overlapsPlaceholder: (start: num
   )
 }
 
-function checkRootIsMapping(
+export function checkRootIsMapping(
   file: SourceFile,
   root: YamlNode | undefined,
   problems: readonly YamlProblem[],

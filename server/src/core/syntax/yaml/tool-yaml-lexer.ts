@@ -35,11 +35,7 @@ export function* lexToolYaml(scan: ToolYamlScan): Generator<string> {
         break
       }
       recordMultilineValues(group, scan)
-      for (const lexeme of group) {
-        // As in `[cat, -]`, a lone dash in a flow collection is a plain scalar.
-        if (group.length > 1 && lexeme.type === 'seq-item-ind' && ',]}'.includes(scan.text[lexeme.end]!)) yield CST.SCALAR
-        yield checkTabs(lexeme)
-      }
+      for (const lexeme of group.length > 1 ? convertLoneDashes(group, scan.text) : group) yield checkTabs(lexeme)
     }
   }
 }
@@ -68,8 +64,22 @@ function* groupFlowCollections(lexemes: Iterable<Lexeme>): Generator<readonly Le
   if (group.length > 0) yield group
 }
 
+/** As in `[cat, -]`, a lone dash in a flow collection is a plain scalar. The package adds an empty one before a comma. */
+function convertLoneDashes(group: readonly Lexeme[], text: string): readonly Lexeme[] {
+  return group.flatMap((lexeme): readonly Lexeme[] => {
+    const { type, start, end } = lexeme
+    if (start === end && text.startsWith('-,', start - 1)) return []
+    if (type !== 'seq-item-ind' || !',]}'.includes(text[end]!)) return [lexeme]
+    return [
+      { source: CST.SCALAR, type: 'scalar', start, end: start },
+      { ...lexeme, type: 'text' },
+    ]
+  })
+}
+
 function recordMultilineValues(group: readonly Lexeme[], { multilineValues }: ToolYamlScan): void {
-  for (const lexeme of group) if (isQuoted(lexeme) && lexeme.source.includes('\n')) multilineValues.push(lexeme)
+  for (const lexeme of group)
+    if (isQuoted(lexeme) && (lexeme.source.includes('\n') || isCutShort(lexeme))) multilineValues.push(lexeme)
   if (group.length > 1 && group.some(({ source }) => source.includes('\n')))
     multilineValues.push({ start: group[0]!.start, end: group.at(-1)!.end })
 }

@@ -44,7 +44,8 @@ export function toLexerProblem(error: YAMLError, { text, dialect }: ToolYamlScan
       digits ? { kind: 'escape-without-digits', letter: character, digits } : { kind: 'unknown-escape', character },
     )
   }
-  if (error.code === 'BLOCK_AS_IMPLICIT_KEY' && error.message.startsWith('Nested'))
+  const isKeyError = error.code === 'MULTILINE_IMPLICIT_KEY' || error.message.startsWith('Nested mappings')
+  if (isKeyError && text.slice(text.lastIndexOf('\n', start) + 1, start).includes(':'))
     return locateSecondColon(text, start)
   const match = kindsByMessage.find(([message]) => error.message.includes(message))
   const kind = match ? match[1] : (kindsByCode[error.code] ?? 'unexpected-text')

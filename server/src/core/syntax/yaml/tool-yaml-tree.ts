@@ -38,7 +38,11 @@ const styles: Readonly<Record<Scalar.Type, YamlScalarStyle>> = {
 }
 
 /** Converts the contents of each document, and adds to the problems of `scan`. Anchors stay defined in later documents. */
-export function buildToolYamlTrees(documents: readonly Document.Parsed[], scan: ToolYamlScan, toSpan: SpanFactory): readonly (YamlNode | undefined)[] {
+export function buildToolYamlTrees(
+  documents: readonly Document.Parsed[],
+  scan: ToolYamlScan,
+  toSpan: SpanFactory,
+): readonly (YamlNode | undefined)[] {
   const builder: TreeBuilder = { ...scan, toSpan, anchors: new Map(), expansion: { size: 0 }, end: 0 }
   return documents.map(({ contents }) => convertNode(builder, contents))
 }
@@ -131,7 +135,7 @@ function convertMapping(builder: TreeBuilder, node: YAMLMap.Parsed): YamlMapping
   const offset = builder.toSpan(0, 0).start
   const reportAt = (kind: 'duplicate-key' | 'merge-without-block', { key: { span } }: YamlEntry) =>
     report(builder, { kind }, span.start - offset, span.end - offset)
-  const written = node.items.flatMap(pair => convertPair(builder, pair) ?? [])
+  const written = node.items.flatMap(pair => convertPair(builder, pair, node.flow === true) ?? [])
   if (!builder.dialect.allowsDuplicateKeys) {
     const keys = new Set<string>()
     const duplicate = written.find(({ key }) => keys.size === keys.add(key.text).size)
@@ -158,11 +162,19 @@ function dropKeysOverriddenByMerge(entries: readonly YamlEntry[]): readonly Yaml
   return entries.filter(({ key }, index) => index >= mergeIndex || !merged.has(key.text))
 }
 
-function convertPair(builder: TreeBuilder, pair: Pair<ParsedNode, ParsedNode | null>): YamlEntry | undefined {
+function convertPair(
+  builder: TreeBuilder,
+  pair: Pair<ParsedNode, ParsedNode | null>,
+  isFlow: boolean,
+): YamlEntry | undefined {
   const [start, keyEnd] = pair.key.range
   const key = convertNode(builder, pair.key)
   const valueStart = pair.value?.range[0] ?? keyEnd
   builder.end = keyEnd + builder.text.slice(keyEnd, valueStart).indexOf(':') + 1
+  // YAML 1.2 allows a key in braces to span lines, but libyaml only does after `?`.
+  const isMultiline = isFlow && builder.text.slice(start, builder.end).includes('\n')
+  if (isMultiline && pair.value && key?.kind === 'scalar' && builder.text[start - 2] !== '?')
+    report(builder, { kind: 'key-without-colon' }, start, start + 1)
   const value = convertNode(builder, pair.value)
   if (key?.kind === 'scalar') return { key, value, span: builder.toSpan(start, Math.max(start, builder.end)) }
   if (!key) return report(builder, { kind: 'key-expected' }, start, start + 1)

@@ -64,6 +64,9 @@ export function parseToolYaml(
   source = file.text,
   offset = 0,
 ): ToolYamlDocument {
+  // The package would count a byte order mark as indentation.
+  if (source.startsWith('\ufeff'))
+    return parseToolYaml(file, dialect, source.replace(/^\ufeff+/, ''), offset + source.search(/[^\ufeff]|$/))
   // The package does not treat a lone carriage return as a line break.
   const text = source.replace(/\r(?!\n)/g, '\n')
   const scan: ToolYamlScan = { text, dialect, problems: [], multilineValues: [] }

@@ -1,0 +1,84 @@
+/** Reports a syntax error in a Compose file, Kubernetes manifest or Ansible file of a cluster or mesh. */
+
+import type { IniInventoryProblem, UnreadableDeploymentFile } from '../../deployments/unreadable/unreadable-file.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
+import { describeYamlProblem } from './yaml-problem-messages.ts'
+
+const toolNames: Readonly<Record<UnreadableDeploymentFile['tool'], string>> = {
+  compose: 'Docker Compose',
+  kubernetes: 'kubectl',
+  ansible: 'Ansible',
+}
+
+const iniMessages: Readonly<Record<IniInventoryProblem['error'], string>> = {
+  encoding: 'It is saved as UTF-16 or with a byte order mark. Save it as plain UTF-8.',
+  'invalid-section': 'A section header must have the form `[group]`, with both brackets and no spaces.',
+  'unknown-section-type': 'Only `vars` or `children` may follow the colon in a section header.',
+  'quote-not-closed': 'A quote on this line is never closed.',
+  'host-variable-without-value':
+    'Everything after the host name must have the form `name=value`. Remove any spaces around `=`, and quote a value that contains spaces.',
+  'group-variable-without-value': 'Every line of a `vars` section must have the form `name=value`.',
+  'invalid-group-name': 'Every line of a `children` section must be the name of one group.',
+  'invalid-host': 'This host name is not valid. Write a range as `db[01:06]`, and do not end a name with a colon.',
+  'undefined-group': 'No section defines this group. Correct its name, or add a section for it.',
+}
+
+export default defineRule({
+  id: 'syntax/deployment-unreadable',
+  scope: 'file',
+  effects: ['refuses'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'syntax error in a Compose, Kubernetes or Ansible file',
+  description: joinSentences(
+    'Reports the first syntax error in a Compose file, Kubernetes manifest, kustomization, patch or Ansible file',
+    'that belongs to a Cassandra cluster or a WireGuard mesh. Templates, such as those of Helm and Jinja, are not reported.',
+  ),
+  rationale: joinSentences(
+    'The tool that deploys the cluster cannot read the file, so the deployment will fail.',
+    'The part before the error would describe a cluster with missing nodes and wrong values,',
+    'so Foretell skips the nodes that depend on the file, and their schema, until the error is fixed.',
+  ),
+  remedy: joinSentences(
+    'Correct the syntax, then run the check again. The most common causes are a tab in the indentation,',
+    'a quote that is not closed, and a line that is indented differently from its neighbors.',
+  ),
+  errorMessages: [
+    'found character that cannot start any token',
+    'did not find expected key',
+    'mapping values are not allowed in this context',
+    'Expected key=value host variable assignment, got: …',
+  ],
+  sources: ['Measured: go-yaml 4.0 (Compose), sigs.k8s.io/yaml 1.6 and ansible-core 2.19 on mutated files'],
+  invalid: `
+#- compose.yaml
+services:
+  db1:
+    image: "cassandra:5.0
+#          ^ error[syntax/deployment-unreadable]: This quote is never closed
+  db2:
+    image: cassandra:5.0
+`,
+  valid: `
+#- compose.yaml
+services:
+  db1:
+    image: "cassandra:5.0"
+`,
+  *check({ parsed, unreadableDeployment }) {
+    if (!unreadableDeployment) return
+    const { tool, problem } = unreadableDeployment
+    if (problem.kind === 'merge-conflict') return
+    yield {
+      span: problem.span,
+      message: joinSentences(
+        `${toolNames[tool]} cannot read this file.`,
+        problem.kind === 'ini' ? iniMessages[problem.error] : describeYamlProblem(problem),
+        'The nodes that depend on this file are not checked until you fix it.',
+      ),
+      entities: [fileEntity(parsed.file)],
+    }
+  },
+})

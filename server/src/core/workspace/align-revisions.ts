@@ -1,0 +1,68 @@
+/**
+ * Prepares two revisions for comparison when a deployment file or foretell.yaml cannot be parsed in one of them.
+ *
+ * The nodes that depend on such a file are missing from that revision, which would look as if they had been removed or
+ * added. The unreadable file is therefore put into the other revision as well, so that both lack the same nodes.
+ */
+import type { Finding } from '../findings/finding.ts'
+import { type Coverage, createCoverage } from '../source/not-analyzed.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { Snapshot } from './snapshot.ts'
+
+function listUnreadableFiles({ deployments, parsed }: Snapshot): readonly SourceFile[] {
+  return [
+    ...deployments.flatMap(({ unreadableFile }) => unreadableFile?.problem.span.file ?? []),
+    ...[...parsed.values()].flatMap(({ kind, file, problems }) =>
+      kind === 'foretell-yaml' && problems.length > 0 ? file : [],
+    ),
+  ]
+}
+
+/** Lists the files that are unreadable in `source`, but not in `target`. */
+function listUnreadableOnlyIn(source: Snapshot, target: Snapshot): readonly SourceFile[] {
+  const files = listUnreadableFiles(source)
+  const shared = new Set(files.length === 0 ? [] : listUnreadableFiles(target).map(({ path }) => path))
+  return files.filter(({ path }) => !shared.has(path))
+}
+
+/** Returns `target` with the unreadable files of `source`, or `target` itself if it has them all. */
+export function copyUnreadableFiles(source: Snapshot, target: Snapshot): Snapshot {
+  const files = listUnreadableOnlyIn(source, target)
+  if (files.length === 0) return target
+  const texts = new Map<string, string | undefined>(files.map(({ path, text }) => [path, text]))
+  // An unreadable file that only one revision has may be a renamed one.
+  if (files.some(({ path }) => !target.parsed.has(path)))
+    for (const { span } of target.deployments.flatMap(({ nodes }) => nodes)) {
+      const { path } = resolveOrigin(span).file
+      if (!source.parsed.has(path)) texts.set(path, undefined)
+    }
+  return target.withTexts(texts)
+}
+
+/**
+ * Lists the findings that only `revision` has and that a comparison of the aligned revisions misses: the syntax errors
+ * themselves, and, if `aligned` is given, the findings for the nodes that it lacks.
+ */
+export function listFindingsHiddenByAlignment(
+  revision: Snapshot,
+  other: Snapshot,
+  aligned = revision,
+): readonly Finding[] {
+  const unreadablePaths = new Set(listUnreadableOnlyIn(revision, other).map(({ path }) => path))
+  const [otherIds, alignedIds] = [other, aligned].map(({ findings }) => new Set(findings.map(({ id }) => id)))
+  return revision.findings.filter(
+    ({ id, rule, span }) =>
+      (rule.startsWith('syntax/') && unreadablePaths.has(span.file.path)) ||
+      (!otherIds!.has(id) && !alignedIds!.has(id)),
+  )
+}
+
+/** Adds the files that are unreadable only in the earlier revision to the coverage of a comparison. */
+export function addUnreadableBaseFiles(coverage: Coverage, before: Snapshot, after: Snapshot): Coverage {
+  const reason = 'It cannot be parsed in the base revision, so the nodes that depend on it were not compared.'
+  return createCoverage([
+    ...coverage.notAnalyzed,
+    ...listUnreadableOnlyIn(before, after).map(({ path }) => ({ file: path, reason })),
+  ])
+}
