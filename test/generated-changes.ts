@@ -142,22 +142,52 @@ const planIntroduction = `## Plan a change
 \`foretell plan\` prints the steps of a procedure for your cluster. It applies each step to an in-memory copy of the
 files, and then checks and simulates the result. It changes no file and runs no command.`
 
-const planReference = `| Label | Meaning |
+const planReference = `The first line after the title is the worst result of any step. Risks to data come first, then reduced availability,
+new errors and unmet preconditions. A plan gets a ✓ only if it has none of these and every file was analyzed.
+
+| Label | Meaning |
 |---|---|
 | Before | A precondition. ✓ is met, ✗ is not met, and ☐ must be checked on the running cluster |
-| Files | The files that the step adds (+), edits (~) or removes (-) |
-| Do, CQL, Run | What to do, in this order |
-| Restart | The batches of a rolling restart. The nodes of one batch can be down together |
-| After | The failures that client requests tolerate after the step, and any new findings |
+| Edit | Where to edit, and each change as \`key: old → new\` or as a diff. Secrets are hidden |
+| Do, CQL, Run | What to do, in this order. A command is never wrapped or escaped |
+| Restart | The batches of a rolling restart, and its command. The nodes of one batch can be down together |
+| Verify, Undo | How to tell that the action above worked, and how to go back |
+| After | Risks to data, new findings, and the failures that client requests tolerate if that has changed |
 | Risk | What goes wrong if you skip the step or do it out of order |
 
-\`--format markdown\` prints a checklist. Both that and the terminal output name the files but do not show the edits.
-To get the edits, use \`--format json\`, or run **Foretell: Plan a Change…** in VS Code, which can apply those of the
-next step. Values that only you know, such as keys and passwords, appear in the edits as placeholders like
-\`\${DB7_PUBLIC_KEY}\`.
+\`--format markdown\` prints a checklist, and \`--format json\` adds the exact text edits. In VS Code, **Foretell: Plan a
+Change…** can apply the edits of the next step. Values that only you know, such as keys and passwords, appear as
+placeholders like \`\${DB7_PUBLIC_KEY}\`. Files cannot show which commands you have run, so no step is marked as done.
 
-Most procedures need nodes that have their own cassandra.yaml. The simulation covers availability after each step, not
-backups or rollback.`
+### Plans for each kind of deployment
+
+If a step cannot be written to a template or manifest, such as a setting for only one host, the plan names the line,
+variable or field to change. The step is still simulated. Review your own edit with \`foretell diff\`.
+
+| Deployment | Edits | Restart |
+|---|---|---|
+| Files for each node | The files | \`systemctl restart cassandra\`. Change the service name if yours differs |
+| Ansible | The template, variable or inventory | Stop the node, run the playbook with \`--limit\`, and start the node |
+| Docker Compose | The service, its variables, or a mounted cassandra.yaml | \`docker compose up -d --no-deps --force-recreate SERVICE\` |
+| StatefulSet | The manifest | A rollout for one StatefulSet with a readiness probe. Otherwise, one pod at a time with \`OnDelete\` |
+| K8ssandra, cass-operator | The resource: its size, datacenters, \`serverVersion\` and settings | By the operator, after an edit or for a task |
+
+A container without a fixed address needs none in \`--new\`, as in \`--new cass4=,rack1\`. An operator names its pods and
+fills its racks in turn, so \`--new a --new b\` adds two nodes.
+
+Under K8ssandra and cass-operator, rebuilds, cleanups, SSTable upgrades and node replacements are tasks, and the
+operator decommissions nodes. These plans are declined with the reason:
+
+| Plan | Reason |
+|---|---|
+| \`change-seeds\`, \`change-address\`, \`change-client-port\` | The operator or Kubernetes chooses these values |
+| \`decommission\` of any pod but the last, or of the only pod of a rack | The operator chooses the pod, and keeps one in each rack |
+| \`remove-node\`, and the removal of a dead datacenter | The operator recreates dead pods, and decommissions only live nodes |
+| \`login\` | It starts with one node, but the operator configures a whole datacenter at once |
+| \`change-factor\` of a system keyspace under K8ssandra | The operator would undo it |
+
+For CassKop and the Instaclustr operator, Foretell prints only the plans that neither change nor restart nodes. The
+commands for containers and operators follow the source and documentation of those tools, and are not tested on them.`
 
 function renderExamplePlan(): string {
   const to = '10.20.1.13,10.20.2.13'

@@ -45,9 +45,11 @@ async function showPlan(client: BaseLanguageClient, reports: MarkdownReportViewe
   const { markdown, next } = await requestPlan(client, params)
   await reports.show(`Plan: ${params.name}`, markdown)
   if (!next) return
+  const reminder =
+    next.number > 1 ? ' Finish the earlier steps first. The files do not show whether they are done.' : ''
   const writeAction = 'Apply Edits'
   const action = await vscode.window.showInformationMessage(
-    `Step ${next.number} (${next.title}) changes ${pluralize(next.files, 'file')}. Apply these edits now?`,
+    `Step ${next.number} (${next.title}) changes ${pluralize(next.files, 'file')}.${reminder} Apply these edits now?`,
     writeAction,
   )
   if (action !== writeAction) return

@@ -7,7 +7,7 @@ export interface DeployedSample {
   readonly declined: Readonly<Record<string, string>>
 }
 
-const noMesh = { 'add-site': 'WireGuard mesh', 'rotate-key': 'host', 'change-mtu': 'No WireGuard' }
+const noMesh = { 'add-site': 'WireGuard mesh', 'rotate-key': 'No WireGuard', 'change-mtu': 'No WireGuard' }
 const meshOptions = { 'add-site': '--dc milan --new gw1=10.80.0.91,,203.0.113.9', 'change-mtu': '--to 1380' }
 
 export const deployedSamples: readonly DeployedSample[] = [
@@ -29,7 +29,12 @@ export const deployedSamples: readonly DeployedSample[] = [
       'change-client-port': '--to 9142',
       'rotate-key': '--node ams1',
     },
-    declined: { ...noMesh, 'change-address': 'no fixed addresses', 'change-snitch': 'already uses' },
+    declined: {
+      ...noMesh,
+      'change-strategy': 'No keyspace',
+      'change-address': 'no fixed addresses',
+      'change-snitch': 'already uses',
+    },
   },
   {
     sample: 'k8ssandra-two-datacenters',
@@ -51,6 +56,7 @@ export const deployedSamples: readonly DeployedSample[] = [
     },
     declined: {
       ...noMesh,
+      'change-strategy': 'No keyspace',
       login: 'already enabled',
       'remove-node': 'recreates every pod',
       'change-seeds': 'chooses the seeds itself',
@@ -68,7 +74,7 @@ export const deployedSamples: readonly DeployedSample[] = [
       'remove-datacenter': '--dc south',
       'switch-clients': '--dc north --to south',
       'add-node': '--dc north --new n4=10.80.0.14,r1,198.51.100.14',
-      'replace-node': '--node n1',
+      'replace-node': '--node n1 --to 10.80.0.19',
       decommission: '--node n1',
       'remove-node': '--node n1',
       'change-factor': '--keyspace accounts --dc north --to 2',

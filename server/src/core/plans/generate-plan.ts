@@ -14,6 +14,7 @@ import { adaptPlanToDeployment, adaptRequestToDeployment, enableOverrides } from
 import type { Plan, PlannedStep } from './plan.ts'
 import type { NewHost, PlanClusterState, PlanRequest, PlanStep, Procedure } from './procedure.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
+import { checkNodesCanStart } from './step-startup.ts'
 import { describeClientTolerance, evaluateStepGuarantee, getClientResilienceRows } from './step-tolerance.ts'
 
 export type { Plan, PlannedStep }
@@ -56,16 +57,18 @@ function applyStep(
   const { files, pendingEdits, after } = applied.value
   const { snapshot, cluster } = after
   const [oldRows, newRows] = [getClientResilienceRows(before.cluster), getClientResilienceRows(cluster)]
+  const actions = step.actions?.(after) ?? []
   const tolerance = describeClientTolerance(newRows)
   return ok({
     title: step.title,
     preconditions: [
       ...(step.preconditions?.(before) ?? []),
       ...(step.restartsNodes ? listRestartPreconditions(before) : []),
+      ...checkNodesCanStart(actions, start, after),
     ],
     files,
     pendingEdits,
-    actions: step.actions?.(after) ?? [],
+    actions,
     guarantee: step.guarantee,
     outOfOrder: step.outOfOrder,
     result: {

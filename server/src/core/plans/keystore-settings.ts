@@ -6,6 +6,8 @@
 import type { Node } from '../model/node/node.ts'
 import { getSetting, getStringSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
+import { isDeploymentDefault } from '../source/rendered-file.ts'
+import { isContainer } from './deployed/platform.ts'
 
 type StoreKind = 'keystore' | 'truststore'
 
@@ -15,10 +17,10 @@ type EncryptionSection = keyof typeof storeFileNames
 /** The path that every version of Cassandra uses if the file sets none. Source: the `EncryptionOptions` class. */
 export const defaultKeystorePath = 'conf/.keystore'
 
-/** Returns true if the node's own file sets the key, whatever its value. */
+/** Returns true if the node's own file sets the key, whatever its value. The defaults of an image do not count. */
 function isSetInFile(node: Node, section: string, key: string): boolean {
   const fact = getSetting(node, `${section}.${key}`)
-  return fact.kind !== 'absent' && fact.span !== undefined
+  return fact.kind !== 'absent' && fact.span !== undefined && !isDeploymentDefault(fact.span)
 }
 
 /**
@@ -43,11 +45,12 @@ export function listMissingTlsStoreSettings(
   section: EncryptionSection,
   stores: readonly StoreKind[],
 ): readonly (readonly [string, string])[] {
+  const folder = isContainer(node) ? '/etc/cassandra-tls' : 'conf'
   return stores.flatMap(store => {
     const passwordKey = `${store}_password`
     const keepsPath = isSetInFile(node, section, store) && !(store === 'keystore' && breaksOtherSection(node, section))
     return [
-      ...(keepsPath ? [] : [[store, `conf/${storeFileNames[section]}.${store}`] as const]),
+      ...(keepsPath ? [] : [[store, `${folder}/${storeFileNames[section]}.${store}`] as const]),
       ...(isSetInFile(node, section, passwordKey) ? [] : [[passwordKey, `\${${passwordKey.toUpperCase()}}`] as const]),
     ]
   })

@@ -4,7 +4,7 @@
  */
 import { addToGroup } from '../collections/group-by.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
-import { formatList } from '../format/text-format.ts'
+import { capitalize, formatList } from '../format/text-format.ts'
 import { formatAllClear, formatCoverageWarning } from '../reports/coverage-text.ts'
 import type { EditDescription } from './edit-description.ts'
 import type { Plan, PlannedStep } from './plan.ts'
@@ -16,8 +16,8 @@ export interface PlanSummaryLine {
 
 interface StepProblem {
   readonly kind: 'bad' | 'unknown'
-  /** Completes a sentence whose subject is one step or several. */
-  readonly describe: (steps: readonly string[]) => string
+  /** `steps` is a phrase such as `steps 2 and 3`. */
+  readonly describe: (steps: string, isPlural: boolean) => string
   readonly listDetails: (step: PlannedStep) => readonly string[]
 }
 
@@ -25,29 +25,29 @@ interface StepProblem {
 const stepProblems: readonly StepProblem[] = [
   {
     kind: 'bad',
-    describe: steps => msg`[Step|Steps] ${steps} [puts|put] data at risk.`,
+    describe: (steps, isPlural) => `${steps} ${isPlural ? 'put' : 'puts'} data at risk.`,
     listDetails: ({ result }) => result.dataRisks,
   },
   {
     kind: 'bad',
-    describe: steps => msg`[Step|Steps] ${steps} [reduces|reduce] availability.`,
+    describe: (steps, isPlural) => `${steps} ${isPlural ? 'reduce' : 'reduces'} availability.`,
     listDetails: ({ result: { guarantee } }) => (guarantee.isMet === false ? guarantee.reasons : []),
   },
   {
     kind: 'bad',
-    describe: steps => msg`After [step|steps] ${steps}, the configuration has an error.`,
+    describe: steps => `After ${steps}, the configuration has an error.`,
     listDetails: ({ result }) =>
       result.findings.flatMap(({ severity, message }) => (severity === 'error' ? message : [])),
   },
   {
     kind: 'bad',
-    describe: steps => msg`A precondition of [step|steps] ${steps} is not met.`,
+    describe: steps => `A precondition of ${steps} is not met.`,
     listDetails: ({ preconditions }) =>
       preconditions.flatMap(({ isMet, description }) => (isMet === false ? description : [])),
   },
   {
     kind: 'unknown',
-    describe: steps => msg`[Step|Steps] ${steps} may reduce availability.`,
+    describe: steps => `${steps} may reduce availability.`,
     listDetails: ({ result: { guarantee } }) => (guarantee.isMet === undefined ? guarantee.reasons : []),
   },
 ]
@@ -71,7 +71,11 @@ function summarizeProblem({ kind, describe, listDetails }: StepProblem, steps: r
     const text = joinResults(listDetails(step))
     if (text !== '') addToGroup(stepsByText, text, String(index + 1))
   }
-  return [...stepsByText].map(([text, numbers]): PlanSummaryLine => ({ kind, text: `${describe(numbers)} ${text}` }))
+  return [...stepsByText].map(([text, numbers]): PlanSummaryLine => {
+    const isPlural = numbers.length > 1
+    const subject = `${isPlural ? 'steps' : 'step'} ${formatList(numbers, numbers.length)}`
+    return { kind, text: `${capitalize(describe(subject, isPlural))} ${text}` }
+  })
 }
 
 const maxSummaryResults = 2

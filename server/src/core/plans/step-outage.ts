@@ -27,7 +27,13 @@ export function buildOutagePrecondition(
       description: joinSentences(requirement, 'Foretell cannot simulate this outage.'),
       verifyWith: 'nodetool status',
     }
-  const { lines, scenario } = result.value.pages[0]!
+  const { lines: allLines, scenario } = result.value.pages[0]!
+  // A plan moves the clients away before it stops a datacenter. Only declared clients can show that it has not.
+  const hasMoved = (client: string) =>
+    targets.includes(`dc:${client}`) && !cluster.config.workloads.some(({ clients }) => clients.includes(client))
+  const lines = allLines.filter(
+    ({ results }) => results.length === 0 || !results.every(({ client }) => hasMoved(client)),
+  )
   // A result that rests on an assumed replication neither passes nor fails a plan.
   const isAssumed = ({ results }: SimulationSummaryLine) =>
     results.some(({ keyspace, login }) =>

@@ -10,7 +10,7 @@ import type { PlannedStep } from '../plan.ts'
 import { isK8ssandra } from './operator-actions.ts'
 import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
 
-const isStoreEdit = (edit: PendingEdit) =>
+export const isStoreEdit = (edit: PendingEdit) =>
   edit.kind === 'setting' && /^(?:key|trust)store(?:_password)?$/.test(String(edit.change.to?.keys[1]))
 
 export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
@@ -25,6 +25,7 @@ export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
       )
     : joinSentences(
         'Put the stores in a Secret, and mount it in the container `cassandra` so that the paths above exist.',
+        'The passwords will be in the resource as plain text, so keep it out of version control or encrypt it.',
         isK8ssandra(first.node)
           ? 'Use `spec.cassandra.extraVolumes` and `spec.cassandra.containers` for that. The operator ignores `serverEncryptionStores` while `internode_encryption` is `none`.'
           : 'Use `spec.podTemplateSpec` for that.',

@@ -9,7 +9,7 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
-import type { Plan, PlannedStep } from '../plan.ts'
+import type { Plan, PlannedFileChange, PlannedStep } from '../plan.ts'
 import type { PlanStepAction } from '../procedure.ts'
 import { describeRestartCheck } from '../rolling-restart.ts'
 import {
@@ -30,6 +30,7 @@ export function adaptPlanToOperator(plan: Plan): Result<Plan> {
   const { cluster } = plan.start
   const problem = findObstacle(plan)
   if (problem !== undefined) return err(problem)
+  if (!cluster.nodes.every(({ deployed }) => deployed?.operator)) return ok(plan)
   const merged = mergeSteps(plan.steps.flatMap(dropOperatorWork))
   const steps = merged.map((step, index) => {
     const previous = merged[index - 1]
@@ -107,8 +108,15 @@ function dropOperatorWork(step: PlannedStep): readonly PlannedStep[] {
   )
   const isAboutSeedsOrFlags =
     actions.every(({ kind, data }) => kind !== 'cql' && !data) && /\bseeds?\b|replace_address/.test(step.title)
-  const isEmpty = pendingEdits.length + step.files.length === 0 && step.result.dataRisks.length === 0
-  return isAboutSeedsOrFlags && isEmpty ? [] : [{ ...step, pendingEdits, actions }]
+  const files = managesKeyspaces ? step.files.flatMap(dropSystemKeyspaces) : step.files
+  const isEmpty = pendingEdits.length + files.length === 0 && step.result.dataRisks.length === 0
+  return isAboutSeedsOrFlags && isEmpty ? [] : [{ ...step, files, pendingEdits, actions }]
+}
+
+function dropSystemKeyspaces(file: PlannedFileChange): readonly PlannedFileChange[] {
+  if (file.before || !file.path.endsWith('.cql')) return [file]
+  const lines = file.text!.split('\n').filter(statement => !altersSystemKeyspace({ kind: 'cql', statement }))
+  return lines.some(line => line.startsWith('ALTER ')) ? [{ ...file, text: lines.join('\n') }] : []
 }
 
 /** Checks whether a step leaves a datacenter with nodes of two versions. */

@@ -9,7 +9,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { quoteShellWord } from '../operator-commands.ts'
 import type { PlannedStep } from '../plan.ts'
-import type { PlanStepAction } from '../procedure.ts'
+import type { PlanPrecondition, PlanStepAction } from '../procedure.ts'
 import { buildApplyAction, buildTaskAction, getDatacenterResource, isK8ssandra, runsOn } from './operator-actions.ts'
 import { selectPendingEdits } from './pending-edit.ts'
 import { formatPodKubectl, formatResourceKubectl } from './platform.ts'
@@ -37,15 +37,22 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster): PlannedSt
   const [earlier, later] = [step.actions.slice(0, firstChange), step.actions.slice(firstChange).filter(isStillNeeded)]
   return {
     ...step,
-    // The other preconditions are about hosts and directories, which the operator provides.
-    preconditions: step.preconditions.filter(
-      ({ isMet, verifyWith }) => isMet !== undefined || verifyWith !== undefined || !replaced[0],
-    ),
+    preconditions: replaced[0]
+      ? [...step.preconditions.filter(isAboutTheCluster), describeVolumeDeletion(replaced[0])]
+      : step.preconditions.filter(({ description }) => !description.includes('auto_bootstrap')),
     pendingEdits: replaced[0] ? [] : step.pendingEdits,
     actions: [...earlier, ...content.actions, ...later],
     outOfOrder: content.outOfOrder,
   }
 }
+
+/** The other preconditions of a replacement are about the new host and its directories, which the operator provides. */
+const isAboutTheCluster = ({ isMet, verifyWith }: PlanPrecondition) => isMet !== undefined || verifyWith !== undefined
+
+const describeVolumeDeletion = ({ name }: Node): PlanPrecondition => ({
+  description: `You no longer need the volumes of pod ${name}, which the task deletes. Every other node is up (UN).`,
+  verifyWith: 'nodetool status',
+})
 
 const isStillNeeded = ({ kind, data }: PlanStepAction) =>
   kind === 'cql' || data?.kind === 'repair' || data?.kind === 'restrict-reads' || data?.kind === 'rebuild'

@@ -1,10 +1,12 @@
 /** Turns a step's drafts of rendered files into overrides of the nodes, and lists the edits that they stand for. */
+import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { DeployedNode } from '../../deployments/deployment.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { FileTextByPath, NewHost, PlanClusterState } from '../procedure.ts'
+import { listTransitionSettings } from '../upgrade/upgrade-edits.ts'
 import { listYamlChanges, listYamlValues } from '../yaml-changes.ts'
 import { removeYamlKey, setYamlValue } from '../yaml-edits.ts'
 import { getDeployedNodeKey, mapDeployedFiles, reviseRenderedFile } from './deployment-overrides.ts'
@@ -83,6 +85,10 @@ function rebase(node: Node, { texts, versions, upgraded }: NodeDrafts) {
     const keys = (to ?? from)!.keys.map(String)
     text = to ? setYamlValue(text, keys, getSpanText(to.span)) : removeYamlKey(text, keys)
   }
+  // A setting that was the default of the old version is not a change, but the new version may have another default.
+  const target = parseCassandraVersion(version.value)
+  for (const { keys, value } of target ? listTransitionSettings(node, target) : [])
+    text = setYamlValue(text, keys, value)
   // The operators default to the BTI format, with which a node will not start in the mode for a rolling upgrade.
   const values = listYamlValues({ path: newYaml.path, text })
   if (

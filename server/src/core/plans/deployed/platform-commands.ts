@@ -6,13 +6,14 @@ import {
   readManifestString,
 } from '../../deployments/kubernetes/resource-fields.ts'
 import { findPodTemplate } from '../../deployments/kubernetes/workloads.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
 import type { PlanPrecondition, RestartInstruction } from '../procedure.ts'
+import { listYamlValues } from '../yaml-changes.ts'
 import {
   findKubernetesObject,
   formatPodKubectl,
@@ -134,8 +135,35 @@ function describePodRestart({ nodes, hasEdits }: Restart, inTurn: string): Resta
   }
 }
 
-/** Lists what must hold so that the deployment restarts only the intended nodes. */
+/** Lists what must hold so that the deployment restarts only the intended nodes, and keeps their data. */
 export function listRestartRequirements(restart: Restart): readonly PlanPrecondition[] {
+  return [...checkDataVolumes(restart.nodes), ...checkRollout(restart)]
+}
+
+function checkDataVolumes(nodes: readonly Node[]): readonly PlanPrecondition[] {
+  const atRisk = nodes.filter(losesDataWhenRecreated)
+  if (atRisk.length === 0) return []
+  const description = joinSentences(
+    'Each node must keep its data in a persistent volume.',
+    msg`[Node|Nodes] ${atRisk} [has|have] none, and will lose all data when [it is|they are] recreated.`,
+  )
+  return [{ description, isMet: false }]
+}
+
+function losesDataWhenRecreated(node: Node): boolean {
+  const { volumes, storageFolder } = node.deployed?.container ?? {}
+  if (!volumes || storageFolder === undefined) return false
+  const hasOwnFolders = listYamlValues(node.yaml?.file ?? { path: '', text: '' }).has('data_file_directories')
+  const relevant = volumes.filter(
+    ({ target }) => hasOwnFolders || `${storageFolder}/`.startsWith(`${target}/`) || target.startsWith(storageFolder),
+  )
+  if (getNodePlatform(node) !== 'compose') return relevant.every(({ kind }) => kind === 'ephemeral')
+  // Compose reuses anonymous volumes, and the official image declares one for its data.
+  if (relevant.length === 0) return storageFolder !== '/var/lib/cassandra'
+  return relevant.every(({ name }) => name === 'tmpfs')
+}
+
+function checkRollout(restart: Restart): readonly PlanPrecondition[] {
   const { nodes, hasEdits } = restart
   const scaled = nodes.find(node => getNodePlatform(node) === 'compose' && isReplica(node))
   if (scaled) {

@@ -6,6 +6,7 @@ import { quoteShellWord } from '../operator-commands.ts'
 import type { Plan, PlannedStep } from '../plan.ts'
 import type { PlanStepAction } from '../procedure.ts'
 import { buildRestartActions, describeRestartCheck } from '../rolling-restart.ts'
+import { isStoreEdit } from './operator-keystores.ts'
 import { selectPendingEdits } from './pending-edit.ts'
 import { formatPodKubectl, getDeclaredName, getNodePlatform, isContainer } from './platform.ts'
 import {
@@ -63,14 +64,32 @@ function addContainerActions({ actions, pendingEdits }: PlannedStep, cluster: Cl
     actions.flatMap(({ data }) => (data?.kind === 'replace' ? data.nodes : [])),
   )
   const removed = selectPendingEdits(pendingEdits, 'remove').map(({ node }) => node)
-  const startIndex = actions.findIndex(({ data }) => data?.kind === 'bootstrap' || data?.kind === 'replace')
-  const index = Math.max(0, startIndex) + 1
-  return [
-    ...actions.slice(0, index),
+  const index = Math.max(
+    0,
+    actions.findIndex(({ data }) => data?.kind === 'bootstrap' || data?.kind === 'replace'),
+  )
+  const startActions = [
     ...buildStartActions(added),
     ...(added.length === 0 ? replaced.flatMap(buildReplaceActions) : []),
-    ...actions.slice(index),
+  ]
+  const mountsStores = pendingEdits.some(isStoreEdit) && cluster.nodes.some(isContainer)
+  return [
+    ...(mountsStores
+      ? [{ kind: 'do', instruction: 'Mount the stores in each container, at the paths above.' } as const]
+      : []),
+    ...actions.flatMap((action, i) => (i === index ? appendActions(action, startActions) : action)),
     ...buildRemoveActions(removed),
+  ]
+}
+
+/** Appends the actions that carry out an instruction. How to verify and undo the instruction then follows them. */
+function appendActions(action: PlanStepAction, appended: readonly PlanStepAction[]): readonly PlanStepAction[] {
+  if (appended.length === 0) return [action]
+  const { verify, undo, ...instruction } = action
+  return [
+    instruction,
+    ...appended.slice(0, -1),
+    { ...appended.at(-1)!, ...(verify && { verify }), ...(undo && { undo }) },
   ]
 }
 

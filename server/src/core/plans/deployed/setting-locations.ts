@@ -2,7 +2,9 @@
 import { listImageVariables } from '../../deployments/image/image-variables.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isDeploymentDefault, resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginChain, isDeploymentDefault, resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+import { trimChars } from '../../strings/trim.ts'
 import type { YamlChange } from '../yaml-changes.ts'
 import { formatSourceLocation, getDeclaredName, getNodePlatform } from './platform.ts'
 
@@ -29,16 +31,24 @@ export function findSettingLocation(node: Node, change: YamlChange, isClusterWid
     return { place }
   }
   const variable = findVariable(node, change)
-  if (current) return { place: formatSourceLocation(current), variable }
+  if (current) return { place: formatValueLocation(current), variable }
   if (variable) return { place: `the environment variables in ${path}`, variable }
   if (!target || target.kind === 'file') return { place: target?.path ?? path }
   const folder = target.kind === 'mount' ? '/etc/cassandra' : '/bitnami/cassandra/conf'
   const preparation = joinSentences(
     'The image has no variable for these settings.',
-    `In ${path}, mount a copy of the image's cassandra.yaml at ${folder}/cassandra.yaml.`,
+    `In ${path}, mount a cassandra.yaml at ${folder}/cassandra.yaml.`,
+    'Copy it from the image that the node will run.',
     'Each node needs its own writable copy, because the image edits the file at startup.',
   )
   return { place: 'the mounted cassandra.yaml', preparation }
+}
+
+/** A value that a template assembles from several variables, such as a seed list, is changed in the template. */
+function formatValueLocation(span: Span): string {
+  const chain = getOriginChain(span)
+  const isAssembled = !getSpanText(chain.at(-1)!).includes(trimChars(getSpanText(span), `"'`))
+  return formatSourceLocation(isAssembled ? chain[0] : span)
 }
 
 /** Finds the environment variable with which a node's image sets a setting, `dc` or `rack`. */

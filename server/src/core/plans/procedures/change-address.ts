@@ -80,7 +80,7 @@ function computeAddressEdits(state: PlanClusterState, node: Node, to: string): R
 }
 
 /** The editor's rename sees only workspace files. For a deployment, the address is replaced in what it renders. */
-function computeRenderedEdits(
+export function computeRenderedEdits(
   { snapshot, cluster }: PlanClusterState,
   from: string,
   to: string,

@@ -10,6 +10,7 @@ import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
+import { isRendered } from '../../source/rendered-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { buildConfirmDeadAction, buildNodeRepairAction, buildStreamingStartAction } from '../data-commands.ts'
 import { listAssumedAuthPreconditions, listCmsPreconditions, noRepairPrecondition } from '../data-preconditions.ts'
@@ -21,6 +22,7 @@ import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../p
 import { writeSeeds } from '../seed-lists.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 import { buildTunnelSyncActions } from '../sync-tunnels.ts'
+import { computeRenderedEdits } from './change-address.ts'
 
 const replaceFlag = '-Dcassandra.replace_address_first_boot='
 
@@ -78,6 +80,8 @@ function computeAddressEdits(state: PlanClusterState, { node, newAddress }: Repl
   const address = findNode(state, node.name)?.addresses.effectiveBroadcast
   if (newAddress === undefined || (address && knownValue(address) === newAddress)) return ok([])
   const span = address?.kind === 'known' ? address.span : undefined
+  if (address?.kind === 'known' && span && isRendered(span.file))
+    return computeRenderedEdits(state, address.value, newAddress)
   const target = span && prepareAddressRename(state.snapshot, span.file.path, span.start)
   if (!target) return err(`The files do not state the address of node ${node.name}. Run the plan without --to.`)
   return target.ok ? target.value.rename(newAddress) : target
