@@ -40,6 +40,15 @@ test.each([
     { ...cluster, 'dc1/db1/cassandra-5.0.yaml': db1Yaml, 'dc1/db1/cassandra.yaml': { to: 'cassandra-5.0.yaml' } },
   ],
   ['a shortcut to the file of one node', { ...cluster, 'cassandra.yaml': { to: 'dc1/db1/cassandra.yaml' } }],
+  [
+    'an alias of a folder with links',
+    {
+      ...cluster,
+      'common/cassandra.yaml': sharedYaml,
+      ...linkAll('cassandra.yaml', '../../common/cassandra.yaml'),
+      current: { to: 'dc1' },
+    },
+  ],
   ['an alias of a folder', { ...cluster, current: { to: 'dc1' } }],
   ['loops', { ...cluster, 'dc1/up': { to: '..' }, 'a/b': { to: '../b' }, 'b/a': { to: '../a' }, self: { to: 'self' } }],
   [
@@ -124,6 +133,6 @@ test('follows the same links in a Git revision', async () => {
   )
   expect(await folder.foretell('diff', '--base', 'HEAD')).toMatchObject({
     status: 1,
-    output: expect.stringContaining('cluster_name'),
+    output: expect.stringContaining('Nodes db1, db2 and db3 will not start'),
   })
 })

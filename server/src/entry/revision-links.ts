@@ -34,10 +34,9 @@ export function followRevisionLinks(tree: RevisionTree): ReadonlyMap<string, Lin
     for (const realPath of tree.files.filter(file => isInFolder(file, target))) {
       const alias = path + realPath.slice(target.length)
       const depth = alias.split('/').length - outerLink.split('/').length
-      linkedFiles.set(alias, {
-        realPath,
-        link: { target: posix.relative(`/${dirName(alias)}`, `/${realPath}`), depth },
-      })
+      const toRelative = (other: string) => posix.relative(`/${dirName(alias)}`, `/${other}`)
+      const folderTarget = toRelative(dirName(realPath === target ? linkPath : realPath))
+      linkedFiles.set(alias, { realPath, link: { target: toRelative(realPath), folderTarget, depth } })
       entryCount++
     }
     for (const inner of tree.links.keys())

@@ -53,6 +53,7 @@ export function describeLink(workspace: string, path: string): FileLink | undefi
   const folder = join(realpathSync.native(workspace), relative(workspace, dirname(path)))
   return {
     target: toForwardSlashes(relative(folder, realpathSync.native(path))),
+    folderTarget: toForwardSlashes(relative(folder, realpathSync.native(dirname(path)))),
     depth: link === path ? 0 : relative(link, path).split(sep).length,
   }
 }

@@ -22,6 +22,8 @@ export interface FileLink {
   readonly target: string
   /** The number of path segments below the link, which is 0 if the file itself is the link. */
   readonly depth: number
+  /** The real path of this file's folder, relative to that folder. Empty if no folder is linked. */
+  readonly folderTarget: string
 }
 
 /** Returns the workspace path of the real file behind a symbolic link, or the file's own path if it is not linked. */

@@ -7,7 +7,7 @@
  */
 import { groupBy } from '../collections/group-by.ts'
 import { hasTemplateSuffix } from '../source/placeholder.ts'
-import { baseName, dirName, getLinkTarget, isInFolder, type SourceFile } from '../source/source-file.ts'
+import { baseName, dirName, getLinkTarget, isInFolder, joinPath, type SourceFile } from '../source/source-file.ts'
 import { detectFileKindByName, isWellKnownConfigName } from '../syntax/file-kind.ts'
 
 interface LinkContext {
@@ -26,7 +26,7 @@ export function findLinkedDuplicates(files: readonly SourceFile[]): ReadonlyMap<
   if (linkedFiles.length === 0) return duplicates
   const paths = new Set(files.map(({ path }) => path))
   const context = createLinkContext(files)
-  for (const [target, links] of groupBy(linkedFiles, getLinkTarget)) {
+  for (const [target, links] of groupBy(linkedFiles, getNextTarget)) {
     const counted = links.filter(file => !isAlias(file, context))
     // If the target is not in the workspace under its own name, the first alias stands in for it.
     const original = paths.has(target) ? target : (counted[0] ?? links[0]!).path
@@ -39,13 +39,19 @@ export function findLinkedDuplicates(files: readonly SourceFile[]): ReadonlyMap<
   return duplicates
 }
 
+/** Resolves only the folders of a path in a linked folder, because the file there may be a link of its own. */
+function getNextTarget(file: SourceFile): string {
+  if (!file.link?.depth) return getLinkTarget(file)
+  return joinPath(joinPath(dirName(file.path), file.link.folderTarget), baseName(file.path))
+}
+
 const removeDigits = (path: string): string => path.replace(/\d/g, '')
 const nodeKinds: ReadonlySet<unknown> = new Set(['cassandra-yaml', 'rackdc', 'wireguard'])
 const identifiesNode = (path: string): boolean =>
   nodeKinds.has(detectFileKindByName(path)) && isWellKnownConfigName(path)
 
 function createLinkContext(files: readonly SourceFile[]): LinkContext {
-  const targets = new Set(files.flatMap(file => (file.link ? getLinkTarget(file) : [])))
+  const targets = new Set(files.flatMap(file => (file.link ? getNextTarget(file) : [])))
   const nodeFiles = files.filter(({ path }) => identifiesNode(path))
   const listFolders = (list: readonly SourceFile[]) => new Set(list.map(({ path }) => dirName(path)))
   const deploymentText = files
@@ -78,7 +84,7 @@ const hasPeers = (folder: string, { nodeFolders }: LinkContext): boolean =>
 
 /** Checks whether a linked path is only a second name for its target. */
 function isAlias(file: SourceFile, context: LinkContext): boolean {
-  const [linkPath, target] = [getLinkPath(file), getLinkTarget(file)]
+  const [linkPath, target] = [getLinkPath(file), getNextTarget(file)]
   if (isSupportPath(linkPath) || context.isMentioned(`/${baseName(linkPath)}`)) return false
   const [folder, targetFolder] = [dirName(file.path), dirName(target)]
   if (file.link!.depth > 0) return !hasPeers(folder, context) || hasPeers(targetFolder, context)
@@ -89,7 +95,7 @@ function isAlias(file: SourceFile, context: LinkContext): boolean {
 }
 
 function replacesTarget(file: SourceFile, { isMentioned }: LinkContext): boolean {
-  const target = getLinkTarget(file)
+  const target = getNextTarget(file)
   const [name, folderName] = [baseName(target), baseName(dirName(target))]
   if (isSupportPath(getLinkPath(file)) || isSupportPath(target)) return false
   if (detectFileKindByName(file.path) !== detectFileKindByName(target)) return false
@@ -101,7 +107,7 @@ function replacesTarget(file: SourceFile, { isMentioned }: LinkContext): boolean
 
 /** Checks whether the links point at the file of another node, as in `db2/jvm.options -> ../db1/jvm.options`. */
 function isTargetOwnNode(links: readonly SourceFile[], { independentFolders }: LinkContext): boolean {
-  const targetFolder = dirName(getLinkTarget(links[0]!))
+  const targetFolder = dirName(getNextTarget(links[0]!))
   const folders = links.map(({ path }) => dirName(path))
   if (folders.includes(targetFolder)) return false
   return (
