@@ -11,6 +11,7 @@ import { allProcedures } from '../server/src/core/plans/all-procedures.ts'
 import { buildPlanPage } from '../server/src/core/plans/plan-page.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../server/src/core/workspace/workspace.ts'
+import { dataSafetySection } from './generated-data-safety.ts'
 import { loadTwoDatacenters, requirePlan } from './plans/plan-fixtures.ts'
 import { readFolder } from './read-corpus.ts'
 
@@ -222,6 +223,7 @@ export function generateChangesPage(): string {
     planReference,
     '### Procedures',
     renderProcedureTable(),
+    dataSafetySection,
     '## Example pull request comments',
     `This is the output of \`foretell diff --format markdown\` for three edits to \`${sample}\`.`,
     ...changes.flatMap(change => [

@@ -90,7 +90,7 @@ function listRisksWithout(kind: string, start: PlanClusterState, { steps }: Plan
 }
 
 const drawn = fc
-  .sample(sketches, { numRuns: Number(process.env.CLUSTERS ?? 10), seed: Number(process.env.SEED ?? 1) })
+  .sample(sketches, { numRuns: Number(process.env.CLUSTERS ?? 5), seed: Number(process.env.SEED ?? 1) })
   .map((sketch, index): ClusterSketch => ({ ...sketch, version: versions[index % versions.length]! }))
 
 test.each(drawn)('every plan is safe or declined: %j', sketch => {

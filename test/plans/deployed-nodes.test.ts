@@ -1,6 +1,7 @@
 /** Tests plans for nodes with rendered files. A plan edits the source that a user maintains, if it can. */
 import { expect, test } from 'vitest'
 import type { Plan } from '../../server/src/core/plans/generate-plan.ts'
+import { getRfIn } from '../../server/src/core/plans/replication-edits.ts'
 import { createClusterState, readSampleFiles, requirePlan } from './plan-fixtures.ts'
 
 const ansible = createClusterState(readSampleFiles('ansible-mesh'))
@@ -22,8 +23,8 @@ test('adds new settings to the template once', () => {
   ])
 })
 
-test('writes a replication factor to the command that holds the schema and to the CQL statement', () => {
+test('writes a replication factor to a new script, because the command that holds the schema has run', () => {
   const plan = requirePlan('change-factor', { keyspace: 'orders', datacenter: 'amsterdam', to: '2' }, compose)
-  expect(listEdits(plan)).toEqual([[expect.stringMatching(/^compose.yaml: .*'amsterdam': 2, 'frankfurt': 3/)]])
-  expect(plan.steps[0]!.actions).toContainEqual({ kind: 'cql', statement: expect.stringContaining("'amsterdam': 2") })
+  expect(plan.steps[1]!.files).toMatchObject([{ path: 'schema_001_alter_replication.cql' }])
+  expect(getRfIn(plan.steps[1]!.after.cluster.keyspaces[0], 'amsterdam')).toBe(2)
 })

@@ -75,10 +75,11 @@ export function listRetireActions(
   nodes: readonly Node[],
   areDead: boolean,
 ): readonly PlanStepAction[] {
-  const instruction = areDead
-    ? 'Only now deploy the file changes of this step.'
-    : msg`Only now stop Cassandra on [node|nodes] ${nodes}, and deploy the file changes of this step.`
-  return [{ kind: 'do', instruction }, ...buildTunnelSyncActions(cluster.mesh?.interfaces ?? [], 'each remaining host')]
+  const stop: PlanStepAction = {
+    kind: 'do',
+    instruction: msg`Stop Cassandra on [node|nodes] ${nodes}, and disable its automatic start.`,
+  }
+  return [...(areDead ? [] : [stop]), ...buildTunnelSyncActions(cluster.mesh?.interfaces ?? [], 'each remaining host')]
 }
 
 export const earlyFileRemovalWarning: string = joinSentences(

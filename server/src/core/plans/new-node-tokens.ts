@@ -1,4 +1,4 @@
-/** Chooses `initial_token` for new nodes in a ring with one token per node, where a random token unbalances the ring. */
+/** Chooses `initial_token` for new nodes in a single-token ring, which a random token would unbalance. */
 
 import { sortTokens } from '../analysis/ring/token-arithmetic.ts'
 import { ringWidth } from '../analysis/ring/token-ring.ts'

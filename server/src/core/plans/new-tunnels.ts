@@ -134,7 +134,14 @@ export function buildTunnelCommands(
   })
   const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`)
   return [
-    { kind: 'run', on: newHostsLabel, command: `umask 077; wg genkey | tee ${keyFile} | wg pubkey` },
+    {
+      kind: 'run',
+      on: newHostsLabel,
+      // A second run must not replace a key that the peers already have.
+      command: `umask 077; [ -s ${keyFile} ] || wg genkey > ${keyFile}; wg pubkey < ${keyFile}`,
+      verify: 'The command prints the public key. Put it in place of its placeholder, and deploy the files.',
+      undo: `Delete ${keyFile}.`,
+    },
     ...buildTunnelSyncActions(
       interfaces.filter(({ host }) => !newNames.has(host.name)),
       existingHostsLabel,
@@ -143,8 +150,15 @@ export function buildTunnelCommands(
       kind: 'run' as const,
       on: existingHostsLabel,
       command: `ip route add ${address} dev ${name}`,
+      verify: `\`ip route get ${address}\` shows \`dev ${name}\`.`,
+      undo: `Run \`ip route del ${address} dev ${name}\`.`,
     })),
-    { kind: 'run', on: newHostsLabel, command: `wg-quick up ${name}` },
-    { kind: 'run', on: 'each host, until every peer shows a handshake', command: `wg show ${name} latest-handshakes` },
+    {
+      kind: 'run',
+      on: newHostsLabel,
+      command: `wg-quick up ${name}`,
+      verify: `After you ping each peer from the new host, \`wg show ${name} latest-handshakes\` shows no 0.`,
+      undo: `Run \`wg-quick down ${name}\`.`,
+    },
   ]
 }

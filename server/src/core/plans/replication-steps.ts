@@ -37,7 +37,7 @@ export function draftReplication(
   return drafts.contents
 }
 
-/** Builds an ALTER statement for each keyspace. Undoing it restores the replication that the keyspace has in `start`. */
+/** Builds an ALTER statement for each keyspace. Its undo restores the replication in `start`. */
 export function buildAlterActions(factors: FactorsByKeyspace, start: Cluster): readonly PlanStepAction[] {
   return [...factors].map(([name, rfs]) => buildAlterAction(name, rfs, findKeyspace(start, name)))
 }

@@ -244,7 +244,10 @@ function describeRebuild({ scenario: { cluster }, down }: Outage): string {
   const rebuild = source
     ? `run \`nodetool rebuild -- ${source.name}\` on each`
     : 'rebuild each keyspace from a datacenter that has it'
-  return `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`
+  return joinSentences(
+    `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`,
+    'For the steps, run `foretell plan remove-datacenter --dead`, and then `foretell plan add-datacenter`.',
+  )
 }
 
 /**
@@ -271,5 +274,6 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
       msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
     `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
+    'For the steps, run `foretell plan replace-node`, or `foretell plan remove-node` to continue with fewer nodes.',
   )
 }

@@ -69,7 +69,12 @@ function resolveParameters(
   if (currentRf === undefined) return err(formatUnknownName('datacenter', chosen, factors.keys()))
   if (!/^[1-9]\d{0,2}$/.test(to)) return err(`Invalid --to "${to}". Expected a replication factor from 1 to 999.`)
   if (Number(to) === currentRf)
-    return err(`Keyspace ${code(name)} already has RF ${currentRf} in datacenter ${chosen}.`)
+    return err(
+      joinSentences(
+        `Keyspace ${code(name)} already has RF ${currentRf} in datacenter ${chosen}.`,
+        'If you have just raised it, make sure that you have also repaired the keyspace.',
+      ),
+    )
   return ok({ keyspace, datacenter: chosen, rf: Number(to) })
 }
 

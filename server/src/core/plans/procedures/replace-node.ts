@@ -212,5 +212,5 @@ const createSeedRestoreStep = (start: PlanClusterState, { node, oldAddress, newA
     return drafts.contents
   },
   actions: ({ cluster }) => [buildLiveSeedReloadAction(cluster)],
-  outOfOrder: seedWarning,
+  outOfOrder: 'If you do this before the replacement is finished, the new node will not start.',
 })
