@@ -2,7 +2,7 @@
 
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { groupBy } from '../collections/group-by.ts'
-import { code, msg } from '../format/message-template.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
 import type { ClientAccess } from './replica-layout.ts'
 
 export interface DataRisk {
@@ -42,13 +42,17 @@ function describeGroup(risks: readonly DataRisk[]): string {
   const { kind, access } = risks[0]!
   const keyspace = `keyspace ${code(risks[0]!.keyspace)}`
   const datacenters = [...new Set(risks.flatMap(risk => risk.datacenter ?? risk.access?.datacenter ?? []))]
-  const from = access && isLocalLevel(access.level) && msg` in ${datacenters}`
+  const where = msg` in ${datacenters}`
+  const from = access && isLocalLevel(access.level) && where
   const level = msg`${access?.level}${access?.origin === 'assumed' && ' (assumed)'}${from}`
   switch (kind) {
     case 'data-lost':
       return `Data in ${keyspace} will be lost, because none of the remaining replicas has it.`
     case 'writes-lost':
-      return `Writes to ${keyspace} at ${level} can be lost, because the replicas that acknowledged them are removed before a repair.`
+      return joinSentences(
+        `Writes to ${keyspace} at ${level} can be lost,`,
+        `because the replicas that acknowledged them are removed before a repair.`,
+      )
     case 'no-source':
       return msg`The rebuild will fail, because ${keyspace} has no replicas in [datacenter|datacenters] ${datacenters}.`
     case 'empty-read':
@@ -58,6 +62,9 @@ function describeGroup(risks: readonly DataRisk[]): string {
     case 'stale-read':
       return `Reads of ${keyspace} at ${level} can miss acknowledged writes until the keyspace is repaired.`
     case 'left-empty':
-      return msg`Replicas of ${keyspace}${datacenters.length > 0 && msg` in ${datacenters}`} stay empty until you run a repair or rebuild.`
+      return joinSentences(
+        msg`Replicas of ${keyspace}${datacenters.length > 0 && where}`,
+        `stay empty until you run a repair or rebuild.`,
+      )
   }
 }

@@ -103,9 +103,10 @@ export function buildCleanupAction(nodes: readonly Node[], on: string, keyspace?
 
 /** `isForced` lets a node leave although its datacenter then has fewer nodes than a replication factor. */
 export function buildDecommissionAction(nodes: readonly Node[], isForced: boolean): PlanStepAction {
+  const names = formatList(listNames(nodes), nodes.length)
   return {
     kind: 'run',
-    on: `${nodes.length === 1 ? 'node' : 'nodes'} ${formatList(listNames(nodes), nodes.length)}${nodes.length > 1 ? ', one at a time' : ''}`,
+    on: nodes.length === 1 ? `node ${names}` : `nodes ${names}, one at a time`,
     command: `${nodetoolCommands.decommission}${isForced ? ' --force' : ''}`,
     verify: `On another node, ${code(nodetoolCommands.status)} no longer lists the decommissioned node.`,
     undo: 'This cannot be undone. To bring a node back, empty its data directories and add it as a new node.',
@@ -138,7 +139,7 @@ export function buildRemoveNodeAction(cluster: Cluster, nodes: readonly Node[], 
   const names = formatList(nodes.map(describeWithAddress), nodes.length)
   return {
     kind: 'run',
-    on: `one live node, ${nodes.length > 1 ? `once for each of ${names}, with its` : `for ${names}, with its`} Host ID from ${code(nodetoolCommands.status)}`,
+    on: `one live node, for ${nodes.length > 1 ? 'each of ' : ''}${names}, with its Host ID from \`nodetool status\``,
     command: `nodetool removenode ${force}HOST_ID`,
     verify: joinSentences(
       `${code(nodetoolCommands.status)} no longer lists the dead node.`,
@@ -155,17 +156,22 @@ export function buildStreamingStartAction(
   node: string,
   option?: string,
 ): PlanStepAction {
+  const withOption = option === undefined ? '' : ` and the JVM option ${code(option)}`
   return {
     kind: 'do',
-    instruction: msg`Start Cassandra on node ${node} with empty data directories${option && ` and the JVM option ${code(option)}`}.`,
+    instruction: `Start Cassandra on node ${node} with empty data directories${withOption}.`,
     verify: joinSentences(
-      `${code(nodetoolCommands.netstats)} on node ${node} shows "Mode: NORMAL", and ${code(nodetoolCommands.status)} on another node shows it as UN.`,
+      `${code(nodetoolCommands.netstats)} on node ${node} shows "Mode: NORMAL",`,
+      `and ${code(nodetoolCommands.status)} on another node shows it as UN.`,
       'If streaming fails, run `nodetool bootstrap resume` on the new node.',
     ),
     undo:
       kind === 'bootstrap'
         ? 'While the node is joining, stop it. Once it has joined, decommission it.'
-        : 'A finished replacement cannot be undone. To start over before that, stop the new node and empty its directories.',
+        : joinSentences(
+            'A finished replacement cannot be undone.',
+            'To start over before that, stop the new node and empty its directories.',
+          ),
     data: { kind, nodes: [node] },
   }
 }

@@ -96,7 +96,10 @@ function checkSuccessorReplicas(
   if (missing.length === 0) return []
   return [
     {
-      description: msg`No client that you move uses [keyspace|keyspaces] ${missing.map(code)}, which [has|have] no replicas in datacenter ${successor}.`,
+      description: joinSentences(
+        msg`No client that you move uses [keyspace|keyspaces] ${missing.map(code)},`,
+        msg`because there are no replicas in datacenter ${successor}.`,
+      ),
     },
   ]
 }
@@ -152,7 +155,8 @@ export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
         ? 'Until this step is done, QUORUM, EACH_QUORUM and ALL still count the dead replicas.'
         : joinSentences(
             `Without this step, each leaving node streams its data to the remaining nodes of datacenter ${datacenter}.`,
-            'In 4.0 and later, `nodetool decommission` then fails with "Not enough live nodes to maintain replication factor".',
+            'In 4.0 and later,',
+            '`nodetool decommission` then fails with "Not enough live nodes to maintain replication factor".',
           ),
       keepsAuthReplica(removal) &&
         `Keyspace \`system_auth\` must keep a replica in ${datacenter} until its nodes have left.`,
@@ -162,8 +166,10 @@ export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
 
 function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): readonly PlanPrecondition[] {
   const login = 'You can log in as a superuser other than `cassandra`, whose login needs a QUORUM of all datacenters.'
-  const cms =
-    'A majority of the members of the cluster metadata service is up. Without it, no schema or ring change can be committed.'
+  const cms = joinSentences(
+    'A majority of the members of the cluster metadata service is up.',
+    'Without it, no schema or ring change can be committed.',
+  )
   return [
     ...(findLoginWorkload(cluster) ? [{ description: login }] : []),
     ...listAssumedAuthPreconditions(cluster),
@@ -175,7 +181,8 @@ function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): reado
 function listRejectedAlterActions({ version: { series } }: Cluster): readonly PlanStepAction[] {
   if (!isSince(series, '4.0') || isSince(series, '6.0')) return []
   const instruction = joinSentences(
-    'If the nodes were shut down cleanly, these statements fail with "Cannot alter RF while some endpoints are not in normal state".',
+    'If the nodes were shut down cleanly,',
+    'these statements fail with "Cannot alter RF while some endpoints are not in normal state".',
     'In that case, run the `nodetool removenode` commands of this plan first, and then these statements.',
   )
   return [{ kind: 'do', instruction }]
@@ -199,7 +206,10 @@ export function listCmsSteps(removal: DatacenterRemoval): readonly PlanStep[] {
           undo: 'Run `nodetool cms reconfigure` with the previous replication factors.',
         },
       ],
-      outOfOrder: `Without this step, a member of the service cannot leave once datacenter ${datacenter} has too few nodes. The error is "There are not enough nodes in ${datacenter} datacenter".`,
+      outOfOrder: joinSentences(
+        `Without this step, a member of the service cannot leave once datacenter ${datacenter} has too few nodes.`,
+        `The error is "There are not enough nodes in ${datacenter} datacenter".`,
+      ),
     },
   ]
 }

@@ -20,7 +20,8 @@ export function validateDeadNodes(request: PlanRequest, cluster: Cluster, dead: 
   const lost = risks.flatMap(({ kind, keyspace }) => (kind === 'data-lost' ? code(keyspace) : []))
   if (lost.length === 0 || request.acceptsDataLoss) return undefined
   return joinSentences(
-    msg`This would lose data, because [keyspace|keyspaces] ${lost} [has|have] token ranges with no replica except on ${dead}.`,
+    `This would lose data,`,
+    msg`because [keyspace|keyspaces] ${lost} [has|have] token ranges with no replica except on ${dead}.`,
     'If the disks are intact, start Cassandra on them again instead.',
     'Otherwise, add --accept-data-loss to get the plan, and restore the data from a backup afterward.',
   )

@@ -101,7 +101,10 @@ function validateHosts(
     !findJoiningNodes(cluster).datacenters.has(datacenter) &&
     cluster.keyspaces.some(keyspace => getRfIn(keyspace, datacenter) > 0)
   if (hasData)
-    return `Datacenter ${datacenter} already has data, and its new nodes must stream it. Use ${code('foretell plan add-node')} instead.`
+    return joinSentences(
+      `Datacenter ${datacenter} already has data, and its new nodes must stream it.`,
+      `Use ${code('foretell plan add-node')} instead.`,
+    )
   return validateNodeCopyable(state, reference)
 }
 

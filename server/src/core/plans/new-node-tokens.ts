@@ -69,7 +69,8 @@ export function writeInitialToken(
 export function listTokenPreconditions(cluster: Cluster, reference: Node): readonly PlanPrecondition[] {
   if (knownValue(reference.tokenCount) !== 1 || findSingleTokenRing(cluster, reference)) return []
   const description = joinSentences(
-    'Each new node has an `initial_token` that splits a large range, because with num_tokens 1 a random token unbalances the ring.',
+    'Each new node has an `initial_token` that splits a large range,',
+    'because with num_tokens 1 a random token unbalances the ring.',
     'Foretell chooses the tokens if your files state those of all existing nodes.',
   )
   return [{ description, verifyWith: 'nodetool ring' }]

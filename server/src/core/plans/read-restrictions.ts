@@ -119,7 +119,10 @@ function describeRestriction({ keyspace, restriction, unsafeLevels }: ReadSafegu
       'Do not start or restart clients in that time, and stop those that cannot retry a request.',
     )
   if (restriction === 'paused')
-    return `Stop the clients that read keyspace ${code(keyspace)}, because no consistency level is safe during the change.`
+    return joinSentences(
+      `Stop the clients that read keyspace ${code(keyspace)},`,
+      `because no consistency level is safe during the change.`,
+    )
   return joinSentences(
     msg`In the clients, change the reads of keyspace ${code(keyspace)} from ${unsafeLevels} to ${restriction}.`,
     restriction === 'ALL' && 'Reads at ALL fail while any replica is down.',

@@ -61,14 +61,20 @@ export const addDatacenterProcedure: Procedure = {
         `Datacenter ${datacenter} has none of the existing data until it is rebuilt.`,
         'Until all of its nodes are rebuilt, clients must not read from it.',
         omitted.length > 0 &&
-          msg`This plan does not replicate [keyspace|keyspaces] ${omitted.map(code)} there. To choose the keyspaces yourself, add --keyspace NAME,NAME.`,
+          joinSentences(
+            msg`This plan does not replicate [keyspace|keyspaces] ${omitted.map(code)} there.`,
+            `To choose the keyspaces yourself, add --keyspace NAME,NAME.`,
+          ),
       ),
       steps: [
         ...strategySteps,
         ...listRepairSteps(
           filterDurableKeyspaces(replicated.keys()).filter(name => !repaired.includes(name)),
           'Repair the existing replicas',
-          `A rebuild copies each token range from only one replica. Without the repair, datacenter ${datacenter} will lack the writes that this replica has missed.`,
+          joinSentences(
+            `A rebuild copies each token range from only one replica.`,
+            `Without the repair, datacenter ${datacenter} will lack the writes that this replica has missed.`,
+          ),
         ),
         ...withRestrictedReads(listSafeguards(params), 'the rebuild', [
           ...(state.cluster.mesh ? [createTunnelStep(state, `datacenter ${datacenter}`, params)] : []),
@@ -108,7 +114,10 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
   isCombinable: true,
   preconditions: ({ cluster }) => [
     {
-      description: `The new nodes and all other nodes can reach each other on storage_port ${knownValue(reference.storagePort) ?? 7000}.`,
+      description: joinSentences(
+        `The new nodes and all other nodes can reach each other`,
+        `on storage_port ${knownValue(reference.storagePort) ?? 7000}.`,
+      ),
     },
     checkKeyspacesKnown('with your data, because an empty node takes over ranges of any that uses SimpleStrategy'),
     { description: `Every driver has its local datacenter set, so that it will not start using ${datacenter}.` },
@@ -128,7 +137,10 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
   actions: () => [
     {
       kind: 'do',
-      instruction: msg`Start Cassandra on [node|nodes] ${nodeNames} with ${code('auto_bootstrap: false')} and empty data directories[|, one at a time].`,
+      instruction: joinSentences(
+        msg`Start Cassandra on [node|nodes] ${nodeNames}[|, one at a time].`,
+        'Each needs `auto_bootstrap: false` and empty data directories.',
+      ),
       verify: `After each start, ${code(nodetoolCommands.status)} shows the node as UN in datacenter ${datacenter}.`,
       undo: `Run ${code(nodetoolCommands.decommission)} on each new node.`,
     },
@@ -180,7 +192,10 @@ function createReplicationStep(params: NewDatacenter): PlanStep {
       ),
       ...buildAlterActions(chooseSystemFactors(cluster), cluster),
     ],
-    outOfOrder: `Before this step, \`nodetool rebuild\` streams nothing, because no keyspace has replicas in datacenter ${datacenter}.`,
+    outOfOrder: joinSentences(
+      `Before this step, \`nodetool rebuild\` streams nothing,`,
+      `because no keyspace has replicas in datacenter ${datacenter}.`,
+    ),
   }
 }
 
@@ -213,7 +228,10 @@ const createRebuildStep = (params: NewDatacenter): PlanStep => ({
       .map(name => buildRepairAction(cluster, name)),
     { kind: 'do', instruction: `After that, you can send clients to datacenter ${params.datacenter}.` },
   ],
-  outOfOrder: `Clients that read from datacenter ${params.datacenter} before the rebuild is done will miss existing data.`,
+  outOfOrder: joinSentences(
+    `Clients that read from datacenter ${params.datacenter}`,
+    `before the rebuild is done will miss existing data.`,
+  ),
 })
 
 const createFinalStep = ({ datacenter }: NewDatacenter): PlanStep => ({

@@ -56,7 +56,10 @@ export const addNodeProcedure: Procedure = {
         ...listRepairSteps(
           listUnderReplicatedKeyspaces(state.cluster, name),
           'Repair the keyspaces that gain a replica',
-          'These keyspaces have fewer nodes than replicas, so a new node copies just one replica, which may have missed writes.',
+          joinSentences(
+            'These keyspaces have fewer nodes than replicas,',
+            'so a new node copies just one replica, which may have missed writes.',
+          ),
         ),
         ...(mesh ? [createTunnelStep(state, msg`[node|nodes] ${hosts}`, { hosts: newHosts, reference })] : []),
         ...joining.map(host => createJoinStep(host, reference)),
@@ -76,7 +79,10 @@ function validateHosts(nodes: readonly Node[], hosts: readonly NewHost[]): strin
     nodes.some(({ seeds }) => knownValue(seeds)?.some(({ value }) => value.address === address)),
   )
   if (!seed) return undefined
-  return `Node ${seed.name} is in a seed list, and a seed joins without streaming its data. Remove ${seed.address} from the seed lists until the node has joined.`
+  return joinSentences(
+    `Node ${seed.name} is in a seed list, and a seed joins without streaming its data.`,
+    `Remove ${seed.address} from the seed lists until the node has joined.`,
+  )
 }
 
 function listUnderReplicatedKeyspaces(cluster: Cluster, datacenter: string): readonly string[] {

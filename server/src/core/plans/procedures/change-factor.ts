@@ -106,7 +106,10 @@ function planRaising(params: PlanParameters, cluster: Cluster): Omit<PlanOutline
       ...listRepairSteps(
         safeguard.needsRepairFirst ? [keyspace.name] : [],
         `Repair keyspace ${keyspace.name}`,
-        'Without this repair, a read that includes a new replica can miss a write that reached only some of the old ones.',
+        joinSentences(
+          'Without this repair,',
+          'a read that includes a new replica can miss a write that reached only some of the old ones.',
+        ),
       ),
       ...withRestrictedReads([safeguard], 'the RF change', stages.map(createRaiseStep)),
     ],

@@ -76,7 +76,10 @@ export function validateDatacentersKnown({
   datacenters,
 }: Cluster): string | undefined {
   if (unknown.length === 0 && datacenters.length > 0) return undefined
-  return msg`Cannot choose the replication for NetworkTopologyStrategy, because the datacenter of [node|nodes] ${unknown} is unknown.`
+  return joinSentences(
+    `Cannot choose the replication for NetworkTopologyStrategy,`,
+    msg`because the datacenter of [node|nodes] ${unknown} is unknown.`,
+  )
 }
 
 /** Gives each keyspace its RF in every datacenter, limited by the number of nodes. */
@@ -127,7 +130,8 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
         .map(name => buildRepairAction(cluster, name)),
     ],
     outOfOrder: joinSentences(
-      'SimpleStrategy ignores datacenters, so the nodes of a new datacenter would become replicas without having the data.',
+      'SimpleStrategy ignores datacenters,',
+      'so the nodes of a new datacenter would become replicas without having the data.',
       moved.length > 0 && 'Between the statement and the end of the repair, some replicas are empty.',
     ),
   }
@@ -135,7 +139,10 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
     ...listRepairSteps(
       moved,
       'Repair before the strategy changes',
-      'Only one replica of each token range is certain to stay. Without the repair, the writes that it has missed will be lost.',
+      joinSentences(
+        'Only one replica of each token range is certain to stay.',
+        'Without the repair, the writes that it has missed will be lost.',
+      ),
     ),
     ...withRestrictedReads(safeguards, 'the strategy change', [alterStep]),
   ]
@@ -143,7 +150,8 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
 
 const assumedAuthPrecondition: PlanPrecondition = {
   description: joinSentences(
-    'Keyspace `system_auth` still uses SimpleStrategy, which is assumed because your files do not state its replication.',
+    'Keyspace `system_auth` still uses SimpleStrategy,',
+    'which is assumed because your files do not state its replication.',
     'If it does not, add its ALTER KEYSPACE statement to your schema files and run the plan again.',
   ),
   verifyWith: listKeyspacesCommand,

@@ -87,7 +87,10 @@ function listShrinkingKeyspaces(cluster: Cluster, node: Node): readonly string[]
 function checkSimpleKeyspaces(cluster: Cluster): readonly PlanPrecondition[] {
   const remaining = cluster.nodes.length - 1
   const oversized = listOversizedSimpleKeyspaces(cluster, remaining)
-  const requirement = msg`No keyspace may have more replicas than the ${remaining} [node that remains|nodes that remain].`
+  const requirement = joinSentences(
+    `No keyspace may have more replicas`,
+    msg`than the ${remaining} [node that remains|nodes that remain].`,
+  )
   if (oversized.length > 0)
     return [
       {

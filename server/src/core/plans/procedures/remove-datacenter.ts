@@ -65,7 +65,10 @@ function resolveRemoval(
     return err(
       to === undefined
         ? `There is no other datacenter with data for the clients of ${datacenter}.`
-        : `Invalid --to "${to}". Expected another datacenter of this cluster, with data, for the clients of ${datacenter}.`,
+        : joinSentences(
+            `Invalid --to "${to}".`,
+            `Expected another datacenter of this cluster, with data, for the clients of ${datacenter}.`,
+          ),
     )
   const unknown = cluster.keyspaces.filter(
     keyspace => !findRfByDatacenter(keyspace) && getRingReplication(keyspace)?.kind !== 'simple',
@@ -91,7 +94,8 @@ function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
   if (oversized.length > 0)
     return err(
       joinSentences(
-        msg`[Keyspace|Keyspaces] ${oversized.map(code)} [uses|use] SimpleStrategy with more replicas than the ${remaining} [node that remains|nodes that remain].`,
+        msg`[Keyspace|Keyspaces] ${oversized.map(code)} [uses|use] SimpleStrategy`,
+        msg`with more replicas than the ${remaining} [node that remains|nodes that remain].`,
         `Run ${code('foretell plan change-strategy')} first.`,
       ),
     )
@@ -107,7 +111,10 @@ function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
       ...listRepairSteps(
         filterDurableKeyspaces(listNames(listReplicatedKeyspaces(cluster, datacenter))),
         `Repair, so that ${successor} has the last writes of datacenter ${datacenter}`,
-        `Without the repair, writes that reached only datacenter ${datacenter} will be lost. This includes writes whose hints have expired.`,
+        joinSentences(
+          `Without the repair, writes that reached only datacenter ${datacenter} will be lost.`,
+          `This includes writes whose hints have expired.`,
+        ),
       ),
       createDropReplicasStep(removal),
       ...listCmsSteps(removal),
@@ -152,7 +159,10 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
       checkAllKeyspacesKnown(removal),
       { description: `The nodes of datacenter ${successor} have enough disk space for the data.` },
       {
-        description: msg`No client in datacenter ${successor} reads [keyspace|keyspaces] ${names.map(code)} before the rebuild is done.`,
+        description: joinSentences(
+          msg`No client in datacenter ${successor} reads [keyspace|keyspaces] ${names.map(code)}`,
+          `before the rebuild is done.`,
+        ),
       },
       ...listAssumedReadPreconditions(start.cluster, names),
     ],
@@ -165,14 +175,20 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
       ...buildAlterActions(factors, start.cluster),
       ...names.map(name => buildRebuildAction(cluster, successor, datacenter, name)),
     ],
-    outOfOrder: msg`Datacenter ${successor} has no replicas of [keyspace|keyspaces] ${names.map(code)}. Data that only ${datacenter} has will be lost when you remove it.`,
+    outOfOrder: joinSentences(
+      msg`Datacenter ${successor} has no replicas of [keyspace|keyspaces] ${names.map(code)}.`,
+      msg`Data that only ${datacenter} has will be lost when you remove it.`,
+    ),
   }
   const layout = getReplicaLayout(start.cluster)
   return [
     ...listRepairSteps(
       filterDurableKeyspaces(names),
       msg`Repair [keyspace|keyspaces] ${names} before [it is|they are] copied`,
-      'A rebuild copies each token range from only one replica. Without the repair, the copy lacks the writes that this replica has missed.',
+      joinSentences(
+        'A rebuild copies each token range from only one replica.',
+        'Without the repair, the copy lacks the writes that this replica has missed.',
+      ),
     ),
     ...withRestrictedReads(
       names.map(name => findReadSafeguard(layout, name, [factors.get(name)!])),

@@ -37,7 +37,8 @@ export const removeNodeProcedure: Procedure = {
       title: `Remove the dead node ${name}`,
       rationale: joinSentences(
         'The other nodes take over the token ranges of the dead node, and stream them from the surviving replicas.',
-        `If a new node will take its place, use ${code('foretell plan replace-node')} instead, which moves the data only once.`,
+        `If a new node will take its place,`,
+        `use ${code('foretell plan replace-node')} instead, which moves the data only once.`,
       ),
       steps: [...listSeedRemovalSteps(state, [node]), createRemoveStep(node), repairAfterRemovalStep],
     })
@@ -49,7 +50,10 @@ const createRemoveStep = (node: Node): PlanStep => ({
   guarantee: 'any one node',
   preconditions: state => [
     {
-      description: `Every node except ${node.name} is up (UN). A node that is down will not receive the ranges that it takes over.`,
+      description: joinSentences(
+        `Every node except ${node.name} is up (UN).`,
+        `A node that is down will not receive the ranges that it takes over.`,
+      ),
       verifyWith: nodetoolCommands.status,
     },
     noRepairPrecondition,

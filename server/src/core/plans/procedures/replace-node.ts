@@ -146,7 +146,10 @@ function listReplaceActions(
   const peers =
     newAddress === undefined ? [] : (cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== node.name)
   const lookUp = `Look up ADDRESS, the address of the dead node, with \`${nodetoolCommands.status}\`.`
-  const tunnel = `Bring up WireGuard on the new host. If its key or endpoint is new, update its [Peer] section on the other hosts first.`
+  const tunnel = joinSentences(
+    `Bring up WireGuard on the new host.`,
+    `If its key or endpoint is new, update its [Peer] section on the other hosts first.`,
+  )
   return [
     buildConfirmDeadAction([node]),
     ...(oldAddress === undefined ? [{ kind: 'do' as const, instruction: lookUp }] : []),
@@ -187,7 +190,10 @@ const createRemoveFlagStep = (name: string): PlanStep => ({
   actions: () => [
     {
       kind: 'do',
-      instruction: `From now on, start node ${name} without the JVM option replace_address_first_boot. No restart is needed.`,
+      instruction: joinSentences(
+        `From now on, start node ${name} without the JVM option replace_address_first_boot.`,
+        `No restart is needed.`,
+      ),
     },
   ],
   outOfOrder:

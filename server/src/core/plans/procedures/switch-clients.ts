@@ -61,7 +61,10 @@ const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
     {
       kind: 'do',
       instruction: `In the drivers, set the local datacenter to ${to} and use its nodes as contact points.`,
-      verify: `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${to}, and no longer in ${from}.`,
+      verify: joinSentences(
+        `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${to},`,
+        `and no longer in ${from}.`,
+      ),
       undo: `Set the local datacenter back to ${from}.`,
     },
     {
