@@ -57,7 +57,7 @@ test('diff compares source code with a Git revision', async () => {
 test('a plan writes a script instead of editing source code', async () => {
   const { foretell } = createTempFolder({ ...cluster, 'app/db.py': program('dc1', 2) })
   const { output } = await foretell('plan', 'change-factor', '--keyspace', 'shop', '--dc', 'dc1', '--to', '3')
-  expect(output).toContain('app/alter-keyspace-shop.cql')
+  expect(output).toContain('app/schema_001_alter_replication.cql')
   expect(output).not.toContain('4711')
 })
 
