@@ -1,5 +1,7 @@
 /** Tests that a Compose project is either read as Compose reads it, or unknown and listed as not analyzed. */
+
 import { describe, expect, test } from 'vitest'
+import { buildSnapshot, getFindings } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { readDeployments } from './deployment-case.ts'
 import { summarizeNodes } from './summarize-nodes.ts'
@@ -40,7 +42,9 @@ describe('input that is not interpreted', () => {
 
   test('an unknown image is listed only if the service is set up like a node', () => {
     expect(summarize(service('ports: [9042]', '${DB_IMAGE}'))).toMatchObject({ nodes: [], listed: ['compose.yaml:3'] })
-    expect(summarize(service('environment: [CASSANDRA_NUM_TOKENS=8]', 'acme/store:2')).listed).toHaveLength(1)
+    expect(summarize(service('environment: [CASSANDRA_SEEDS=db]', 'acme/store:2')).listed).toHaveLength(1)
+    expect(summarize(service('environment: [CASSANDRA_NUM_TOKENS=8]', 'postgres:16')).listed).toEqual([])
+    expect(summarize('#- compose.yaml\nservices:\n  db: {build: ./cassandra}\n').reasons).toContain('Dockerfile')
     expect(summarize(service('environment: [CASSANDRA_SEEDS=db1]', '${API_IMAGE}')).listed).toEqual([])
   })
 
@@ -95,6 +99,8 @@ describe('input that is not interpreted', () => {
 
   test('a version without a catalog has no known defaults', () => {
     expect(summarize(service('', 'cassandra:2.1'))).toMatchObject({ nodes: ['db ?'], listed: ['compose.yaml:3'] })
+    const [finding] = getFindings('migration/judged-as-later-release', service('', 'cassandra:3.9'))
+    expect(finding?.message).toContain('Cassandra 3.9 as if it were 3.11')
   })
 })
 
@@ -210,6 +216,24 @@ describe('forms that are read as Compose reads them', () => {
       listed: [],
     })
   })
+})
+
+test('the Bitnami image writes a property that the default file has as a comment', () => {
+  const fixture = service('environment: [CASSANDRA_CFG_RACKDC_PREFER_LOCAL=true]', 'bitnami/cassandra:4.1')
+  expect(readDeployments(parseFixture(fixture).files)[0]?.nodes[0]?.rackdc?.text).toMatch(/^prefer_local= ?true$/m)
+})
+
+test('a mounted script is read although it does not mention Cassandra', () => {
+  const start = 'volumes: [./delay.sh:/delay.sh]\ncommand: sh -c "/delay.sh && docker-entrypoint.sh cassandra -f"'
+  const { deployments } = buildSnapshot(parseFixture(`${service(start)}#- delay.sh\nsleep 30\n`))
+  expect(deployments.map(({ notAnalyzed }) => notAnalyzed)).toEqual([[]])
+})
+
+test('containers that bypass the entrypoint are separate clusters', () => {
+  const countClusters = (lines: string) =>
+    buildSnapshot(parseFixture(service(`scale: 2\nenvironment: [CASSANDRA_SEEDS=db]\n${lines}`))).clusters.length
+  expect(countClusters('entrypoint: [cassandra, -f]')).toBe(2)
+  expect(countClusters('')).toBe(1)
 })
 
 describe('commands that change the configuration', () => {

@@ -97,6 +97,12 @@ describe('workloads', () => {
     ])
   })
 
+  test('a sidecar with an unknown image does not hide the node', () => {
+    const sidecar =
+      '        - {name: backup, image: "${IMAGE}", volumeMounts: [{name: data, mountPath: /var/lib/cassandra}]}\n'
+    expect(summarize(manifest({}) + sidecar)).toMatchObject({ nodes: ['db-0 16'], listed: [] })
+  })
+
   test('too many pods stop the reader', () => {
     expect(() => summarize(manifest({ spec: 'replicas: 20000000' }))).toThrow('10,000 declared nodes')
   })

@@ -23,6 +23,8 @@ export interface CassandraVersion {
   readonly pathHint?: string
   /** The stated version is 3.0. It is checked as 3.11, which one informational finding reports. */
   readonly isVersion30?: boolean
+  /** The version of an image that is older than every series, such as `2.2` or `3.9`. It is checked as the oldest. */
+  readonly olderVersion?: string
 }
 
 export function isVersionSeries(text: string): text is VersionSeries {
@@ -100,4 +102,12 @@ export function parseCassandraVersion(text: string): CassandraVersion | undefine
   const version: CassandraVersion = { stated: true, series, candidates: [series] }
   if (isLegacy) return { ...version, isVersion30: true }
   return match[2] === undefined ? version : { ...version, patch: Number(match[2]) }
+}
+
+/** Like `parseCassandraVersion`, but also accepts the old versions that exist as container images. */
+export function parseImageVersion(text: string): CassandraVersion | undefined {
+  const { series } = legacyVersion
+  const olderVersion = /^[23]\.\d+/.exec(text)?.[0]
+  const older = olderVersion === undefined ? undefined : { stated: true, series, candidates: [series], olderVersion }
+  return parseCassandraVersion(text) ?? older
 }

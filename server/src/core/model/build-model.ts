@@ -6,7 +6,7 @@
  */
 
 import { memoize, memoizeWithKey } from '../cache/memoize.ts'
-import { type CassandraVersion, parseCassandraVersion } from '../catalog/cassandra-version.ts'
+import { type CassandraVersion, parseImageVersion } from '../catalog/cassandra-version.ts'
 import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { collectDeployments } from '../deployments/collect-deployments.ts'
@@ -351,7 +351,7 @@ function resolveDraftVersion(draft: NodeDraft, config: ProjectConfig, getOverrid
 }
 
 function findImageVersion({ deployed }: NodeDraft): CassandraVersion | undefined {
-  return deployed?.version && parseCassandraVersion(deployed.version.value)
+  return deployed?.version && parseImageVersion(deployed.version.value)
 }
 
 const inferYamlVersion = memoizeWithKey(

@@ -41,6 +41,7 @@ function listNames(file: SourceFile): readonly string[] {
   if (name === 'ansible.cfg') return readListOption(file.text, /^inventory[ \t]*[=:](.*)/m)
   if (/^kustomization(?:\.ya?ml)?$/i.test(name))
     return listValues(removeSection(file.text, 'secretGenerator'), kustomizeKeyPattern)
+  if (/dockerfile|containerfile/i.test(name)) return listCopiedNames(file.text)
   // A workspace can have thousands of cassandra.yaml files, and they name no others.
   if (!/\.ya?ml$/i.test(name) || name === 'cassandra.yaml') return []
   return hasComposeStructure(file.text) ? listComposeNames(file.text) : listAnsibleNames(file)
@@ -96,17 +97,26 @@ function splitValues(line: string): readonly string[] {
 const expandDefaults = (text: string): string =>
   text.replace(/\$\{PWD\}|\$PWD\b|\{\{ ?playbook_dir ?\}\}/g, '.').replace(/\$\{\w+:?-([^${}]*)\}/g, '$1')
 
-const mountTargetPattern = /\/(?:cassandra[\w-]{0,30}\.(?:ya?ml|properties|sh)|jvm[\w-]{0,30}\.options|wg\d+\.conf)\b/
+const mountTargetPattern =
+  /\/(?:cassandra[\w-]{0,30}\.(?:ya?ml|properties)|[\w-]{1,50}\.sh|jvm[\w-]{0,30}\.options|wg\d+\.conf)\b/
 
 function listComposeNames(text: string): readonly string[] {
   const lines = text.split('\n')
-  // Only files that are mounted as configuration are read, because any other mount may be large.
+  // Only files that are mounted as configuration or scripts are read, because any other mount may be large.
   const mountSources = lines.flatMap((line, i) => {
     if (!mountTargetPattern.test(line)) return []
     if (!line.includes('target:')) return splitValues(line).map(mount => mount.split(':', 1)[0]!)
     return lines.slice(Math.max(0, i - 2), i + 3).flatMap(near => (near.includes('source:') ? splitValues(near) : []))
   })
   return [...mountSources, ...listValues(removeSection(text, 'secrets'), composeKeyPattern)]
+}
+
+/** Lists the configuration files and scripts that a Dockerfile of Cassandra copies, taking its folder as the context. */
+function listCopiedNames(text: string): readonly string[] {
+  const copies = /cassandra/i.test(text) ? (text.match(/^(?:COPY|ADD) .*/gm) ?? []) : []
+  return copies
+    .filter(line => mountTargetPattern.test(line.replaceAll(' ', '/')))
+    .flatMap(line => line.split(/[\s,"[\]]/).slice(1))
 }
 
 const templateNamePattern = /\.(?:j2|jinja2?|ya?ml|properties|options|conf|sh|tmpl|tpl|template)$/

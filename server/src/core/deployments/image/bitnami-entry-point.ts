@@ -195,7 +195,8 @@ function writeSetting(yaml: EntrypointEditedFile, { name, value, variable = name
   })
 }
 
-export function writeBitnamiRackdc(container: Container, rackdc: EntrypointEditedFile): void {
+/** The entrypoint applies `CASSANDRA_CFG_RACKDC_` variables even to a mounted file. */
+export function writeBitnamiRackdc(container: Container, rackdc: EntrypointEditedFile, isMounted: boolean): void {
   const writeProperty = (key: string, variable: string, value: MappedText) =>
     substituteLines(rackdc, {
       variable,
@@ -208,12 +209,14 @@ export function writeBitnamiRackdc(container: Container, rackdc: EntrypointEdite
       script,
     })
   const imageDefault = (text: string) => createBuiltInDefaultText(text, container.image.span)
-  writeProperty(
-    'dc',
-    'CASSANDRA_DATACENTER',
-    findNonEmptyVariable(container, 'CASSANDRA_DATACENTER') ?? imageDefault('dc1'),
-  )
-  writeProperty('rack', 'CASSANDRA_RACK', findNonEmptyVariable(container, 'CASSANDRA_RACK') ?? imageDefault('rack1'))
+  if (!isMounted) {
+    rackdc.text = concatMappedText([rackdc.text, imageDefault('# dc_suffix=\n# prefer_local=true\n')])
+    for (const [key, variable, fallback] of [
+      ['dc', 'CASSANDRA_DATACENTER', 'dc1'],
+      ['rack', 'CASSANDRA_RACK', 'rack1'],
+    ] as const)
+      writeProperty(key, variable, findNonEmptyVariable(container, variable) ?? imageDefault(fallback))
+  }
   for (const [variable, { value }] of container.variables) {
     const key = /^CASSANDRA_CFG_RACKDC_(\w+)$/.exec(variable)?.[1]
     if (key) writeProperty(key.toLowerCase(), variable, value)

@@ -3,6 +3,7 @@
  * images (`cassandra-custom`) and applications (`cassandra-api`) are named alike, so the rest of the declaration must
  * decide.
  */
+import { getSpanText } from '../../source/span.ts'
 import type { Container } from './container.ts'
 import { hasUnknownImageName, isToolImage, listExtraImageNameWords } from './image-name.ts'
 
@@ -50,14 +51,18 @@ export function runsNonCassandraApplication(container: Container): boolean {
 
 /** Checks whether a container is set up like a Cassandra node, although the name of its image does not say so. */
 export function mayRunCassandraInUnknownImage(container: Container): boolean {
-  const { image, uniqueName, ports = [], mounts, isSeed = false } = container
-  const hasVariable = (pattern: RegExp) => [...container.variables.keys()].some(name => pattern.test(name))
-  const hasClusterVariable = hasVariable(/^CASSANDRA_(?:SEEDS|CLUSTER_NAME|DC|RACK)$/)
-  const hasServerFolder = mounts.some(({ target, isLayer }) => !isLayer && serverFolderPattern.test(target))
+  const { image, uniqueName, ports = [], mounts, isSeed = false, skipped = [] } = container
   if (image.value.includes('cass-management-api')) return true
   if (isToolImage(image.value)) return false
-  if (hasVariable(serverOnlyVariablePattern) || (hasClusterVariable && (hasServerFolder || isSeed))) return true
-  if (ports.includes(9042) && hasServerFolder) return true
-  const isNamedAsNode = /^cassandra[-_]?(?:seed|node|db)?(?![-_]?[a-z]{3})/.test(uniqueName)
-  return hasUnknownImageName(image.value) && (hasServerFolder || ports.includes(9042) || isNamedAsNode)
+  const hasServerFolder = mounts.some(({ target, isLayer }) => !isLayer && serverFolderPattern.test(target))
+  const opensClientPort = ports.includes(9042)
+  const isNamedAsNode = /^cassandra[-_]?(?:seed|node|db)?(?![-_]?[a-z]{2})/.test(uniqueName)
+  // Applications often share a variables file with the nodes, so variables alone prove nothing.
+  const hasServerVariable = [...container.variables.keys()].some(
+    name => serverOnlyVariablePattern.test(name) || /^CASSANDRA_(?:SEEDS|CLUSTER_NAME)$/.test(name),
+  )
+  if (hasServerVariable && (opensClientPort || isSeed || isNamedAsNode)) return true
+  if (!hasUnknownImageName(image.value)) return opensClientPort && hasServerFolder
+  const hasMissingServerFile = skipped.some(({ span }) => /cassandra(?![-_]?[a-z]{2})/i.test(getSpanText(span)))
+  return hasServerFolder || opensClientPort || isNamedAsNode || hasMissingServerFile
 }

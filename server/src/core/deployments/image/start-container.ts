@@ -173,7 +173,7 @@ function runEntryPoint(startup: Startup, yaml: EntrypointEditedFile, rackdc: Ent
   else if (image.entryPoint === 'official') runOfficialEntryPoint(container, yaml, rackdc)
   else {
     if (!isMounted(startup.yaml)) writeBitnamiYaml(container, yaml)
-    if (!isMounted(startup.rackdc)) writeBitnamiRackdc(container, rackdc)
+    writeBitnamiRackdc(container, rackdc, isMounted(startup.rackdc))
   }
 }
 

@@ -135,7 +135,8 @@ function followFileProperty(
   const url = property?.[1]
   if (url === undefined) return file
   // A bare name is looked up on the class path, which starts with the configuration folder.
-  const path = joinPath(folders[0]!, url.replace(/^file:\/*/, '/'))
+  // A remote URL may contain credentials, which must not be quoted.
+  const path = joinPath(folders[0]!, /^https?:/.test(url) ? `/remote/${file.name}` : url.replace(/^file:\/*/, '/'))
   if (folders.some(folder => path === `${folder}/${file.name}`)) return file
   const found = findContainerFile(container, [dirName(path)], baseName(path))
   const mount: ContainerMount = { target: path, content: 'unknown', isReadOnly: false, span: container.declaration }

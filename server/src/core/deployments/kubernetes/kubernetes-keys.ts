@@ -64,6 +64,7 @@ export const casskopKeys = defineKeyTable({
   modeled: 'cassandraImage config nodesPerRacks serverType serverVersion topology',
   inert: `autoPilot autoUpdateSeedList backRestSidecar bootstrapImage configBuilderImage dataCapacity dataStorageClass
     debug deletePVC exporter fsGroup gcStdout hardAntiAffinity imageJolokiaSecret imagePullSecret imagepullpolicy
+    imagePullPolicy rollingPartition rollingRestart
     keyspaceCleanupThreads maxPodUnavailable noCheckStsAreEqual pod readOnlyRootFilesystem resources
     restartCountBeforePodDeletion runAsUser service serviceAccountName shareProcessNamespace sidecarConfigs storageConfigs
     unlockNextOperation`,

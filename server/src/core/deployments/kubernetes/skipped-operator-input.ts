@@ -74,21 +74,21 @@ export function listJvmVariables(podSpec: YamlNode | undefined): readonly Skippe
     }))
 }
 
-/** Lists the options of a section that produced no line. Options for logging and debugging are left out. */
+/** Lists the options of a section that produced no line, except for logging, debugging and K8ssandra's default GC. */
 export function listUntranslatedOptions(
   section: YamlNode | undefined,
   lines: readonly JvmOptionLine[],
 ): SkippedInput[] {
   const translated = new Set(lines.map(({ span }) => span))
-  return (section?.kind === 'mapping' ? section.entries : [])
+  const isInert = (name: string, text: string) =>
+    /print|debug|log|dump/.test(name) || (name === 'gc' && text === 'G1GC')
+  const keys = (section?.kind === 'mapping' ? section.entries : [])
     .filter(
-      ({ key, value }) =>
-        value?.kind === 'scalar' && !translated.has(value.span) && !/print|debug|log|dump/.test(key.text),
+      ({ key, value }) => value?.kind === 'scalar' && !translated.has(value.span) && !isInert(key.text, value.text),
     )
-    .map(({ key }) => ({
-      span: key.span,
-      reason: `Foretell does not translate the JVM option \`${key.text}\`, so it was not checked.`,
-    }))
+    .map(({ key }) => key)
+  const names = keys.map(({ text }) => `\`${text}\``).join(', ')
+  return keys[0] ? [{ span: keys[0].span, reason: `These JVM options were not checked: ${names}.` }] : []
 }
 
 /** Lists the fields with a variable that a tool such as envsubst or Flux fills in. */

@@ -73,7 +73,9 @@ export function readWorkloadPods(object: KubernetesObject, configMaps: ConfigMap
   }
   const started = readKubernetesListField(template, 'spec', 'containers').map(container => start(container, 0))
   const servers = isJob(object) ? [] : started.filter(({ result }) => result?.kind === 'node')
-  const containerInput = isJob(object) ? [] : started.flatMap(({ result }) => result?.skipped ?? [])
+  // The other containers in a node's pod are sidecars, whatever they mount.
+  const candidates = servers.length > 0 || isJob(object) ? servers : started
+  const containerInput = candidates.flatMap(({ result }) => result?.skipped ?? [])
   const isNode = servers.length > 0 || hasHiddenNodes(containerInput)
   const objectInput = [object, ...configMaps.values()].flatMap(({ kind, skipped = [] }) =>
     kind === 'Secret' ? [] : skipped,

@@ -14,7 +14,7 @@ export default defineRule({
   versions: listSeriesBefore('4.0'),
   title: 'version 3.0 that is checked as 3.11',
   description: joinSentences(
-    'Reports a cluster that runs Cassandra 3.0.',
+    'Reports a cluster that runs Cassandra 3.0, or a container image of another version before 3.11.',
     'Foretell checks it as if it were 3.11, so some results for individual settings may be wrong.',
   ),
   rationale: joinSentences(
@@ -58,13 +58,14 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   *check(cluster) {
-    const node = cluster.nodes.find(({ version }) => version.isVersion30)
+    const node = cluster.nodes.find(({ version }) => version.isVersion30 || version.olderVersion)
     if (!node) return
+    const name = node.version.olderVersion ?? '3.0'
     yield {
       span: node.span,
       message: joinSentences(
-        'Foretell checks Cassandra 3.0 as if it were 3.11.',
-        'Settings that were added in 3.11 will pass the check, although 3.0 rejects them.',
+        `Foretell checks Cassandra ${name} as if it were 3.11.`,
+        `Settings that were added in 3.11 will pass the check, although ${name} rejects them.`,
       ),
       entities: [node],
     }

@@ -48,7 +48,7 @@ seed_provider:
 `,
   *check(cluster) {
     const node = cluster.nodes.find(({ version }) => version.stated && endOfSupport[version.series] !== undefined)
-    if (!node || cluster.config.upgradeTo) return
+    if (!node || node.version.olderVersion || cluster.config.upgradeTo) return
     const endOfLife = endOfSupport[node.version.series]!
     const versionName = node.version.isVersion30 ? '3.0' : node.version.series
     yield {

@@ -1,11 +1,14 @@
 /** Builds one overlay as `kustomize build` does: resources, generators, components, then transformers. */
+
 import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
 import { createSpan, getSpanText, type Located } from '../../../source/span.ts'
 import { keepReadable, type SkippedInput, skipNodes, skipUnknownKeys } from '../../skipped-input.ts'
-import { type KubernetesObject, listManifests, parseKubernetesManifest } from '../objects.ts'
+import { databasePattern, type KubernetesObject, listManifests, parseKubernetesManifest } from '../objects.ts'
+import { readKubernetesListField, readManifestString } from '../resource-fields.ts'
 import { applyGenerators } from './generators.ts'
 import {
   findKustomization,
+  findKustomizeInput,
   type Kustomization,
   type KustomizeContext,
   kustomizationKeys,
@@ -35,9 +38,6 @@ export function buildOverlay(kustomization: Kustomization, byPath: KustomizeCont
   return { objects: build(kustomization, [], state), skipped: state.skipped }
 }
 
-/** Keys that only add objects or tell Kustomize about references. All other unknown keys may change any object. */
-const additiveKeys: ReadonlySet<string> = new Set(['generators', 'crds', 'configurations'])
-
 /** `inherited` has the objects of the overlay that uses a component. */
 function build(
   kustomization: Kustomization,
@@ -62,11 +62,30 @@ function build(
   for (const unknown of skipUnknownKeys(root, kustomizationKeys, 'a kustomization')) {
     const key = getSpanText(unknown.span)
     const skipped = skipNodes(unknown.span, `Foretell does not apply the key \`${key}\` of a kustomization`)
-    if (additiveKeys.has(key)) state.skipped.push(unknown)
+    // A generator plugin only adds objects.
+    if (key === 'generators') state.skipped.push(unknown)
     else objects = objects.map(object => markObjectUnknown(object, skipped))
   }
+  state.skipped.push(...listFieldConfigurations(context), ...listDatabaseCharts(root))
   state.stack.pop()
   return objects.map(object => ({ ...object, file, overlays: [file.path, ...(object.overlays ?? [])] }))
+}
+
+/** Lists the `configurations` that point `replicas` or `images` to other fields. Most only declare name references. */
+function listFieldConfigurations(context: KustomizeContext): readonly SkippedInput[] {
+  const reason = 'Foretell does not apply this configuration, which may change sizes or images in other fields.'
+  return readKubernetesListField(context.kustomization.root, 'configurations')
+    .flatMap(item => readManifestString(item) ?? [])
+    .filter(({ value }) => /^(?:replicas|images):/m.test(findKustomizeInput(context, value)?.text ?? 'images:'))
+    .map(({ span }) => ({ span, reason }))
+}
+
+function listDatabaseCharts(root: Kustomization['root']): readonly SkippedInput[] {
+  const reason = 'It sets up Cassandra with a Helm chart, which Foretell does not render.'
+  return readKubernetesListField(root, 'helmCharts')
+    .flatMap(chart => readManifestString(chart, 'name') ?? [])
+    .filter(({ value }) => databasePattern.test(value) && !infrastructurePattern.test(value))
+    .map(({ span }) => ({ span, reason }))
 }
 
 /** Resources that install operators and their prerequisites declare no nodes. */

@@ -10,14 +10,14 @@ import type { KubernetesObject } from '../objects.ts'
 import { readKubernetesListField, readManifestString } from '../resource-fields.ts'
 
 /**
- * The fields of the Kustomization type. A `$(NAME)` of `vars` stays a placeholder. Plugins, `openapi` and
- * `configurations` are in neither list, because they can change any field or the way in which patches are merged.
+ * The fields of the Kustomization type. A `$(NAME)` of `vars` stays a placeholder. Plugins and `openapi` are in
+ * neither list, because they can change any field or the way in which patches are merged.
  */
 export const kustomizationKeys = defineKeyTable({
-  modeled: `bases commonAnnotations commonLabels components configMapGenerator helmCharts imageTags images labels
-    namePrefix nameSuffix namespace patches patchesJson6902 patchesStrategicMerge replacements replicas resources
+  modeled: `bases commonAnnotations commonLabels components configMapGenerator configurations helmCharts imageTags images
+    labels namePrefix nameSuffix namespace patches patchesJson6902 patchesStrategicMerge replacements replicas resources
     secretGenerator vars`,
-  inert: 'apiVersion buildMetadata generatorOptions helmGlobals kind metadata sortOptions validators',
+  inert: 'apiVersion buildMetadata crds generatorOptions helmGlobals kind metadata sortOptions validators',
 })
 
 export interface Kustomization {
