@@ -222,15 +222,14 @@ ${statefulSet({ container })}`
   })
 
   test('deep overlays are built, and cycles and explosions are not silent', () => {
-    const chain = (depth: number, repeat: number) =>
-      Array.from(
-        { length: depth },
-        (_, i) =>
-          `#- l${i + 1}/kustomization.yaml\nresources: [${`../${i === 0 ? 'base' : `l${i}`},`.repeat(repeat)}]\n`,
-      ).join('')
-    expect(summarize(base() + chain(12, 1)).nodes).toEqual(['db-0 4'])
-    expect(() => summarize(base() + chain(101, 1))).toThrow('100 levels')
-    expect(() => summarize(base() + chain(30, 2))).toThrow('2,000 bases')
+    const chain = (depth: number, names: readonly string[]) =>
+      Array.from({ length: depth }, (_, i) => {
+        const bases = i === 0 ? ['../base'] : names.map(name => `../${name}${i}`)
+        return names.map(name => `#- ${name}${i + 1}/kustomization.yaml\nresources: [${bases}]\n`).join('')
+      }).join('')
+    expect(summarize(base() + chain(12, ['a'])).nodes).toEqual(['db-0 4'])
+    expect(() => summarize(base() + chain(101, ['a']))).toThrow('100 levels')
+    expect(() => summarize(base() + chain(30, ['a', 'b']))).toThrow('2,000 bases')
     expect(summarize(overlay('').replace('[db.yaml]', '[db.yaml, ../prod]')).reasons).toContain('cycle')
   })
 })

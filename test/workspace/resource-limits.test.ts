@@ -104,7 +104,7 @@ test('too many nodes are reported, and the check does not pass', async () => {
     ['check', '--format', 'concise', '.'],
     [['compose.yaml', `services:\n${services}`]],
   )
-  expect(output).toMatch(/compose.yaml:52:3: .* more than 10,000 declared nodes/)
+  expect(output).toMatch(/compose.yaml:52:36: .* more than 10,000 declared nodes/)
   expect(output + errorOutput).not.toMatch(/nothing/i)
   expect(status).toBe(2)
 })

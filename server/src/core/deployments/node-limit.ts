@@ -30,11 +30,15 @@ export function readDeploymentsWithinNodeLimit<T, R extends { readonly nodes: re
   return mapOrThrowAtNodeLimit(declarations, read, result => result?.nodes ?? []).filter(result => result !== undefined)
 }
 
-/** Checks the node counts of declarations before any node is built, so that a huge count stops the run at once. */
-export function throwIfTooManyNodes(counts: readonly Located<number>[]): void {
+/** Creates a counter for declared nodes. Calling it before the nodes are built stops a huge count at once. */
+export function createNodeCounter(): (count: Located<number>) => void {
   let total = 0
-  for (const { value, span } of counts) {
+  return ({ value, span }) => {
     total += value
     throwIfOverLimit(inputLimits.declaredNodes, total, span)
   }
+}
+
+export function throwIfTooManyNodes(counts: readonly Located<number>[]): void {
+  counts.forEach(createNodeCounter())
 }

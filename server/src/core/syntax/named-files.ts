@@ -111,7 +111,7 @@ function listComposeNames(text: string): readonly string[] {
   return [...mountSources, ...listValues(removeSection(text, 'secrets'), composeKeyPattern)]
 }
 
-/** Lists the configuration files and scripts that a Dockerfile of Cassandra copies, taking its folder as the context. */
+/** Lists the configuration files and scripts that a Dockerfile of Cassandra copies from its folder. */
 function listCopiedNames(text: string): readonly string[] {
   const copies = /cassandra/i.test(text) ? (text.match(/^(?:COPY|ADD) .*/gm) ?? []) : []
   return copies

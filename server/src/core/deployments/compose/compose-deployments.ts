@@ -5,7 +5,7 @@ import { isDeploymentDefault, resolveOrigin } from '../../source/rendered-file.t
 import { createSpan } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
-import { mapOrThrowAtNodeLimit, throwIfTooManyNodes } from '../node-limit.ts'
+import { createNodeCounter, mapOrThrowAtNodeLimit } from '../node-limit.ts'
 import { createSkippedDeployments, hasHiddenNodes, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
 import type { ComposeFile } from './compose-files.ts'
 import { selectActiveServices } from './compose-profiles.ts'
@@ -72,12 +72,16 @@ function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): P
   const seedWords = new Set(files.flatMap(listSeedWords))
   const declared = collectComposeServices(sources, files)
   const services = files.length === 0 ? [] : selectActiveServices(declared, files.at(-1)!, seedWords)
-  const results = relateServices(services, files, seedWords).map(service => readService(sources, service, project))
+  const countNodes = createNodeCounter()
+  const results = relateServices(services, files, seedWords).map(service => {
+    const result = readService(sources, service, project)
+    if (result.isNode) countNodes(result.count)
+    return result
+  })
   const nodeServices = results.filter(({ isNode }) => isNode)
   const isRelevant = nodeServices.length > 0 || files.some(({ file }) => /cassandra/i.test(file.text))
   const skipped = [...(isRelevant ? projectSkipped : []), ...results.flatMap(result => result.skipped)]
   const counted = hasHiddenNodes(skipped) ? [] : nodeServices
-  throwIfTooManyNodes(counted.map(({ count }) => count))
   const nodes = deduplicateFaults(counted.flatMap(result => result.getNodes()))
   const cql = results.flatMap(result => result.cql)
   const nonNodes = results.flatMap(({ nonNode }) => nonNode ?? [])

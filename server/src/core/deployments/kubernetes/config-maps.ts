@@ -64,7 +64,7 @@ function listReferences(node: YamlNode | undefined): readonly string[] {
   })
 }
 
-/** Returns the data of the object that a reference names, or undefined if it is missing or may differ from its files. */
+/** Returns the data of the object that a reference names, unless it is missing or may differ from its files. */
 export function findConfigMapData(
   configMaps: ConfigMaps,
   reference: YamlNode | undefined,

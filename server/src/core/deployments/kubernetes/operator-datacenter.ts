@@ -36,8 +36,8 @@ export interface OperatorDatacenter {
   readonly hasNewBuilder: boolean
   readonly isStopped: boolean
   /**
-   * The cassandra.yaml settings, including those that another operator adds. Undefined if they are stored elsewhere, or if a
-   * container may replace them.
+   * The cassandra.yaml settings, including those that another operator adds. Undefined if they are stored
+   * elsewhere, or if a container may replace them.
    */
   readonly settings: YamlMapping | undefined
   /** The path of the resource field that holds the settings. */

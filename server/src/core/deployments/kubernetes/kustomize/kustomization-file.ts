@@ -46,6 +46,7 @@ export const readKustomization = memoize((file: SourceFile): Kustomization => {
     const path = readManifestString(item, ...keys)
     return path && !path.value.includes('\n') ? [{ ...path, value: joinPath(dirName(file.path), path.value) }] : []
   }
+  const resources = list('resources', 'bases').flatMap(item => resolve(item))
   const patches = [
     ...list('patchesStrategicMerge', 'patches').flatMap(item => resolve(item)),
     ...list('patches', 'patchesJson6902').flatMap(item => resolve(item, 'path')),
@@ -53,7 +54,7 @@ export const readKustomization = memoize((file: SourceFile): Kustomization => {
   return {
     file,
     root,
-    resources: list('resources', 'bases').flatMap(item => resolve(item)),
+    resources: [...new Map(resources.map(path => [path.value, path])).values()],
     components: list('components').flatMap(item => resolve(item)),
     patchPaths: patches.map(({ value }) => value),
   }
