@@ -25,7 +25,9 @@ describe.each(['docs/configuration.md', 'docs/inputs.md', 'client/README.md'])('
   test('has examples', () => expect(examples).not.toEqual([]))
 
   test.each(examples.map((text, index) => [index + 1, text]))('example %i is valid', async (_, text) => {
-    const { output } = await runCommand(['check', '--format', 'json'], [...sampleFiles, ['foretell.yaml', text]])
+    const baseline = ['.foretell-baseline.json', '{"version": 2, "findings": []}'] as const
+    const files = [...sampleFiles, baseline, ['foretell.yaml', text] as const]
+    const { output } = await runCommand(['check', '--format', 'json'], files)
     const findings = JSON.parse(output).findings as readonly { file: string; rule: string }[]
     const rules = findings.filter(({ file }) => file === 'foretell.yaml').map(({ rule }) => rule)
     expect(rules.filter(rule => !expectedRules.has(rule))).toEqual([])
