@@ -64,6 +64,7 @@ runs:
         GH_TOKEN: ${{ github.token }}
       run: |
         mark='<!-- foretell diff -->'
+        if git merge-base "$BASE" HEAD >/dev/null 2>&1; then BASE="$BASE..."; fi
         changes=$(foretell diff --base "$BASE" --format markdown --fail-on never -- "$FOLDER")
         before=$(gh api --paginate "$COMMENTS" --jq ".[] | select(.body | startswith(\"$mark\")) | .id" | head -n 1)
         if [ -n "$before" ]; then

@@ -18,6 +18,7 @@ describe('reports nothing for any no-op edit', () => {
       readFolder(`samples/${name}`).filter(
         ({ path }) => !path.includes('stolen-prefix') && !path.endsWith('expected.txt'),
       ),
+      true,
     ),
   )
   describeFixturesAndCorpus('repositories', collection => {
@@ -25,7 +26,7 @@ describe('reports nothing for any no-op edit', () => {
   })
 })
 
-function expectNoChanges(files: readonly SourceFile[]): void {
+function expectNoChanges(files: readonly SourceFile[], isFullyModeled = false): void {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: files })
   const before = workspace.snapshot()
@@ -34,7 +35,11 @@ function expectNoChanges(files: readonly SourceFile[]): void {
     if (edited.every((file, index) => file === files[index])) return []
     const moved = files.filter((file, index) => edited[index]!.path !== file.path).map(({ path }) => path)
     workspace.apply({ set: edited, remove: moved })
-    const { changes, added, fixed, resilience } = buildChangeReport(before, workspace.snapshot(), '2026-06-01')
+    const { changes, added, fixed, resilience, coverage } = buildChangeReport(
+      before,
+      workspace.snapshot(),
+      '2026-06-01',
+    )
     workspace.apply({
       set: files,
       remove: edited.filter((file, index) => file.path !== files[index]!.path).map(({ path }) => path),
@@ -42,6 +47,7 @@ function expectNoChanges(files: readonly SourceFile[]): void {
     return [
       ...changes.map(({ key, before: oldValue, after: newValue }) => `${name}: ${key} ${oldValue} → ${newValue}`),
       ...[...added, ...fixed].map(({ rule, message }) => `${name}: ${rule} ${message}`),
+      ...(isFullyModeled ? coverage.notAnalyzed : []).map(({ file, reason }) => `${name}: ${file} ${reason}`),
       ...resilience.map(({ keyspace, level }) => `${name}: ${keyspace} ${level}`),
     ]
   })

@@ -2,10 +2,12 @@
  * Tests `foretell diff` against a revision of a real Git repository: which files it reads, and that it changes nothing.
  */
 import { execFileSync } from 'node:child_process'
-import { readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { readFilesAtRevision } from '../../server/src/entry/revision-host.ts'
 import { healthyCluster } from '../fixture.ts'
+import { unwrap } from '../unwrap.ts'
 import { createTempFolder, type TempFolder } from './temp-folder.ts'
 
 const rackdcPath = 'dc1/db3/cassandra-rackdc.properties'
@@ -57,8 +59,9 @@ test('treats a file whose blob is missing as unknown on both sides', async () =>
   const blobId = git('rev-parse', `HEAD:${rackdcPath}`).trim()
   rmSync(join(path, '.git/objects', blobId.slice(0, 2), blobId.slice(2)))
   writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
-  const { output } = await foretell('diff', '--base', 'HEAD', '--format', 'json')
-  const { findings, unknown } = JSON.parse(output)
+  const { status, output } = await foretell('diff', '--base', 'HEAD', '--format', 'json')
+  const { findings, unknown, coverage } = JSON.parse(output.slice(output.indexOf('{')))
+  expect([status, coverage.complete]).toEqual([2, false])
   expect(findings.new.filter(({ effect }: { effect: string }) => effect === 'refuses')).toEqual([])
   expect(unknown).toContainEqual({
     fact: rackdcPath,
@@ -90,4 +93,79 @@ test('rejects an unknown revision', async () => {
       'foretell: --base nowhere: no such folder or Git revision. If this is a shallow clone, fetch the revision first\n',
   })
   expect((await foretell('diff', '--base', '--output=x')).status).toBe(2)
+})
+
+const renameRack = (folder: string) => writeFileSync(join(folder, rackdcPath), 'dc=dc1\nrack=r9\n')
+const rackError = 'Node db3 will not start'
+
+test('compares a folder that is reached through a symbolic link', async () => {
+  const { path } = createRepository()
+  const outside = createTempFolder({})
+  symlinkSync(path, join(outside.path, 'link'))
+  renameRack(path)
+  const { status, output } = await outside.foretell('diff', '--base', 'main', 'link/dc1')
+  expect([status, output.includes(rackError)]).toEqual([1, true])
+  const files = unwrap(readFilesAtRevision('main', join(outside.path, 'link')))
+  expect(files.map(file => file.path)).toContain(join(outside.path, 'link', rackdcPath))
+})
+
+test.each(['main...', 'main...HEAD'])('%s compares with the merge base', async base => {
+  const { path, foretell, git } = createRepository()
+  git('branch', 'feature')
+  renameRack(path)
+  git('commit', '-qam', 'rename a rack')
+  git('checkout', '-q', 'feature')
+  expect(await foretell('diff', '--base', base)).toEqual({
+    status: 0,
+    output: 'No changes to cluster configuration.\n',
+  })
+  expect((await foretell('diff', '--base', 'main')).status).toBe(1)
+  expect((await foretell('diff', '--base', 'feature...main')).output).toContain('only HEAD may follow')
+})
+
+test('rejects a base that names both a folder and a branch', async () => {
+  const { path, foretell, git } = createRepository()
+  git('branch', 'dc1')
+  renameRack(path)
+  expect(await foretell('diff', '--base', 'dc1')).toMatchObject({ status: 2, output: expect.stringContaining('./dc1') })
+  expect((await foretell('diff', '--base', 'dc1~0')).output).toContain(rackError)
+})
+
+test('a partial clone fails only if it lacks a file that matters', async () => {
+  const origin = createRepository({ 'app.yaml': 'port: 1\n' })
+  origin.git('config', 'uploadpack.allowFilter', 'true')
+  renameRack(origin.path)
+  origin.git('commit', '-qam', 'rename a rack')
+  writeFileSync(join(origin.path, 'app.yaml'), 'port: 2\n')
+  origin.git('commit', '-qam', 'change a port')
+  const clone = createTempFolder({})
+  origin.git('clone', '-q', '--filter=blob:none', `file://${origin.path}`, clone.path)
+  expect(await clone.foretell('diff', '--base', 'HEAD~1')).toEqual({
+    status: 0,
+    output: 'No changes to cluster configuration.\n',
+  })
+  const { status, output } = await clone.foretell('diff', '--base', 'HEAD~2')
+  expect(status).toBe(2)
+  expect(output).toContain(`${rackdcPath}: its content at the base revision is not available`)
+  expect(output).not.toContain('No changes')
+})
+
+test('compares the files of a submodule', async () => {
+  const { path, foretell, git } = createRepository()
+  const cluster = createRepository()
+  git('rm', '-rq', '.')
+  git('-c', 'protocol.file.allow=always', 'submodule', 'add', '-q', cluster.path, 'infra')
+  git('commit', '-qm', 'use a submodule')
+  expect((await foretell('diff', '--base', 'HEAD')).output).toBe('No changes to cluster configuration.\n')
+  renameRack(join(path, 'infra'))
+  expect(await foretell('diff', '--base', 'HEAD')).toMatchObject({
+    status: 1,
+    output: expect.stringContaining(rackError),
+  })
+})
+
+test('does not take the files that a sparse checkout omits as removed', async () => {
+  const { foretell, git } = createRepository()
+  git('sparse-checkout', 'set', 'dc1/db1', 'dc1/db2')
+  expect((await foretell('diff', '--base', 'HEAD')).output).toBe('No changes to cluster configuration.\n')
 })

@@ -32,8 +32,8 @@ test('compares unsaved edits', async () => {
   lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
   const unchanged = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
   expect(unchanged).toEqual({
-    markdown: '### Foretell: No changes to the configuration that Foretell reads.\n',
-    verdict: 'No changes to the configuration that Foretell reads.',
+    markdown: '### Foretell: No changes to cluster configuration.\n',
+    verdict: 'No changes to cluster configuration.',
     files: [],
     groups: [],
     lenses: [],

@@ -8,6 +8,7 @@ import { buildChangeReport, type ChangeReport } from '../core/change-review/chan
 import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
 import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
 import { meetsSeverityThreshold } from './check-request.ts'
+import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { printChanges } from './print-changes.ts'
@@ -29,14 +30,16 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   )
   requireSafeOutput(values['output-file'], listInputIds, host)
   // Empty output means no pull request comment, so the summary goes to standard error, which programs do not read.
-  const isSilent = isEmptyChangeReport(report) && (format === 'pretty' || format === 'markdown')
+  const isSilent =
+    isEmptyChangeReport(report) && report.coverage.complete && (format === 'pretty' || format === 'markdown')
   if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
   const text = isSilent ? '' : printInFormat({ report, base, missing, format }, formatPath, host)
   // The github format consists of workflow commands, and escapes the text inside them.
   const safeText = format === 'github' ? text : escapeCiCommands(text)
   const writeFailed = writeReport(safeText, values['output-file'], host)
   if (incomplete || writeFailed) return 2
-  return report.added.some(({ severity }) => meetsSeverityThreshold(severity, failOn)) ? 1 : 0
+  if (report.added.some(({ severity }) => meetsSeverityThreshold(severity, failOn))) return 1
+  return getCoverageStatus(report.coverage, values['require-complete'])
 }
 
 /** Compares a directory with `base`. Throws a UsageError if either side cannot be opened. */

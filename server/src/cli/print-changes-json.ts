@@ -2,6 +2,7 @@
 
 import type { ChangeReport } from '../core/change-review/change-report.ts'
 import type { RevisionChange } from '../core/changes/change.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { FileAccessError } from './host.ts'
 import { findingToJson } from './print-json.ts'
@@ -39,6 +40,7 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
       })),
     })),
     unknown: [...report.unknown, ...missing.map(({ path, reason }) => ({ fact: path, why: reason }))],
+    coverage: mapCoveragePaths(report.coverage, formatPath),
   }
 }
 

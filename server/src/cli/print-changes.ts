@@ -11,9 +11,12 @@ import type { ChangeReport } from '../core/change-review/change-report.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
+import { listAllEditsCommand } from '../core/reports/coverage-text.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
+import { printCoverage } from './coverage.ts'
 import { formatLabeledLines, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 export function printChanges(
@@ -31,7 +34,7 @@ export function printChanges(
     ...groupChanges(report).flatMap(group => ['', ...printGroup(group, formatLocation, layout)]),
     ...printFooter(report, layout),
   ]
-  return `${lines.join('\n')}\n`
+  return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(report.coverage, formatPath), layout, listAllEditsCommand)}`
 }
 
 type LocationFormatter = (span: Span) => string

@@ -1,11 +1,12 @@
 /** The command line's host on Node: file access relative to a working directory, and the current date. */
 
-import { readFileSync } from 'node:fs'
+import { readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { CliHost } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { err, ok } from '../core/control-flow/result.ts'
 import { readFilesAtPaths, readSourceFile, relativePath } from './disk-files.ts'
+import { findCommit } from './git-base.ts'
 import { getFileId, replaceDiskFile, validateEditable } from './replace-file.ts'
 import { createGitComparisonHosts } from './revision-host.ts'
 import { today } from './today.ts'
@@ -29,14 +30,7 @@ export type ProcessIo = Pick<
 export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHost {
   return {
     ...io,
-    openComparison: (base, path) => {
-      const currentFolder = resolve(workingFolder, path)
-      const after = createNodeJsCliHost(currentFolder, io)
-      const baseFolder = resolve(workingFolder, base)
-      if (isFolder(baseFolder)) return ok({ before: createNodeJsCliHost(baseFolder, io), after, missing: [] })
-      const compared = createGitComparisonHosts(base, currentFolder, after)
-      return compared.ok ? compared : err({ path: base, reason: compared.error })
-    },
+    openComparison: (base, path) => openComparison(workingFolder, base, path, io),
     version: toolVersion,
     today,
     readPageAssets: () => {
@@ -67,4 +61,26 @@ export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHo
     toRootRelativePath: (root, path) => relativePath(resolve(workingFolder, root), resolve(workingFolder, path)),
     formatPath: (root, path) => relativePath(workingFolder, resolve(workingFolder, root, path)),
   }
+}
+
+function openComparison(
+  workingFolder: string,
+  base: string,
+  path: string,
+  io: ProcessIo,
+): ReturnType<CliHost['openComparison']> {
+  const folder = resolve(workingFolder, path)
+  const baseFolder = resolve(workingFolder, base)
+  if (isFolder(baseFolder)) {
+    if (!base.endsWith('/') && !base.startsWith('.') && findCommit(folder, base) !== undefined)
+      return err({
+        path: base,
+        reason: `both a folder and a Git revision have this name. Use ./${base} for the folder, or ${base}~0 for the revision`,
+      })
+    return ok({ before: createNodeJsCliHost(baseFolder, io), after: createNodeJsCliHost(folder, io), missing: [] })
+  }
+  if (!isFolder(folder)) return err({ path: base, reason: `${path} is not a folder, so it cannot be compared` })
+  const realFolder = realpathSync(folder)
+  const hosts = createGitComparisonHosts(base, realFolder, createNodeJsCliHost(realFolder, io))
+  return hosts.ok ? hosts : err({ path: base, reason: hosts.error })
 }

@@ -4,6 +4,7 @@
  * Files that git ignores are in no revision, so their current contents are used.
  */
 
+import { existsSync, realpathSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
@@ -18,7 +19,7 @@ import {
   readWorkspaceFile,
   relativePath,
 } from './disk-files.ts'
-import { type GitRevision, openGitRevision } from './git-revision.ts'
+import { type GitRevision, openGitRevision, unavailableReason } from './git-revision.ts'
 import { fileMentionsCqlSchema } from './schema-scan.ts'
 import { resolveWorkspaceRoot, validateProjectConfigPath } from './workspace-boundary.ts'
 
@@ -42,7 +43,12 @@ function loadRevision(name: string, folder: string): Result<RevisionContents> {
     path => isInFolder(path, folderInRepository) && shouldReadFile(path) && !isSkippedByWalk(path, findIgnoredPart),
   )
   const texts = [
-    ...revision.read(paths.filter(path => !isSchemaCandidate(path))),
+    ...revision
+      .read(paths.filter(path => !isSchemaCandidate(path)))
+      .filter(result => result.ok || mayMatter(revision, result.error.path)),
+    ...revision.unavailable
+      .filter(path => mayHaveConfiguration(revision, path))
+      .map(path => err({ path, reason: unavailableReason })),
     ...readSchemaCandidates(revision, paths.filter(isSchemaCandidate)),
   ]
   const ignored = readIgnoredFiles(folder, revision, findIgnoredPart)
@@ -56,6 +62,19 @@ function loadRevision(name: string, folder: string): Result<RevisionContents> {
     texts: new Map(results.map(result => [result.ok ? result.value.path : result.error.path, result])),
     ignored,
   })
+}
+
+/** A file that a partial clone lacks is ignored only if it still exists and has nothing to do with a cluster. */
+function mayMatter({ root }: GitRevision, path: string): boolean {
+  const current = readSourceFile(join(root, path), path)
+  return !current.ok || !isIrrelevantFile(current.value)
+}
+
+/** A submodule that cannot be listed is ignored only if it is checked out and has nothing to do with a cluster. */
+function mayHaveConfiguration(revision: GitRevision, path: string): boolean {
+  const folder = join(revision.root, path)
+  if (!existsSync(join(folder, '.git'))) return true
+  return listFiles(folder, folder).some(file => mayMatter(revision, relativePath(revision.root, file)))
 }
 
 /** Reads a file that a deployment file names from the revision, or from disk if git ignores it. */
@@ -86,18 +105,20 @@ function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]):
 
 /** Reads the files below a folder at a revision. The returned files have absolute paths. */
 export function readFilesAtRevision(name: string, folder: string): Result<readonly SourceFile[]> {
-  const loaded = loadRevision(name, folder)
+  const realFolder = realpathSync(folder)
+  const loaded = loadRevision(name, realFolder)
   if (!loaded.ok) return loaded
   const { revision, texts, ignored } = loaded.value
+  const toAbsolutePath = (path: string) => join(folder, relativePath(realFolder, join(revision.root, path)))
   const files = [...texts].map(([path, result]) =>
     result.ok ? result.value : { path, text: '', readError: result.error.reason },
   )
-  return ok([...files, ...ignored.values()].map(file => ({ ...file, path: join(revision.root, file.path) })))
+  return ok([...files, ...ignored.values()].map(file => ({ ...file, path: toAbsolutePath(file.path) })))
 }
 
 /**
- * Creates the hosts for comparing a revision with the working tree. `currentHost` reads the folder in its current
- * state.
+ * Creates the hosts for comparing a revision with the working tree. `folder` is a real path, and `currentHost` reads
+ * it in its current state.
  */
 export function createGitComparisonHosts(
   name: string,
@@ -111,7 +132,6 @@ export function createGitComparisonHosts(
   const missing = [...texts].flatMap(([path, result]) =>
     result.ok ? [] : [{ path: relativePath(folder, join(revision.root, path)), reason: result.error.reason }],
   )
-  const missingPaths = new Set(missing.map(({ path }) => path))
   const readAtRevision = (path: string): FileResult => {
     const result = texts.get(path)
     if (result) return result
@@ -157,16 +177,22 @@ export function createGitComparisonHosts(
         : { root: relativePath(folder, configFolder), name: 'foretell.yaml' }
     },
   }
-  const after: CliHost = {
-    ...currentHost,
-    // Leave out the files whose contents at the revision are unavailable, so that nothing is reported about them.
+  return ok({ before, after: hideMissingFiles(currentHost, folder, missing), missing })
+}
+
+/** Leaves out the files whose contents at the revision are unavailable, and reports them as unreadable instead. */
+function hideMissingFiles(host: CliHost, folder: string, missing: readonly FileAccessError[]): CliHost {
+  return {
+    ...host,
     readPaths: (root, paths, exclude) => {
-      const result = currentHost.readPaths(root, paths, exclude)
-      const isKnown = (path: string) => !missingPaths.has(relativePath(folder, resolve(folder, root, path)))
-      return missingPaths.size === 0 ? result : { ...result, files: result.files.filter(({ path }) => isKnown(path)) }
+      const result = host.readPaths(root, paths, exclude)
+      const openErrors = missing
+        .map(({ path, reason }) => ({ path: relativePath(resolve(folder, root), resolve(folder, path)), reason }))
+        .filter(({ path }) => !exclude(path))
+      const files = result.files.filter(({ path }) => !openErrors.some(error => isInFolder(path, error.path)))
+      return { ...result, files, openErrors: [...result.openErrors, ...openErrors] }
     },
   }
-  return ok({ before, after, missing })
 }
 
 /**

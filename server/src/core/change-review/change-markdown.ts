@@ -7,7 +7,9 @@
 import { escapeMarkdownText, formatCodeSpan, renderMarkdownText } from '../format/escape.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { formatRuleReference } from '../help/documentation-url.ts'
+import { listAllEditsCommand, renderCoverageMarkdown } from '../reports/coverage-text.ts'
 import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
+import { mapCoveragePaths } from '../source/not-analyzed.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import { type ChangeReportRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-groups.ts'
 import type { ChangeReport } from './change-report.ts'
@@ -29,7 +31,11 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
     title,
     rows: rows.map(row => renderRow(row, formatPath)),
   }))
-  let remaining = maxCommentLength - heading.length - 200
+  const notAnalyzed = renderCoverageMarkdown(
+    mapCoveragePaths(report.coverage, formatPath),
+    listAllEditsCommand,
+  ).trimStart()
+  let remaining = maxCommentLength - heading.length - notAnalyzed.length - 200
   const parts: string[] = []
   let omitted = 0
   for (const { title, rows } of groups) {
@@ -45,6 +51,7 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
     remaining -= title.length + findingTableHeader.length + 30
   }
   if (omitted > 0) parts.push(`… and ${pluralize(omitted, 'more row')}. Run \`foretell diff\` to see all rows.\n`)
+  if (notAnalyzed !== '') parts.push(notAnalyzed)
   for (const text of sections) {
     if (text.length > remaining) continue
     parts.push(text)

@@ -4,6 +4,7 @@
  * that has to move.
  */
 
+import { reviewRevisions } from './review-revisions.ts'
 import type { RevisionChange } from '../changes/change.ts'
 import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
 import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
@@ -13,9 +14,8 @@ import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/cluster-projection.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
-import { addUnreadableBaseFiles } from '../workspace/align-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { reviewRevisions } from './review-revisions.ts'
+import { computeEditCoverage } from './coverage/edit-coverage.ts'
 
 export interface ChangeReport {
   readonly changes: readonly RevisionChange[]
@@ -31,7 +31,8 @@ export interface ChangeReport {
 
 /** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
 export function buildChangeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
-  const { comparison, changes, procedures, added, fixed } = reviewRevisions(before, after, today)
+  const review = reviewRevisions(before, after, today)
+  const { comparison, changes, procedures, added, fixed } = review
   const { clusters } = comparison
   return {
     changes: changes.map(change => ({ ...change, span: resolveOrigin(change.span) })),
@@ -44,6 +45,6 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
     moved: clusters.flatMap(computeMovedData),
     procedures,
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
-    coverage: addUnreadableBaseFiles(after.coverage, before, after),
+    coverage: computeEditCoverage(review, before, after),
   }
 }

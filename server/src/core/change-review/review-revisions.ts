@@ -3,6 +3,7 @@
  * of order becomes a finding, and a new version comes with its upgrade steps.
  */
 
+import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { RevisionChange } from '../changes/change.ts'
 import { type ChangedCluster, compareModels, type MisorderedProcedure } from '../changes/comparison.ts'
 import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
@@ -13,6 +14,8 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { addUpgradeSteps } from './upgrade-change.ts'
 
 export interface RevisionReview extends RevisionComparison {
+  /** The snapshots that were compared. A file that is unreadable in one revision is unreadable in both of these. */
+  readonly aligned: BeforeAfter<Snapshot>
   readonly changes: readonly RevisionChange[]
   readonly procedures: readonly RecognizedProcedure[]
 }
@@ -41,6 +44,7 @@ function reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: string
     ...compareRevisions(before, after, today, { ...comparison, clusters }),
     changes: listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison)),
     procedures: procedures.flat(),
+    aligned: { before, after },
   }
 }
 

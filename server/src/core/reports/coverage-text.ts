@@ -51,6 +51,8 @@ export function formatNotAnalyzedLocation({ file, line }: NotAnalyzed): string {
 
 const maxGroups = 5
 
+export const listAllEditsCommand = 'foretell diff --format json'
+
 /** Formats one line per reason, for the first few reasons. `listAllCommand` is the command that prints the rest. */
 export function summarizeNotAnalyzed({ notAnalyzed }: Coverage, listAllCommand = 'foretell nodes'): readonly string[] {
   const groups = [...groupBy(notAnalyzed, ({ reason }) => reason)]
@@ -66,11 +68,11 @@ export function listNotAnalyzed({ notAnalyzed }: Coverage): readonly string[] {
 }
 
 /** Builds the block that ends a report, or no block if the coverage is complete. */
-export function buildCoverageBlocks(coverage: Coverage): readonly ReportBlock[] {
-  return buildReportListBlock(notAnalyzedHeading, summarizeNotAnalyzed(coverage))
+export function buildCoverageBlocks(coverage: Coverage, listAllCommand?: string): readonly ReportBlock[] {
+  return buildReportListBlock(notAnalyzedHeading, summarizeNotAnalyzed(coverage, listAllCommand))
 }
 
 /** Renders the section that ends a Markdown page, after an empty line. Returns an empty string for complete coverage. */
-export function renderCoverageMarkdown(coverage: Coverage): string {
-  return coverage.complete ? '' : `\n${renderMarkdown(buildCoverageBlocks(coverage))}`
+export function renderCoverageMarkdown(coverage: Coverage, listAllCommand?: string): string {
+  return coverage.complete ? '' : `\n${renderMarkdown(buildCoverageBlocks(coverage, listAllCommand))}`
 }

@@ -5,7 +5,6 @@
  * added. The unreadable file is therefore put into the other revision as well, so that both lack the same nodes.
  */
 import type { Finding } from '../findings/finding.ts'
-import { type Coverage, createCoverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -56,13 +55,4 @@ export function listFindingsHiddenByAlignment(
       (rule.startsWith('syntax/') && unreadablePaths.has(span.file.path)) ||
       (!otherIds!.has(id) && !alignedIds!.has(id)),
   )
-}
-
-/** Adds the files that are unreadable only in the earlier revision to the coverage of a comparison. */
-export function addUnreadableBaseFiles(coverage: Coverage, before: Snapshot, after: Snapshot): Coverage {
-  const reason = 'It cannot be parsed in the base revision, so the nodes that depend on it were not compared.'
-  return createCoverage([
-    ...coverage.notAnalyzed,
-    ...listUnreadableOnlyIn(before, after).map(({ path }) => ({ file: path, reason })),
-  ])
 }

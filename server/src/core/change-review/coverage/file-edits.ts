@@ -1,0 +1,69 @@
+/** Lists the edits of a file that are more than comments, formatting and order, using the outline of its format. */
+
+import { hasTemplateSuffix } from '../../source/placeholder.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { parseKubernetesYaml, splitYamlDocuments } from '../../syntax/yaml/tool-yaml.ts'
+import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { outlineCql } from './cql-outline.ts'
+import { diffOutlines, type Outline, type OutlineEdit } from './outline.ts'
+import { outlineAssignments, outlineInventory, outlineLines, outlineWireGuard } from './text-outline.ts'
+import { outlineYamlDocuments } from './yaml-outline.ts'
+
+export type OutlineFormat = 'yaml' | 'cql' | 'assignments' | 'inventory' | 'wireguard' | 'lines'
+
+export interface FileEdit extends OutlineEdit {
+  readonly format: OutlineFormat
+}
+
+/** Compares two revisions of a file. One of them is undefined if the file was added or removed. */
+export function listFileEdits(before: ParsedFile | undefined, after: ParsedFile | undefined): readonly FileEdit[] {
+  if (before?.file.text === after?.file.text) return []
+  const formats = new Set([before, after].flatMap(parsed => (parsed ? detectFormat(parsed) : [])))
+  const format = formats.size === 1 ? [...formats][0]! : 'lines'
+  const [oldOutline, newOutline] = [before, after].map(parsed => parsed && outlineFile(parsed, format))
+  const empty = { parts: [], isOrdered: false }
+  return diffOutlines(oldOutline ?? empty, newOutline ?? empty).map(edit => ({ ...edit, format }))
+}
+
+function detectFormat(parsed: ParsedFile): OutlineFormat {
+  const { kind, file } = parsed
+  if (parsed.encryption || parsed.problems.length > 0) return 'lines'
+  if (kind === 'cql') return 'cql'
+  if (hasTemplateSuffix(file.path) || ('template' in parsed && parsed.template && /[{<]%/.test(file.text)))
+    return 'lines'
+  if (kind === 'cassandra-yaml') return 'yaml'
+  if (kind === 'wireguard') return 'wireguard'
+  if (kind === 'rackdc' || kind === 'topology' || /^\.env\b|\.env$/.test(baseName(file.path))) return 'assignments'
+  if (kind !== 'unrecognised') return 'lines'
+  if (/\.(?:ya?ml|json)$|(?:group|host)_vars\//i.test(file.path)) return parseRoots(file) ? 'yaml' : 'lines'
+  return /^\[[\w:-]{1,200}\]/m.test(file.text) ? 'inventory' : 'lines'
+}
+
+/** Parses with the most tolerant dialect. Returns undefined if there is a syntax error. */
+function parseRoots(file: SourceFile): readonly YamlNode[] | undefined {
+  const documents = splitYamlDocuments(file.text).map(range => parseKubernetesYaml(file, range))
+  return documents.some(({ problem }) => problem) ? undefined : documents.flatMap(({ root }) => root ?? [])
+}
+
+function outlineFile(parsed: ParsedFile, format: OutlineFormat): Outline {
+  const { file } = parsed
+  const source = createSpan(file, 0, file.text.length)
+  switch (format) {
+    case 'cql':
+      return outlineCql(parsed.kind === 'cql' ? [parsed] : [])
+    case 'yaml':
+      return outlineYamlDocuments(
+        parsed.kind === 'cassandra-yaml' ? [parsed.root].flatMap(root => root ?? []) : (parseRoots(file) ?? []),
+      )
+    case 'assignments':
+      return outlineAssignments(source)
+    case 'inventory':
+      return outlineInventory(source)
+    case 'wireguard':
+      return outlineWireGuard(source)
+    case 'lines':
+      return { ...outlineLines(source, /\.(?:ya?ml|sls)\b/i.test(file.path)), isOrdered: parsed.kind !== 'jvm-options' }
+  }
+}

@@ -1,0 +1,65 @@
+/** Lists the edits between two revisions in the files that belong to a cluster, a mesh or a schema. */
+import type { ModelComparison } from '../../changes/comparison.ts'
+import { matchByKeys } from '../../changes/match-by-keys.ts'
+import { findMovedFiles } from '../../changes/moved-files.ts'
+import { isTestResource } from '../../model/node/node-role.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import { parseCql } from '../../syntax/cql/parser.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { detectFileKindByName } from '../../syntax/file-kind.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { listConfigurationPaths, type Snapshot } from '../../workspace/snapshot.ts'
+import { outlineCql } from './cql-outline.ts'
+import { type FileEdit, listFileEdits } from './file-edits.ts'
+import { diffOutlines } from './outline.ts'
+
+/** Lists the files whose every line counts. In source code and scripts, only the CQL that they contain does. */
+export function listAccountedFiles({ parsed, deployments, coverage, configs }: Snapshot): readonly ParsedFile[] {
+  const declaring = deployments.filter(({ kind }) => kind !== 'source' && kind !== 'shell')
+  const paths = new Set([
+    ...listConfigurationPaths({ parsed, deployments: declaring }),
+    ...coverage.notAnalyzed.map(({ file }) => file),
+  ])
+  return [...parsed.values()]
+    .filter(({ file: { path }, kind }) => kind !== 'foretell-yaml' && !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')))
+    .flatMap(candidate => {
+      if (isDataScript(candidate)) return parseCql(candidate.file)
+      return paths.has(candidate.file.path) || candidate.kind === 'image-script' ? candidate : []
+    })
+}
+
+/** `check` has nothing to say about a script that only changes rows or permissions, but an edit of it has an effect. */
+function isDataScript({ kind, file }: ParsedFile): boolean {
+  return (
+    kind === 'unrecognised' &&
+    detectFileKindByName(file.path) === 'cql' &&
+    /^[ \t]{0,99}(?:insert\s{1,99}into|delete\s{1,99}from|update\s{1,99}[\w."]{1,99}\s{1,99}(?:set|using)|grant|revoke)\b/im.test(file.text)
+  )
+}
+
+export function listWorkspaceEdits(before: Snapshot, after: Snapshot, comparison: ModelComparison): readonly FileEdit[] {
+  const moved = findMovedFiles(comparison, before.parsed, after.parsed)
+  const [oldFiles, newFiles] = [listAccountedFiles(before), listAccountedFiles(after)]
+  const oldSet = new Set(oldFiles)
+  const { pairs, added, removed } = matchByKeys(oldFiles, newFiles, [
+    parsed => (oldSet.has(parsed) && moved.get(parsed.file.path)) || parsed.file.path,
+  ])
+  // Identical files that were moved together cannot be told apart, and need not be.
+  const describe = ({ file }: ParsedFile) => `${baseName(file.path)}\n${file.text}`
+  const [oldTexts, newTexts] = [new Set(removed.map(describe)), new Set(added.map(describe))]
+  return [
+    ...pairs.flatMap(pair => listFileEdits(pair.before, pair.after)),
+    ...added.filter(parsed => !oldTexts.has(describe(parsed))).flatMap(parsed => listFileEdits(before.parsed.get(parsed.file.path), parsed)),
+    ...removed.filter(parsed => !newTexts.has(describe(parsed))).flatMap(parsed => listFileEdits(parsed, after.parsed.get(parsed.file.path))),
+  ]
+}
+
+/** Lists the edits of CQL statements in source code, scripts and deployment files. */
+export function listEmbeddedCqlEdits(before: Snapshot, after: Snapshot): readonly FileEdit[] {
+  const isWrittenCql = (parsed: ParsedFile): parsed is ParsedCql =>
+    parsed.kind === 'cql' && !isDeploymentDefault(createSpan(parsed.file, 0, 0))
+  const outline = ({ renderedFiles }: Snapshot) => outlineCql(renderedFiles.filter(isWrittenCql))
+  return diffOutlines(outline(before), outline(after)).map(edit => ({ ...edit, format: 'cql' }))
+}

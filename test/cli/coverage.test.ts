@@ -1,0 +1,92 @@
+/** Tests that every command says what was not analyzed, and gives no all-clear then. */
+import { readdirSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { analyse } from '../../server/src/library/analyse.ts'
+import { healthyCluster } from '../fixture.ts'
+import { readFolder } from '../read-corpus.ts'
+import { runCommand } from './run-command.ts'
+
+const terraform = 'resource "aws_instance" "cassandra" {\n  count = 6\n}\n'
+const cluster = [...healthyCluster(1, 3)]
+const files = [...cluster, ['infra/main.tf', terraform] as const]
+const commands = [['check'], ['nodes'], ['simulate', '--lose', 'db1'], ['resilience'], ['plan', 'rolling-restart']]
+
+test.each(commands)('%s lists what was not analyzed', async (...argv) => {
+  const text = await runCommand(argv, files)
+  expect(text.status).toBe(0)
+  expect(text.output).toMatch(/\nNot analyzed\n.*infra\/main\.tf:1: It sets up Cassandra with Terraform/)
+  expect(text.output).not.toContain('No problems found')
+  const json = await runCommand([...argv, '--format', 'json', '--require-complete'], files)
+  expect(json.status).toBe(1)
+  expect(JSON.parse(json.output).coverage).toEqual({
+    complete: false,
+    notAnalyzed: [{ file: 'infra/main.tf', line: 1, reason: expect.stringContaining('Terraform') }],
+  })
+  const complete = await runCommand([...argv, '--format', 'json', '--require-complete'], cluster)
+  expect([complete.status, JSON.parse(complete.output).coverage]).toEqual([0, { complete: true, notAnalyzed: [] }])
+})
+
+test.each(['concise', 'sarif', 'github', 'gitlab', 'junit', 'markdown'])(
+  'the %s format names the file',
+  async format => {
+    const { output, errorOutput } = await runCommand(['check', '--format', format], files)
+    expect(output + errorOutput).toMatch(/Not analyzed/)
+    expect(output + errorOutput).toContain('infra/main.tf')
+  },
+)
+
+test('a simulation starts with a warning, and the HTML report has the list', async () => {
+  const { output } = await runCommand(['simulate', '--lose', 'db1'], files)
+  expect(output).toMatch(/^Cluster .*\n\nNOTE +These results may be wrong/)
+  const report = await runCommand(['report', '-o', 'page.html'], files)
+  expect(report.files.get('page.html')).toMatch(/<h3>Not analyzed<\/h3>.*infra\/main\.tf:1/)
+})
+
+const listNotAnalyzed = (path: string, text: string) => analyse([{ path, text }]).check.coverage.notAnalyzed
+
+test.each([
+  ['Terraform', 'db.tf', 'module "db" {\n  source = "acme/cassandra/aws"\n}\n'],
+  ['Terraform', 'k8s.tf', 'resource "helm_release" "db" {\n  chart = "cassandra"\n}\n'],
+  ['Puppet', 'site.pp', "node 'db1' {\n  class { 'cassandra':\n    settings => {},\n  }\n}\n"],
+  ['Salt', 'salt/db.sls', 'cassandra:\n  pkg.installed: []\n'],
+  ['Nix', 'db.nix', '{\n  services.cassandra.enable = true;\n}\n'],
+  ['Chef', 'cookbooks/db/recipes/default.rb', "package 'cassandra'\n"],
+  ['Nomad', 'db.nomad', 'config {\n  image = "cassandra:5.0"\n}\n'],
+  [
+    'Helm',
+    'chart/templates/db.yaml',
+    'kind: StatefulSet\nspec:\n  replicas: {{ .Values.size }}\n  image: cassandra:5.0\n',
+  ],
+  ['Helm', 'Chart.yaml', 'dependencies:\n  - name: cassandra\n    version: 12.0.0\n'],
+  ['a script', 'up.sh', 'docker run -d --name db1 \\\n  -e CASSANDRA_SEEDS=db1 cassandra:5.0\n'],
+  ['a script', 'Makefile', 'up:\n\tdocker run --rm -p 9042:9042 bitnami/cassandra\n'],
+  ['systemd-networkd', 'wg0.netdev', '[NetDev]\nName=wg0\nKind=wireguard\n'],
+  ['syntax error', 'cassandra.yaml', 'cluster_name: "shop\nnum_tokens: 16\n'],
+  ['syntax error', 'schema.cql', "CREATE KEYSPACE shop WITH replication = {'class' 'SimpleStrategy'};\n"],
+  ['ScyllaDB', 'cassandra.yaml', 'cluster_name: shop\nnum_tokens: 16\napi_port: 10000\ndeveloper_mode: true\n'],
+  ['template', 'cassandra.yaml.erb', 'cluster_name: shop\nnum_tokens: 16\nlisten_address: <%= @ip %>\n'],
+])('lists %s in %s', (reason, path, text) => {
+  expect(listNotAnalyzed(path, text)).toContainEqual(
+    expect.objectContaining({ file: path, reason: expect.stringContaining(reason) }),
+  )
+})
+
+test.each([
+  ['network.tf', 'resource "aws_security_group" "cassandra" {\n  name = "cassandra"\n}\n'],
+  ['app.tf', '# talks to cassandra\nresource "aws_instance" "web" {\n  env = { name = "CASSANDRA_HOST" }\n}\n'],
+  ['shell.nix', '{ buildInputs = [ pkgs.cassandra ]; }\n'],
+  ['query.sh', 'docker run --rm cassandra:5.0 cqlsh db1\n'],
+  ['app.sh', 'docker run --network cassandra --link cassandra shop/web\n'],
+  [
+    'chart/templates/web.yaml',
+    'kind: Deployment\nspec:\n  image: {{ .Values.image }}\n  env: [{ name: CASSANDRA_HOST }]\n',
+  ],
+  ['src/test/resources/db.tf', terraform],
+  ['graph.cql', 'MATCH (person:Person) RETURN person;\n'],
+])('does not list %s', (path, text) => {
+  expect(listNotAnalyzed(path, text)).toEqual([])
+})
+
+test.each(readdirSync('samples'))('samples/%s has complete coverage', name => {
+  expect(analyse(readFolder(`samples/${name}`)).nodes().coverage).toEqual({ complete: true, notAnalyzed: [] })
+})
