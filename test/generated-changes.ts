@@ -49,6 +49,7 @@ const diffSection = `## Review an edit
 
 \`\`\`sh
 foretell diff --base main              # compare the working tree with a branch, tag or commit
+foretell diff --base main...           # compare it with the commit at which your branch started
 foretell diff --base ../before hosts   # compare two directories
 \`\`\`
 
@@ -74,15 +75,21 @@ The exit status is 1 if the edit causes a new error, and \`--fail-on\` sets anot
 \`pretty\` and \`markdown\` formats print only a summary to standard error. See [CI](ci.md) for a job that posts the
 Markdown as a pull request comment, and [below](#example-pull-request-comments) for three examples.
 
-**A clean diff does not prove that an edit is safe.** Foretell compares nodes, Cassandra versions, cassandra.yaml
-settings, JVM options, WireGuard settings, the schema, data volumes, images and operator resources. It does not review
-statements about roles, functions or rows, such as \`DELETE\`.
-
 In VS Code, run **Foretell: Compare with Branch…** and choose a Git revision or another folder. The list of changes
 follows your typing until you run **Foretell: Clear Comparison**. A code lens on a rejected line restores the old
 value, and the failure matrix shows the results before and after the edit.
 
 ![A code lens warns that node db3 will not start, and offers to restore rack r3](images/comparison.webp)
+
+### Edits that are not analyzed
+
+Foretell compares nodes, Cassandra versions, cassandra.yaml settings, JVM options, WireGuard settings, the schema, data
+volumes, images and operator resources. Any other edit in a file of a cluster is listed under
+[Not analyzed](cli.md#coverage), and the summary asks you to review it yourself. Comments, formatting and the order of keys
+are not listed, and neither are other services, hosts and variables that share a file with the cluster.
+
+If the base is a Git revision, submodules are compared too. If a partial clone or a submodule lacks a file of the base,
+the exit status is 2. A name that is both a folder and a branch is an error: write \`./name\` or \`name~0\`.
 
 ### CQL migrations
 

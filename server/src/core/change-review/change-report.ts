@@ -4,7 +4,6 @@
  * that has to move.
  */
 
-import { reviewRevisions } from './review-revisions.ts'
 import type { RevisionChange } from '../changes/change.ts'
 import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
 import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
@@ -16,6 +15,7 @@ import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { computeEditCoverage } from './coverage/edit-coverage.ts'
+import { reviewRevisions } from './review-revisions.ts'
 
 export interface ChangeReport {
   readonly changes: readonly RevisionChange[]

@@ -3,10 +3,10 @@
  * of order becomes a finding, and a new version comes with its upgrade steps.
  */
 
-import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { RevisionChange } from '../changes/change.ts'
 import { type ChangedCluster, compareModels, type MisorderedProcedure } from '../changes/comparison.ts'
 import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
+import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, type RevisionComparison } from '../workspace/compare-revisions.ts'

@@ -23,7 +23,10 @@ export function listAccountedFiles({ parsed, deployments, coverage, configs }: S
     ...coverage.notAnalyzed.map(({ file }) => file),
   ])
   return [...parsed.values()]
-    .filter(({ file: { path }, kind }) => kind !== 'foretell-yaml' && !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')))
+    .filter(
+      ({ file: { path }, kind }) =>
+        kind !== 'foretell-yaml' && !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')),
+    )
     .flatMap(candidate => {
       if (isDataScript(candidate)) return parseCql(candidate.file)
       return paths.has(candidate.file.path) || candidate.kind === 'image-script' ? candidate : []
@@ -35,11 +38,17 @@ function isDataScript({ kind, file }: ParsedFile): boolean {
   return (
     kind === 'unrecognised' &&
     detectFileKindByName(file.path) === 'cql' &&
-    /^[ \t]{0,99}(?:insert\s{1,99}into|delete\s{1,99}from|update\s{1,99}[\w."]{1,99}\s{1,99}(?:set|using)|grant|revoke)\b/im.test(file.text)
+    /^[ \t]{0,99}(?:insert\s{1,99}into|delete\s{1,99}from|update\s{1,99}[\w."]{1,99}\s{1,99}(?:set|using)|grant|revoke)\b/im.test(
+      file.text,
+    )
   )
 }
 
-export function listWorkspaceEdits(before: Snapshot, after: Snapshot, comparison: ModelComparison): readonly FileEdit[] {
+export function listWorkspaceEdits(
+  before: Snapshot,
+  after: Snapshot,
+  comparison: ModelComparison,
+): readonly FileEdit[] {
   const moved = findMovedFiles(comparison, before.parsed, after.parsed)
   const [oldFiles, newFiles] = [listAccountedFiles(before), listAccountedFiles(after)]
   const oldSet = new Set(oldFiles)
@@ -51,8 +60,12 @@ export function listWorkspaceEdits(before: Snapshot, after: Snapshot, comparison
   const [oldTexts, newTexts] = [new Set(removed.map(describe)), new Set(added.map(describe))]
   return [
     ...pairs.flatMap(pair => listFileEdits(pair.before, pair.after)),
-    ...added.filter(parsed => !oldTexts.has(describe(parsed))).flatMap(parsed => listFileEdits(before.parsed.get(parsed.file.path), parsed)),
-    ...removed.filter(parsed => !newTexts.has(describe(parsed))).flatMap(parsed => listFileEdits(parsed, after.parsed.get(parsed.file.path))),
+    ...added
+      .filter(parsed => !oldTexts.has(describe(parsed)))
+      .flatMap(parsed => listFileEdits(before.parsed.get(parsed.file.path), parsed)),
+    ...removed
+      .filter(parsed => !newTexts.has(describe(parsed)))
+      .flatMap(parsed => listFileEdits(parsed, after.parsed.get(parsed.file.path))),
   ]
 }
 
