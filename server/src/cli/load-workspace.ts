@@ -1,5 +1,6 @@
 /** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
+import { isLimitGap } from '../core/workspace/limit-gaps.ts'
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { escapeControlCharacters, stringifyCiSafeJson } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
@@ -89,9 +90,8 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
   const workspace = request.previous?.workspace ?? createWorkspace(options)
   workspace.apply({ ...computeChange(request.previous, files), options })
   const snapshot = workspace.snapshot()
-  // Most commands print no findings, so without this error they would present a partial model as complete.
-  const deploymentErrors = listDeploymentErrorFindings(snapshot.deployments)
-  for (const { message } of deploymentErrors) host.writeStderr(`foretell: ${message}\n`)
+  const errors = listAnalysisErrors(snapshot, path => host.formatPath(root, path))
+  for (const message of errors) host.writeStderr(`foretell: ${message}\n`)
   return {
     workspace,
     snapshot,
@@ -100,12 +100,20 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
     files,
     skipped: [...readResult.skipped, ...readResult.unreadable],
     isRequested,
-    incomplete: incomplete || deploymentErrors.length > 0,
+    incomplete: incomplete || errors.length > 0,
     updateFiles(changed) {
       workspace.apply({ set: changed })
       return workspace.snapshot()
     },
   }
+}
+
+/** Lists the input that exceeds a limit or crashed a reader. Either ends the run with status 2. */
+function listAnalysisErrors({ deployments, coverage }: Snapshot, formatPath: (path: string) => string): readonly string[] {
+  return [
+    ...listDeploymentErrorFindings(deployments).map(({ message }) => message),
+    ...coverage.notAnalyzed.filter(isLimitGap).map(({ file, reason }) => `${formatPath(file)}: ${reason}`),
+  ]
 }
 
 /** Computes the change from an earlier revision. Unchanged files keep their object identity. */

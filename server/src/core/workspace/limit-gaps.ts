@@ -1,4 +1,4 @@
-/** Lists the parts of files that the readers skip because of a limit, for the limits that do not end the run. */
+/** Lists the parts of files that the readers skip because of a limit. A deployment reader throws instead. */
 import { describeLimit, type InputLimit, inputLimits } from '../source/limits.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { Span } from '../source/span.ts'
@@ -7,10 +7,14 @@ import { countKeyspaceStatements, isSqlOrText, mentionsKeyspaceStatement } from 
 import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
+const reasonPrefix = 'Only a part of it was read, because it has'
+
+export const isLimitGap = ({ reason }: NotAnalyzed): boolean => reason.startsWith(reasonPrefix)
+
 export function listLimitGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   const limit = findExceededLimit(parsed)
   if (!limit) return []
-  return [{ file: parsed.file.path, reason: `Only a part of it was read, because it has ${describeLimit(limit)}.` }]
+  return [{ file: parsed.file.path, reason: `${reasonPrefix} ${describeLimit(limit)}.` }]
 }
 
 function hasTooManyTokens({ file, start, end }: Span): boolean {
