@@ -1,13 +1,16 @@
 /** Reports an edit that turns off authentication or authorization on a node that had it. */
+
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
+import { createRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-messages.ts'
 
 /** An authorizer needs an authenticator, so only the first that is turned off is reported. */
 const protections = [
@@ -66,8 +69,8 @@ function* checkNode(pair: BeforeAfter<Node>): Iterable<Violation> {
   const { before, after } = pair
   if (before === after) return
   for (const { setting, offClass, effect } of protections) {
-    const oldClass = knownValue(getClassSetting(before, setting))
-    const newFact = getClassSetting(after, setting)
+    const [oldFact, newFact] = [getClassSetting(before, setting), getClassSetting(after, setting)]
+    const oldClass = knownValue(oldFact)
     const isOff = newFact.kind === 'absent' || knownValue(newFact) === offClass
     if (oldClass === undefined || oldClass === offClass || !isOff) continue
     const operatorField = after.deployed?.operator?.authSpan
@@ -79,7 +82,10 @@ function* checkNode(pair: BeforeAfter<Node>): Iterable<Violation> {
       message: `${describeNodeCapitalized(after)} ${effect} Restore ${code(restored)}.`,
       entities: [nodeSettingEntity(after, setting)],
       relatedEntities: [after],
-      fixes: () => createSettingRevertFixes(before, after, setting),
+      fixes: () =>
+        isDeploymentDefault(findFactSpan(oldFact) ?? before.span)
+          ? []
+          : createRevertFixes(findFactSpan(newFact), findFactSpan(oldFact)),
     }
     return
   }
