@@ -40,7 +40,7 @@ test.each([
   ['texts of texts', Array.from({ length: 40 }, (_, i) => `v${i}: "{{ v${i + 1} }}{{ v${i + 1} }}"`).join('\n')],
   [
     'aliases of aliases',
-    Array.from({ length: 25 }, (_, i) => `v${25 - i}: &a${i} [*a${i - 1}, *a${i - 1}]`).join('\n'),
+    Array.from({ length: 16 }, (_, i) => `v${16 - i}: &a${i} [${i === 0 ? 'x' : `*a${i - 1}, *a${i - 1}`}]`).join('\n'),
   ],
 ])('%s', (_, variables) => {
   expect(readNodes('x: {{ a }}{{ v0 }}{{ v1 }}', variables)).toHaveLength(2)

@@ -49,7 +49,7 @@ export interface FinalizeFindingsContext {
    * findings in.
    */
   readonly assumedPaths: ReadonlySet<string>
-  /** Whether a syntax error hides nodes of a project. Its suppressions and baseline entries may then only seem unused. */
+  /** Whether a syntax error hides nodes of a project. Its suppressions and baseline may then only seem unused. */
   readonly hasMissingNodes?: (config: ProjectConfig) => boolean
 }
 

@@ -42,15 +42,18 @@ export const getTextWithoutComments = memoize(({ text }: SourceFile) => text.rep
 /** Splits a text into names and paths without parsing it. */
 export const listWords = (text: string): readonly string[] => text.split(/[\s"',:=[\]{}]+/)
 
-/** An image, variable or path that a Cassandra server has, as opposed to an application that connects to one. */
+/** Variables, paths and statements that a Cassandra server has, as opposed to an application that connects to one. */
 const serverPatterns = [
-  /\b(?:image|build|context|dockerfile)\b[^\n]{0,200}cassandra(?![-_]?(?:exporter|reaper|medusa|web|client|stress))/i,
   /\bCASSANDRA_(?:SEEDS|CLUSTER_NAME|ENDPOINT_SNITCH|NUM_TOKENS|RACK)\b/,
   /\bcassandra(?:\.yaml|-rackdc)|\/(?:etc|var\/lib)\/cassandra\b|\bcreate[ \t]+keyspace\b/,
   /\bCREATE[ \t]+KEYSPACE\b/,
 ]
 
-export const mentionsCassandraServer = (text: string): boolean => serverPatterns.some(pattern => pattern.test(text))
+export function mentionsCassandraServer(text: string): boolean {
+  const imageLines = text.match(/\b(?:image|build|context|dockerfile)\b.*/gi) ?? []
+  const isServerImage = (line: string) => /cassandra(?![-_]?(?:exporter|reaper|medusa|web|client|stress))/i.test(line)
+  return imageLines.some(isServerImage) || serverPatterns.some(pattern => pattern.test(text))
+}
 
 /** Checks whether a YAML problem comes from the syntax of a template language, such as Jinja, Helm or ERB. */
 export function isCausedByTemplate({ kind, span: { file, start } }: YamlProblem | MergeConflict): boolean {

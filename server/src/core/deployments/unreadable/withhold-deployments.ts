@@ -63,7 +63,7 @@ function omitFiles(sources: DeploymentSources, files: readonly SourceFile[]): De
   return { ...sources, byPath, listPaths: folder => sources.listPaths(folder).filter(path => byPath.has(path)) }
 }
 
-/** Lists the files at or below a path. WireGuard files in a folder are left out, because they describe a host on their own. */
+/** Lists the files at or below a path. A folder's WireGuard files are left out, because they stand on their own. */
 function expandPath(path: string, { byPath, listPaths }: DeploymentSources): readonly string[] {
   if (path === '' || path.startsWith('/')) return []
   return byPath.has(path) ? [path] : listPaths(path).filter(file => !file.endsWith('.conf'))

@@ -1,6 +1,6 @@
 /**
- * Finds keys without a colon in braces. YAML ends a value at a comma there, so `{ writesPerSecond: 5,000 }` is the number
- * 5 followed by the key `000`.
+ * Finds keys without a colon in braces. YAML ends a value at a comma there, so `{ writesPerSecond: 5,000 }` is the
+ * number 5 followed by the key `000`.
  */
 import { createSpan, getSpanText } from '../../source/span.ts'
 import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'

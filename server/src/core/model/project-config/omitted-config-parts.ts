@@ -1,4 +1,4 @@
-/** Lists what was left out of a foretell.yaml, so that a result that depends on it is not mistaken for a complete one. */
+/** Lists what was left out of a foretell.yaml, so that a result without it is not mistaken for a complete one. */
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { ProjectConfig } from './project-config.ts'
 

@@ -64,7 +64,7 @@ function* groupFlowCollections(lexemes: Iterable<Lexeme>): Generator<readonly Le
   if (group.length > 0) yield group
 }
 
-/** As in `[cat, -]`, a lone dash in a flow collection is a plain scalar. The package adds an empty one before a comma. */
+/** As in `[cat, -]`, a lone dash in brackets is a plain scalar. The package adds an empty one before a comma. */
 function convertLoneDashes(group: readonly Lexeme[], text: string): readonly Lexeme[] {
   return group.flatMap((lexeme): readonly Lexeme[] => {
     const { type, start, end } = lexeme

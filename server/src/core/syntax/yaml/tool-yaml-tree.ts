@@ -37,7 +37,7 @@ const styles: Readonly<Record<Scalar.Type, YamlScalarStyle>> = {
   BLOCK_FOLDED: 'folded',
 }
 
-/** Converts the contents of each document, and adds to the problems of `scan`. Anchors stay defined in later documents. */
+/** Converts each document, and adds to the problems of `scan`. Anchors stay defined in later documents. */
 export function buildToolYamlTrees(
   documents: readonly Document.Parsed[],
   scan: ToolYamlScan,
@@ -101,7 +101,7 @@ const nonAsciiSpacePattern = /[\u00a0\u2000-\u200b\u202f\u205f\u3000]/
 
 /**
  * Reports a no-break space or a similar character that stands in for indentation, or for the space after a key or dash.
- * It becomes part of a scalar, so even where the result is valid YAML, the structure is not the one that the author sees.
+ * It becomes part of a scalar, so even where the result is valid YAML, the structure is not what the author sees.
  */
 function checkSpaces(builder: TreeBuilder, start: number, end: number): void {
   const { text } = builder

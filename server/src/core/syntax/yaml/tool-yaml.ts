@@ -1,8 +1,8 @@
 /**
  * Parses the YAML of Compose, Kubernetes, Ansible and foretell.yaml with the `yaml` package.
  *
- * The package implements YAML 1.2, whereas those tools use descendants of libyaml. This adapter accepts and rejects what
- * each tool does. As with cassandra.yaml, scalars stay text, and the reader of each tool resolves their types.
+ * The package implements YAML 1.2, whereas those tools use descendants of libyaml. This adapter accepts and rejects
+ * what each tool does. As with cassandra.yaml, scalars stay text, and the reader of each tool resolves their types.
  */
 import { Composer, type Document, Parser } from 'yaml'
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'

@@ -35,8 +35,8 @@ export interface YamlDocumentOptions {
 }
 
 /**
- * Parses the first document of a file, and returns its tree and the errors that SnakeYAML would report. Never throws, and
- * runs in linear time.
+ * Parses the first document of a file, and returns its tree and the errors that SnakeYAML would report. Never throws,
+ * and runs in linear time.
  */
 export function parseYamlDocument(file: SourceFile, options: YamlDocumentOptions = {}): YamlDocument {
   const text = options.text ?? file.text

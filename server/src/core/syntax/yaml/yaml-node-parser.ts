@@ -3,7 +3,7 @@
  * tags, block and flow collections, aliases and merge keys.
  */
 import { inputLimits } from '../../source/limits.ts'
-import { findExceededAliasLimit } from './alias-expansion.ts'
+import { resolveAlias } from './yaml-aliases.ts'
 import { resolveMergeKeys } from './yaml-merge-keys.ts'
 import {
   addYamlProblem,
@@ -27,9 +27,6 @@ import {
 } from './yaml-tags.ts'
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from './yaml-tree.ts'
-
-/** SnakeYAML's limit on aliases of collections. */
-const maxAliases = 50
 
 /** The context of a node, which determines the styles that can start there. */
 export type YamlNodeContext =
@@ -127,26 +124,6 @@ function validateTag(parser: YamlParserState, token: YamlToken): void {
 function registerAnchor<T extends YamlNode>(parser: YamlParserState, { anchor }: NodeProperties, node: T): T {
   if (anchor !== undefined) parser.anchors.set(anchor, node)
   return node
-}
-
-function resolveAlias(parser: YamlParserState, token: YamlToken): YamlNode | undefined {
-  if (!parser.anchors.has(token.text)) {
-    addYamlProblem(parser, { kind: 'undefined-alias' }, token)
-    return undefined
-  }
-  const target = parser.anchors.get(token.text)
-  if (target && target.kind !== 'scalar' && ++parser.aliasCount === maxAliases + 1)
-    addYamlProblem(parser, { kind: 'too-many-aliases', limit: maxAliases }, token)
-  if (parser.aliasCount > maxAliases) return undefined
-  if (target && parser.openCollections.has(target)) {
-    addYamlProblem(parser, { kind: 'recursive-alias' }, token)
-    return undefined
-  }
-  if (!target) return undefined
-  const limit = findExceededAliasLimit(parser.expansion, target)
-  if (!limit) return target
-  addYamlProblem(parser, { kind: 'over-limit', limit }, token)
-  return createEmptyYamlScalar(createYamlSpan(parser, token.start, token.end), true)
 }
 
 /** Registers a collection under its anchor while it is still being parsed. */
