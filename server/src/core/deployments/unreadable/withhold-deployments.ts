@@ -69,14 +69,19 @@ function expandPath(path: string, { byPath, listPaths }: DeploymentSources): rea
   return byPath.has(path) ? [path] : listPaths(path).filter(file => !file.endsWith('.conf'))
 }
 
+function describeCause(problem: UnreadableFileImpact['problem']): string {
+  if (problem.kind === 'merge-conflict') return 'It has an unresolved merge conflict'
+  const isEncoding = problem.kind === 'ini' && problem.error === 'encoding'
+  return isEncoding ? 'It is saved as UTF-16 or with a byte order mark' : 'It has a syntax error'
+}
+
 function createStandIn(
   { tool, problem, isTemplate, withheld }: UnreadableFileImpact,
   paths: readonly string[],
 ): Deployment {
-  const cause = problem.kind === 'merge-conflict' ? 'It has an unresolved merge conflict' : 'It has a syntax error'
   const reason = isTemplate
     ? 'It is a template, and is not valid YAML until it is rendered. Check the rendered file instead.'
-    : `${cause}, so the nodes that depend on it and their schema were skipped.`
+    : `${describeCause(problem)}, so the nodes that depend on it and their schema were skipped.`
   return {
     kind: tool,
     scope: `unreadable:${problem.span.file.path}`,
