@@ -58,6 +58,50 @@ test('points to the template for a seed list that it assembles from the inventor
 const schema = `#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};`
 
+describe('nodes with SimpleSnitch', () => {
+  const yaml = `cluster_name: shop
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: batch
+endpoint_snitch: SimpleSnitch
+broadcast_rpc_address: 10.0.0.1
+seed_provider: [{ class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{ seeds: 10.0.0.1 }] }]`
+  const compose = createClusterState(
+    parseFixtureFiles(`#- compose.yaml
+services:
+  c1: &node
+    image: cassandra:4.1
+    environment: { CASSANDRA_SEEDS: c1 }
+  c2: *node
+`),
+  )
+
+  test('get their location from variables in Compose', () => {
+    expect(planText(compose, 'change-snitch')).toMatch(/CASSANDRA_DC: datacenter1.*CASSANDRA_ENDPOINT_SNITCH: /s)
+    expect(planText(compose, 'add-node', '--new c3=,rack1')).not.toContain('has an error')
+  })
+
+  test('get a new file with Ansible, which is named without a path', () => {
+    const ansible = createClusterState(
+      parseFixtureFiles(`#- hosts.yml
+cassandra:
+  hosts:
+    n1: { ip: 10.0.0.1 }
+    n2: { ip: 10.0.0.2 }
+#- site.yml
+- hosts: cassandra
+  tasks:
+    - template: { src: cassandra.yaml.j2, dest: /etc/cassandra/cassandra.yaml }
+#- templates/cassandra.yaml.j2
+${yaml}
+listen_address: {{ ip }}
+`),
+    )
+    const text = planText(ansible, 'change-snitch')
+    expect(text).toMatch(/Add this to cassandra-rackdc.properties of every existing host:\s+\+ dc=datacenter1/)
+    expect(text).not.toMatch(/hosts\.yml\/|has an error/)
+  })
+})
+
 describe('a StatefulSet', () => {
   const load = (container: string) =>
     createClusterState(

@@ -100,7 +100,7 @@ function overrideOtherFiles(
     if (before && isRendered(before)) {
       if (parsed.kind !== 'cql' || text === undefined) continue
       schemas.set(path, reviseRenderedFile(before, { path, text }, before.declaration))
-    } else if (newNodes.has(baseName(dirName(path)))) continue
+    } else if (newNodes.has(baseName(dirName(path))) || path.endsWith('.properties')) continue
     else standalone.set(path, text)
     if (text !== undefined) edits.push({ kind: 'text', node: undefined, path, before, text })
   }

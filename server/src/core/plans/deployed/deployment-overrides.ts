@@ -82,7 +82,10 @@ export function reviseRenderedFile(file: SourceFile, { path, text }: SourceFile,
 export function createRenderedPathCheck({ renderedFiles }: Snapshot, newHosts: readonly string[]) {
   const paths = new Set(renderedFiles.map(({ file }) => file.path))
   const getLayout = (path: string) => `${path.split('/').length} ${baseName(path)}`
+  const nodeFolders = new Set([...paths].filter(path => baseName(path) === 'cassandra.yaml').map(dirName))
   const layouts = new Set([...paths].map(getLayout))
   return (path: string): boolean =>
-    paths.has(path) || (newHosts.includes(baseName(dirName(path))) && layouts.has(getLayout(path)))
+    paths.has(path) ||
+    nodeFolders.has(dirName(path)) ||
+    (newHosts.includes(baseName(dirName(path))) && layouts.has(getLayout(path)))
 }

@@ -14,7 +14,7 @@ import { formatYamlChange } from '../yaml-changes.ts'
 import { describeAddedNodes, describeRemovedNodes } from './node-edit-descriptions.ts'
 import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
 import { formatSourceLocation, getDeclaredName, getNodePlatform, isContainer, isManagedByOperator } from './platform.ts'
-import { findSettingLocation, type SettingLocation } from './setting-locations.ts'
+import { findSettingLocation, findVariable, type SettingLocation } from './setting-locations.ts'
 import { findVersionEdit } from './version-edits.ts'
 
 /** Where earlier steps put each setting, by node and setting. A later step must change it in the same place. */
@@ -107,11 +107,23 @@ function formatNodes(nodes: readonly Node[]): string {
   return platform === 'kubernetes' ? `${list} (restart no other pod after the edit)` : list
 }
 
+/** Formats the lines of cassandra-rackdc.properties as the variables of a container, if its image has them. */
+function formatLocationVariables(node: Node, text: string): readonly string[] {
+  return text.split('\n').flatMap(line => {
+    const [name = '', value] = line.split('=').map(part => part.trim())
+    const variable = name === 'dc' || name === 'rack' ? findVariable(node, { name }) : undefined
+    return variable ? `${variable}: ${value}` : []
+  })
+}
+
 /** Describes edits of rendered files other than cassandra.yaml by the result that their sources must produce. */
 function describeTextEdits(edits: readonly PendingEdit[], { nodes }: Cluster) {
   const described = selectPendingEdits(edits, 'text').map(({ node, path, before, text }) => {
     const sources = before && isRendered(before) ? listOriginFiles(before).map(file => file.path) : []
-    const changes = before ? formatLineChanges(before.text, text) : summarizeWireGuardFile(text)
+    const variables = node && path.endsWith('rackdc.properties') ? formatLocationVariables(node, text) : []
+    if (variables.length > 0)
+      return { host: node!.name, isSchema: false, name: 'the environment', sources: [], changes: variables }
+    const changes = before || node ? formatLineChanges(before?.text ?? '', text) : summarizeWireGuardFile(text)
     const host = node?.name ?? baseName(dirName(path))
     return { host, isSchema: path.endsWith('.cql'), name: baseName(path), sources, changes }
   })
@@ -126,6 +138,7 @@ function describeTextEdits(edits: readonly PendingEdit[], { nodes }: Cluster) {
             12,
           )
     if (isSchema) return { where: `In the CQL in ${formatList(sources)}:`, changes }
+    if (sources.length === 0 && !name.endsWith('.conf')) return { where: `Add this to ${name} of ${hosts}:`, changes }
     if (sources.length === 0)
       return {
         where: `Add host ${hosts} to your deployment with this ${name}, but do not start Cassandra there:`,

@@ -70,7 +70,12 @@ function reviseNode(node: Node, drafts: NodeDrafts, edits: PendingEdit[]): Deplo
     else for (const change of listYamlChanges(file, text)) edits.push({ kind: 'setting', node, change })
     return reviseRenderedFile(file, { path, text }, deployed.span)
   })
-  return [revised]
+  const rackdcPath = `${dirName(cassandraYaml?.path ?? '')}/cassandra-rackdc.properties`
+  const newRackdc = revised.rackdc ? undefined : texts.get(rackdcPath)
+  if (newRackdc === undefined) return [revised]
+  edits.push({ kind: 'text', node, path: rackdcPath, before: undefined, text: newRackdc })
+  const empty = { path: rackdcPath, text: '' }
+  return [{ ...revised, rackdc: reviseRenderedFile(empty, { ...empty, text: newRackdc }, deployed.span) }]
 }
 
 /** Moves the drafted settings of a node to the cassandra.yaml that it gets with its new version. */
@@ -121,7 +126,13 @@ function createNode(host: NewHost, nodes: readonly Node[], texts: FileTextByPath
     { ...template, name: host.name, hostNames, addresses, wireguard: [], faults: [] },
     file => {
       const path = `${dirName(files[0]!.path)}/${baseName(file.path)}`
-      return reviseRenderedFile(file, findDraft(file) ?? { path, text: file.text }, template.span)
+      // A file that the snitch does not read keeps its text, which may be a default of the image.
+      const isUnread = file === template.rackdc && reference.location.source !== 'rackdc'
+      return reviseRenderedFile(
+        file,
+        (isUnread ? undefined : findDraft(file)) ?? { path, text: file.text },
+        template.span,
+      )
     },
   )
   return { node, reference }

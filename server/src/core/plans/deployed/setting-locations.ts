@@ -52,11 +52,18 @@ function formatValueLocation(span: Span): string {
 }
 
 /** Finds the environment variable with which a node's image sets a setting, `dc` or `rack`. */
-export function findVariable({ deployed }: Node, { name }: Pick<YamlChange, 'name'>): string | undefined {
-  const target = deployed!.settingsLocation
-  if (target?.kind !== 'mount' && target?.kind !== 'variable') return undefined
-  const variables = listImageVariables(target.kind === 'variable' ? 'bitnami' : 'official')
+export function findVariable({ deployed, span }: Node, { name }: Pick<YamlChange, 'name'>): string | undefined {
+  const { settingsLocation: target, container } = deployed!
+  if (!container || !target) return undefined
+  const variables = listImageVariables(container.storageFolder.startsWith('/bitnami') ? 'bitnami' : 'official')
   const variable = variables.find(candidate => candidate.target === name.slice(name.lastIndexOf('.') + 1))?.name
-  if (variable || target.kind === 'mount' || name.includes('.')) return variable
+  // A mounted cassandra.yaml holds every setting that no variable overrides.
+  const isInMountedFile =
+    target.kind === 'file' &&
+    name !== 'dc' &&
+    name !== 'rack' &&
+    !resolveOrigin(span).file.text.includes(variable ?? '')
+  if (isInMountedFile) return undefined
+  if (variable || target.kind !== 'variable' || name.includes('.')) return variable
   return target.prefix + name.toUpperCase()
 }
