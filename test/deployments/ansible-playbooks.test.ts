@@ -37,13 +37,13 @@ test('an edit from any project to the next gives the same result as reading it f
   }
 })
 
-test.each([
-  ['utf-16', 'UTF-16'],
-  ['utf-8-bom', 'a byte order mark'],
-] as const)('an INI inventory in %s has no hosts, as in Ansible', (encoding, name) => {
-  const files = createProject({}).map(file => (file.path === 'hosts' ? { ...file, encoding } : file))
-  expect(readDeployments(files)).toMatchObject([
-    { nodes: [], notAnalyzed: [{ file: 'hosts', reason: expect.stringContaining(name) }] },
+test.each(['utf-16', 'utf-8-bom'] as const)('an INI inventory in %s has no hosts, as in Ansible', encoding => {
+  const workspace = createWorkspace()
+  workspace.apply({ set: createProject({}).map(file => (file.path === 'hosts' ? { ...file, encoding } : file)) })
+  const { nodes, findings } = workspace.snapshot()
+  expect(nodes).toEqual([])
+  expect(findings.filter(({ span }) => span.file.path === 'hosts')).toMatchObject([
+    { message: expect.stringContaining('UTF-16 or with a byte order mark') },
   ])
 })
 
