@@ -60,9 +60,7 @@ export const isComposeFile: (file: SourceFile) => boolean = memoize(({ path, tex
   const isComposeKey = (key: string) => composeFileKeys.modeled.has(key) || isInertKey(composeFileKeys, key)
   const keys = [...text.matchAll(/^([\w-]+):/gm)].map(match => match[1]!)
   // Under `services`, CI pipelines have lists, and Helm values have no images.
-  return (
-    keys.every(isComposeKey) && /^services:[^\n]*\n(?![ \t]*-)/m.test(text) && /[ {](?:image|build|extends):/.test(text)
-  )
+  return keys.every(isComposeKey) && !/^services:\s{1,99}-/m.test(text) && /[ {](?:image|build|extends):/.test(text)
 })
 
 export function listComposeFiles({ byPath }: DeploymentSources): readonly SourceFile[] {
