@@ -42,6 +42,19 @@ test('a simulation starts with a warning, and the HTML report has the list', asy
   expect(report.files.get('page.html')).toMatch(/<h3>Not analyzed<\/h3>.*infra\/main\.tf:1/)
 })
 
+test('a workspace with only another database passes, but gets no all-clear', async () => {
+  const scylla = [['compose.yaml', 'services:\n  db1:\n    image: scylladb/scylla:6.0\n']] as const
+  expect(await runCommand(['check'], scylla)).toMatchObject({
+    status: 0,
+    output: expect.stringMatching(/^The check is incomplete/),
+  })
+  for (const argv of [
+    ['simulate', '--lose', 'db1'],
+    ['plan', 'rolling-restart'],
+  ])
+    expect((await runCommand(argv, scylla)).errorOutput).toMatch(/could be analyzed\.\ncompose\.yaml:\d.*ScyllaDB/)
+})
+
 const listNotAnalyzed = (path: string, text: string) => analyse([{ path, text }]).check.coverage.notAnalyzed
 
 test.each([

@@ -125,7 +125,10 @@ function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | 
   if (request.allowEmpty) return undefined
   if (listConfigurationPaths(snapshot).some(workspace.isRequested)) return undefined
   const location = request.paths.length === 0 ? 'the working directory' : request.paths.slice(0, 5).join(', ')
-  return `No Cassandra or WireGuard configuration was found in ${location}. Use --allow-empty if that is expected.`
+  const problem = snapshot.coverage.complete
+    ? 'No Cassandra or WireGuard configuration was found'
+    : 'No configuration could be analyzed'
+  return `${problem} in ${location}. Use --allow-empty if that is expected.`
 }
 
 /** Returns whether a rule or a fix crashed. Prints an error unless a displayed finding already reports it. */

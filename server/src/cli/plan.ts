@@ -6,7 +6,7 @@ import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { buildPlanReport } from '../core/plans/plan-report.ts'
 import { toPlanRequest } from '../core/plans/plan-request.ts'
-import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
+import { describeMissingCluster, renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { parseCliArguments } from './arguments.ts'
 import { getCoverageStatus, printCoverage } from './coverage.ts'
@@ -28,7 +28,10 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
     host,
   )
   const [cluster, ...otherClusters] = selectClusters(snapshot, values.cluster)
-  if (!cluster) throw new UsageError('No cluster was found in these files.')
+  if (!cluster)
+    throw new UsageError(
+      describeMissingCluster(mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))),
+    )
   if (otherClusters.length > 0) {
     const clusterNames = [cluster, ...otherClusters].map(match => match.name).join(', ')
     throw new UsageError(`The files describe several clusters. Choose one with --cluster: ${clusterNames}`)

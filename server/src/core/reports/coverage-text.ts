@@ -6,7 +6,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Coverage, NotAnalyzed } from '../source/not-analyzed.ts'
-import { buildReportListBlock, type ReportBlock, renderMarkdown } from './document.ts'
+import { buildReportListBlock, noClusterText, type ReportBlock, renderMarkdown } from './document.ts'
 
 /** A result without problems. `scope` is what was checked, and `claim` is what the simulation of a plan showed. */
 export type CleanResult =
@@ -75,4 +75,10 @@ export function buildCoverageBlocks(coverage: Coverage, listAllCommand?: string)
 /** Renders the section that ends a Markdown page, after an empty line. Returns an empty string for complete coverage. */
 export function renderCoverageMarkdown(coverage: Coverage, listAllCommand?: string): string {
   return coverage.complete ? '' : `\n${renderMarkdown(buildCoverageBlocks(coverage, listAllCommand))}`
+}
+
+/** Explains that there is no cluster, and names what was not analyzed, because that is the likely cause. */
+export function describeMissingCluster(coverage: Coverage): string {
+  if (coverage.complete) return noClusterText
+  return ['No Cassandra cluster could be analyzed.', ...summarizeNotAnalyzed(coverage)].join('\n')
 }

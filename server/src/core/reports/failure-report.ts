@@ -42,7 +42,7 @@ import {
 } from '../simulation/workload-results.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { noClusterText } from './document.ts'
+import { describeMissingCluster } from './coverage-text.ts'
 import { describeScenario } from './scenario-lines.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
@@ -142,7 +142,7 @@ export function* buildFailureReportTask(
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const { selected, filter } = selection.value
-  if (selected.length === 0 && request.lose.length > 0) return err(noClusterText)
+  if (selected.length === 0 && request.lose.length > 0) return err(describeMissingCluster(snapshot.coverage))
   const getKnownTargets = lazy(() =>
     selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
   )

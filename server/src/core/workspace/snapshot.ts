@@ -18,10 +18,13 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 /**
  * Lists, in order, the paths of the files that configure Cassandra or WireGuard, either by their kind or because a
- * deployment generates nodes from them. Image scripts are excluded, because they only provide context.
+ * deployment declares nodes in them. Image scripts are excluded, because they only provide context.
  */
 export function listConfigurationPaths({ parsed, deployments }: Pick<Snapshot, 'parsed' | 'deployments'>): string[] {
-  const deploymentPaths = new Set(deployments.flatMap(listDeploymentPaths))
+  const deploymentPaths = new Set([
+    ...deployments.flatMap(listDeploymentPaths),
+    ...deployments.flatMap(({ notAnalyzed = [] }) => notAnalyzed.map(({ file }) => file)),
+  ])
   return [...parsed].flatMap(([path, { kind }]) =>
     (kind !== 'unrecognised' && kind !== 'image-script') || deploymentPaths.has(path) ? [path] : [],
   )
