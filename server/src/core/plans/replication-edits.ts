@@ -58,15 +58,6 @@ export function writeReplicationMigration(
   }
 }
 
-export function writeReplicationFactors(
-  drafts: PlanFileDrafts,
-  state: PlanClusterState,
-  factorsByKeyspace: ReadonlyMap<Keyspace, RfByDatacenter>,
-): void {
-  const entries = [...factorsByKeyspace].map(([{ name }, factors]) => [name, factors] as const)
-  writeReplicationMigration(drafts, state, new Map(entries))
-}
-
 /** Returns the script that the migration follows. A statement in a program or a manifest gets scripts next to it. */
 function findAnchorPath({ snapshot, cluster }: PlanClusterState, keyspace: Keyspace | undefined): string {
   if (!keyspace) return joinPath(dirName(cluster.config.file?.path ?? ''), 'schema.cql')
