@@ -2,14 +2,8 @@
 import { expect, test } from 'vitest'
 import { inputLimits } from '../../server/src/core/source/limits.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import {
-  createProject,
-  incompleteProjects,
-  mainTasks,
-  modeledProjects,
-  quietProjects,
-  summarizeProject,
-} from './ansible/playbook-project.ts'
+import { createProject, mainTasks, modeledProjects, summarizeProject } from './ansible/playbook-project.ts'
+import { incompleteProjects, quietProjects } from './ansible/unmodeled-projects.ts'
 import { readDeployments } from './deployment-case.ts'
 
 test.each([...modeledProjects, ...quietProjects])('analyzes %s completely', (_, changes, tokens) => {

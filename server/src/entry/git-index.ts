@@ -8,8 +8,8 @@ import { lazy } from '../core/cache/memoize.ts'
 import { readBytes } from './file-text.ts'
 
 /**
- * Returns a test for absolute paths, which reads the index on first use. No file counts as tracked in a linked worktree,
- * in a SHA-256 repository, or with version 4 of the index format.
+ * Returns a test for absolute paths, which reads the index on first use. No file counts as tracked in a linked
+ * worktree, in a SHA-256 repository, or with version 4 of the index format.
  */
 export function createTrackedFileTest(root: string | undefined): (path: string) => boolean {
   if (root === undefined) return () => false

@@ -74,7 +74,8 @@ function readObjects(objects: ReadonlyMap<string, GitBlob>, paths: readonly stri
 function readBlobs(repository: string, blobs: readonly GitBlob[]): ReadonlyMap<string, Buffer> {
   const requestedIds = [...new Set(blobs.map(({ id }) => id))]
   const sizes = runGit(repository, ['cat-file', '--batch-check'], requestedIds.join('\n'))
-  // In a partial clone, git gives up at the first object that it may not fetch. Halving the list isolates those objects.
+  // In a partial clone, git gives up at the first object that it may not fetch. Halving the list isolates those
+  // objects.
   if (!sizes.ok && requestedIds.length > 1) {
     const halves = [blobs.slice(0, blobs.length >> 1), blobs.slice(blobs.length >> 1)]
     return new Map(halves.flatMap(half => [...readBlobs(repository, half)]))

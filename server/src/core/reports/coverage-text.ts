@@ -72,7 +72,9 @@ export function buildCoverageBlocks(coverage: Coverage, listAllCommand?: string)
   return buildReportListBlock(notAnalyzedHeading, summarizeNotAnalyzed(coverage, listAllCommand))
 }
 
-/** Renders the section that ends a Markdown page, after an empty line. Returns an empty string for complete coverage. */
+/**
+ * Renders the section that ends a Markdown page, after an empty line. Returns an empty string for complete coverage.
+ */
 export function renderCoverageMarkdown(coverage: Coverage, listAllCommand?: string): string {
   return coverage.complete ? '' : `\n${renderMarkdown(buildCoverageBlocks(coverage, listAllCommand))}`
 }

@@ -1,6 +1,7 @@
 /**
  * The limits on the size and nesting of input. A few lines can declare more than fits in memory, so every expansion has
- * one. Input beyond a limit is never truncated, because a partial cluster would get findings for the parts that it lacks.
+ * one. Input beyond a limit is never truncated, because a partial cluster would get findings for the parts that it
+ * lacks.
  */
 import type { Span } from './span.ts'
 

@@ -49,7 +49,8 @@ const isReadable = (parsed: ParsedFile | undefined) => parsed !== undefined && p
 function collectExplainedOffsets(review: RevisionReview, embeddedEdits: readonly FileEdit[]): ExplainedOffsets {
   const { comparison, changes, added, fixed } = review
   const explained = createExplainedOffsets()
-  for (const { side, span } of changes) explained.addStart(side, span)
+  for (const change of changes)
+    for (const { side, span } of [change, ...(change.otherSpans ?? [])]) explained.addStart(side, span)
   for (const [side, findings] of [
     ['after', added],
     ['before', fixed],

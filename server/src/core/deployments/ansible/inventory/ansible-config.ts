@@ -16,7 +16,9 @@ export interface AnsibleConfig {
 
 const defaultConfig: AnsibleConfig = { roleFolders: [], hasPrivateRoleVariables: false, maskValue: value => value }
 
-/** Options that change how variables are combined. Each has the pattern of its default and the values that it affects. */
+/**
+ * Options that change how variables are combined. Each has the pattern of its default and the values that it affects.
+ */
 const unsupportedOptions = [
   {
     name: 'precedence',

@@ -24,8 +24,8 @@ export interface AnsibleVariableStore {
 export type VariableFileLookup = (kind: 'group_vars' | 'host_vars', name: string) => readonly SourceFile[]
 
 /**
- * Creates the variable store of an inventory. `path` must be unique for the inventory and folders. In `folders`, the inventory's folder comes first, then the playbook's
- * folder, which takes precedence.
+ * Creates the variable store of an inventory. `path` must be unique for the inventory and folders. In `folders`, the
+ * inventory's folder comes first, then the playbook's folder, which takes precedence.
  */
 export function createAnsibleVariableStore(
   path: string,
@@ -82,7 +82,10 @@ export function createAnsibleVariableStore(
 
 const toVariables = (values: ReadonlyMap<string, JinjaValue>): AnsibleVariableSet => ({ values })
 
-/** Merges layers of variables. A later layer replaces a variable as a whole, and an unreadable one hides all earlier layers. */
+/**
+ * Merges layers of variables. A later layer replaces a variable as a whole, and an unreadable one hides all earlier
+ * layers.
+ */
 function mergeLayers(key: string, cache: GenerationalCache, layers: readonly AnsibleVariableSet[]): AnsibleVariableSet {
   if (layers.length === 1) return layers[0]!
   return cache.getOrCompute(

@@ -136,7 +136,9 @@ function renderExpression(
   else context.output.undecided(range)
 }
 
-/** Checks whether the line of an offset is a comment or sets a secret, so that its value does not affect the analysis. */
+/**
+ * Checks whether the line of an offset is a comment or sets a secret, so that its value does not affect the analysis.
+ */
 function isCommentOrSecret(text: string, offset: number): boolean {
   const before = text.slice(Math.max(0, offset - 200), offset)
   const linePrefix = before.slice(before.lastIndexOf('\n') + 1)

@@ -123,7 +123,8 @@ export const hasKeyedSettings = (kind: AnsibleDestinationKind): boolean => ['yam
 
 /**
  * Combines two contents that a file may have. The settings on which they agree are kept, and all others are unknown.
- * Returns `base` itself if they agree on everything. If `other` only edits a file, just the settings that it sets count.
+ * Returns `base` itself if they agree on everything. If `other` only edits a file, just the settings that it sets
+ * count.
  */
 export function mergeAlternatives(base: AnsibleHostFile, other: AnsibleHostFile): AnsibleHostFile {
   const { file, target } = base

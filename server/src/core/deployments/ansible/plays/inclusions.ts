@@ -61,8 +61,8 @@ export function listIncludedNames(
 }
 
 /**
- * Returns the scope of the included tasks. They inherit the conditions of an import. An include evaluates its conditions
- * itself, and its variables become parameters.
+ * Returns the scope of the included tasks. They inherit the conditions of an import. An include evaluates its
+ * conditions itself, and its variables become parameters.
  */
 export function enterInclude({ module, variables, span }: AnsibleTask, scope: TaskScope): TaskScope {
   const entered = descend(scope, span)

@@ -83,7 +83,9 @@ function readPlay(playbook: SourceFile, play: YamlMapping): Play {
   }
 }
 
-/** Lists the variables that the user enters when the play starts, and the host lists that batches or an order change. */
+/**
+ * Lists the variables that the user enters when the play starts, and the host lists that batches or an order change.
+ */
 function listRuntimeVariables(play: YamlMapping): readonly string[] {
   const prompts = listYamlItems(findYamlEntry(play, 'vars_prompt')?.value)
   const isReordered = (readYamlText(play, 'order') ?? 'inventory') !== 'inventory'

@@ -110,8 +110,8 @@ function loadVariableFolder({ args, span }: AnsibleTask, evaluation: HostEvaluat
 const isInVarsFolder = ({ path }: SourceFile): boolean => /(?:^|\/)(?:vars|defaults|group_vars|host_vars)\//.test(path)
 
 /**
- * Loads the first of several variable files that exists. If a name is only known at run time, the variables of all files
- * that it may stand for are unknown.
+ * Loads the first of several variable files that exists. If a name is only known at run time, the variables of all
+ * files that it may stand for are unknown.
  */
 export function loadVariables(
   names: readonly (JinjaValue | undefined)[],
