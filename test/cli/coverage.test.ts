@@ -1,7 +1,7 @@
 /** Tests that every command says what was not analyzed, and gives no all-clear then. */
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { analyse } from '../../server/src/library/analyse.ts'
+import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { healthyCluster } from '../fixture.ts'
 import { readFolder } from '../read-corpus.ts'
 import { runCommand } from './run-command.ts'
@@ -55,7 +55,13 @@ test('a workspace with only another database passes, but gets no all-clear', asy
     expect((await runCommand(argv, scylla)).errorOutput).toMatch(/could be analyzed\.\ncompose\.yaml:\d.*ScyllaDB/)
 })
 
-const listNotAnalyzed = (path: string, text: string) => analyse([{ path, text }]).check.coverage.notAnalyzed
+function getCoverage(set: readonly { path: string; text: string }[]) {
+  const workspace = createWorkspace()
+  workspace.apply({ set })
+  return workspace.snapshot().coverage
+}
+
+const listNotAnalyzed = (path: string, text: string) => getCoverage([{ path, text }]).notAnalyzed
 
 test.each([
   ['Terraform', 'db.tf', 'module "db" {\n  source = "acme/cassandra/aws"\n}\n'],
@@ -101,5 +107,5 @@ test.each([
 })
 
 test.each(readdirSync('samples'))('samples/%s has complete coverage', name => {
-  expect(analyse(readFolder(`samples/${name}`)).nodes().coverage).toEqual({ complete: true, notAnalyzed: [] })
+  expect(getCoverage(readFolder(`samples/${name}`))).toEqual({ complete: true, notAnalyzed: [] })
 })

@@ -45,7 +45,7 @@ export const beforeTemplate = (tasks: string) => ({ [mainTasks]: `${tasks}\n${wr
 export const tokensFrom = (expression: string) => ({
   [template]: `cluster_name: shop\nnum_tokens: {{ ${expression} }}\n`,
 })
-const otherTemplate = { 'roles/cassandra/templates/other.j2': 'cluster_name: shop\nnum_tokens: 256\n' }
+export const otherTemplate = { 'roles/cassandra/templates/other.j2': 'cluster_name: shop\nnum_tokens: 256\n' }
 export const writeOther = `template: { src: other.j2, dest: ${yamlPath} }`
 export const vault = '$ANSIBLE_VAULT;1.1;AES256\n6162\n'
 

@@ -3,6 +3,7 @@ import {
   afterTemplate,
   beforeTemplate,
   mainTasks,
+  otherTemplate,
   type ProjectFiles,
   play,
   template,

@@ -5,9 +5,11 @@
 
 import type { RevisionChange } from '../../changes/change.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
 import { type Coverage, createCoverage, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { dirName } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { RevisionReview } from '../review-revisions.ts'
@@ -49,21 +51,23 @@ const isReadable = (parsed: ParsedFile | undefined) => parsed !== undefined && p
 function collectExplainedOffsets(review: RevisionReview, embeddedEdits: readonly FileEdit[]): ExplainedOffsets {
   const { comparison, changes, added, fixed } = review
   const explained = createExplainedOffsets()
-  for (const change of changes)
-    for (const { side, span } of [change, ...(change.otherSpans ?? [])]) explained.addStart(side, span)
-  for (const [side, findings] of [
-    ['after', added],
-    ['before', fixed],
-  ] as const)
-    for (const { rule, severity, occurrences } of findings)
-      if (severity === 'error' || rule.startsWith('change/'))
-        for (const { span } of occurrences) explained.addStart(side, span)
+  for (const { side, span } of changes.flatMap(change => [change, ...(change.otherSpans ?? [])]))
+    explained.addStart(side, span)
+  for (const span of listExplainingSpans(added)) explained.addStart('after', span)
+  for (const span of listExplainingSpans(fixed)) explained.addStart('before', span)
   for (const edit of listComparedEdits(comparison)) explained.addEdit(edit)
   for (const edit of embeddedEdits) if (explained.explains(edit)) explained.addEdit(edit)
   const upgraded = new Set(changes.flatMap(({ kind, nodes }) => (kind === 'release' ? nodes : [])))
   for (const { after } of comparison.clusters.flatMap(({ nodes }) => nodes))
     if (upgraded.has(after) && after.deployed?.version) explained.addStart('after', after.deployed.version.span)
   return explained
+}
+
+/** Advice that happens to be on an edited line says nothing about the effect of the edit. */
+function listExplainingSpans(findings: readonly Finding[]): readonly Span[] {
+  return findings
+    .filter(({ rule, severity }) => severity === 'error' || rule.startsWith('change/'))
+    .flatMap(({ occurrences }) => occurrences.map(({ span }) => span))
 }
 
 const countKeys: ReadonlySet<string> = new Set(['replicas', 'scale', 'size', 'count', 'nodes', 'nodesPerRacks'])
