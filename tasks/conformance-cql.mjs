@@ -6,7 +6,7 @@
  *     npm run conformance:cql -- --seed 7 --count 5000
  *
  * asks about as many slips and options drawn at random, and says where Foretell answers otherwise. Needs a JDK 17 and Maven; the
- * jars come from Maven Central into .cache/.
+ * jars come from Maven Central into .cache/. With `-- --nodes [VERSION…]` it runs schemas.json on a real node of each version instead.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -99,7 +99,16 @@ async function askRandom(seed, count) {
     }
 }
 
-const { values } = parseArgs({ options: { seed: { type: 'string' }, count: { type: 'string', default: '5000' } } })
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { seed: { type: 'string' }, count: { type: 'string', default: '5000' }, nodes: { type: 'boolean' } },
+})
+if (values.nodes) {
+  const { askNodes } = await loadSources('test/conformance/cql/ask-nodes.ts')
+  const update = Boolean(process.env.UPDATE)
+  const versions = releases.map(({ version }) => version)
+  process.exit((await askNodes(versions, positionals, update)) || update ? 0 : 1)
+}
 mkdirSync(classes, { recursive: true })
 execFileSync('javac', ['-d', classes, ...suites.map(({ program }) => join(folder, `${program}.java`))])
 writeFileSync(join(classes, 'logback.xml'), '<configuration><root level="OFF"/></configuration>')

@@ -6,7 +6,7 @@ import { exampleCluster } from '../example-cluster.ts'
 const keyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 const listRequiredSettings = (statement: string, settings = {}, version = '4.1') =>
   getFindings(
-    'cql',
+    'cql/feature-switched-off',
     `#- cassandra: ${version}\n${exampleCluster('1x3', { 'dc1/db1': settings }, `#- schema.cql\n${keyspace}${statement}\n`)}`,
   ).map(({ severity, message }) => `${severity} ${/`(\w+)/.exec(message)?.[1]}`)
 

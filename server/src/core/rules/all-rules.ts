@@ -59,6 +59,10 @@ import consistencyNonLocalLevel from './consistency/non-local-level.ts'
 import consistencyReadMayMissWrite from './consistency/read-may-miss-write.ts'
 import consistencyStaleAfterFailover from './consistency/stale-after-failover.ts'
 import cqlFeatureSwitchedOff from './cql/feature-switched-off.ts'
+import cqlRiskyDataModel from './cql/risky-data-model.ts'
+import cqlRiskyTableOption from './cql/risky-table-option.ts'
+import cqlSchemaRejected from './cql/schema-rejected.ts'
+import cqlTtlOverflow from './cql/ttl-overflow.ts'
 import cqlUnknownMemtable from './cql/unknown-memtable.ts'
 import deployEntryPointBypassed from './deploy/entry-point-bypassed.ts'
 import deployFewerNodesThanRacks from './deploy/fewer-nodes-than-racks.ts'
@@ -175,6 +179,7 @@ import securityOpenJmx from './security/open-jmx.ts'
 import securityOpenLogin from './security/open-login.ts'
 import securityPlainFromAnyDatacenterName from './security/plain-from-any-datacenter-name.ts'
 import securityPlainPassword from './security/plain-password.ts'
+import securityRolePassword from './security/role-password.ts'
 import securityScriptedFunctions from './security/scripted-functions.ts'
 import seedsAutoBootstrapOff from './seeds/auto-bootstrap-off.ts'
 import seedsDatacenterWithoutSeed from './seeds/datacenter-without-seed.ts'
@@ -188,6 +193,7 @@ import seedsSeedIsNoNode from './seeds/seed-is-no-node.ts'
 import seedsSeedsShareARack from './seeds/seeds-share-a-rack.ts'
 import seedsTooFew from './seeds/too-few.ts'
 import seedsWrongSeparator from './seeds/wrong-separator.ts'
+import settingsCostlyValue from './settings/costly-value.ts'
 import settingsDeprecatedKey from './settings/deprecated-key.ts'
 import settingsKeyFromAnotherVersion from './settings/key-from-another-version.ts'
 import settingsMissingKey from './settings/missing-key.ts'
@@ -196,6 +202,7 @@ import settingsOldAndNewName from './settings/old-and-new-name.ts'
 import settingsOutOfRange from './settings/out-of-range.ts'
 import settingsRenamedKey from './settings/renamed-key.ts'
 import settingsRepeatedKey from './settings/repeated-key.ts'
+import settingsSafeguardDisabled from './settings/safeguard-disabled.ts'
 import settingsStartupConflict from './settings/startup-conflict.ts'
 import settingsStartupNotice from './settings/startup-notice.ts'
 import settingsUnknownKey from './settings/unknown-key.ts'
@@ -324,6 +331,10 @@ export const allRules: readonly AnyRule[] = [
   consistencyReadMayMissWrite,
   consistencyStaleAfterFailover,
   cqlFeatureSwitchedOff,
+  cqlRiskyDataModel,
+  cqlRiskyTableOption,
+  cqlSchemaRejected,
+  cqlTtlOverflow,
   cqlUnknownMemtable,
   deployEntryPointBypassed,
   deployFewerNodesThanRacks,
@@ -439,6 +450,7 @@ export const allRules: readonly AnyRule[] = [
   securityOpenLogin,
   securityPlainFromAnyDatacenterName,
   securityPlainPassword,
+  securityRolePassword,
   securityScriptedFunctions,
   seedsAutoBootstrapOff,
   seedsDatacenterWithoutSeed,
@@ -452,6 +464,7 @@ export const allRules: readonly AnyRule[] = [
   seedsSeedsShareARack,
   seedsTooFew,
   seedsWrongSeparator,
+  settingsCostlyValue,
   settingsDeprecatedKey,
   settingsKeyFromAnotherVersion,
   settingsMissingKey,
@@ -460,6 +473,7 @@ export const allRules: readonly AnyRule[] = [
   settingsOutOfRange,
   settingsRenamedKey,
   settingsRepeatedKey,
+  settingsSafeguardDisabled,
   settingsStartupConflict,
   settingsStartupNotice,
   settingsUnknownKey,

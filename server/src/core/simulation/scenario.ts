@@ -174,6 +174,7 @@ function buildKeyspace(
     isSystem: name === authKeyspaceName,
     features: [],
     statements: [],
+    scripts: [],
     refusedDrops: [],
     cluster: owner,
     version: original.version,

@@ -91,6 +91,8 @@ export interface Keyspace {
   readonly replication: CqlReplication
   readonly durableWrites: Fact<boolean>
   readonly tables: readonly Table[]
+  /** The scripts that run against the keyspace's cluster, in execution order. */
+  readonly scripts: readonly ParsedCql[]
   readonly isSystem: boolean
   /** The statements that use a feature that cassandra.yaml has to enable, in order. */
   readonly features: readonly GatedFeatureUse[]

@@ -142,7 +142,8 @@ export function gatherKeyspaces(
 ): readonly Keyspace[] {
   const drafts = new Map<string, KeyspaceDraft>()
   const settings = getKeyspaceRelatedSettings(cluster)
-  for (const parsed of sortSchemasByExecutionOrder(files)) {
+  const scripts = sortSchemasByExecutionOrder(files)
+  for (const parsed of scripts) {
     let currentKeyspace: string | undefined
     for (const statement of listEffectiveStatements(parsed)) {
       if (statement.kind === 'use') currentKeyspace = statement.name?.text
@@ -158,7 +159,9 @@ export function gatherKeyspaces(
       if (use) drafts.get(use.keyspace ?? currentKeyspace ?? '')?.features.push(use)
     }
   }
-  return [...drafts.values()].filter(draft => draft.exists).map(draft => buildKeyspace(draft, cluster, version))
+  return [...drafts.values()]
+    .filter(draft => draft.exists)
+    .map(draft => buildKeyspace(draft, { cluster, version, scripts }))
 }
 
 interface ExecutionContext {
@@ -290,7 +293,10 @@ function parseGcGrace(option: Located<string> | undefined): Fact<number> {
   return known(Number(option.value), option.span)
 }
 
-function buildKeyspace(draft: KeyspaceDraft, cluster: Cluster | undefined, version: CassandraVersion): Keyspace {
+function buildKeyspace(
+  draft: KeyspaceDraft,
+  { cluster, version, scripts }: Pick<Keyspace, 'cluster' | 'version' | 'scripts'>,
+): Keyspace {
   const replication = draft.replication ?? { kind: 'unrecognised', className: '', span: draft.statement }
   return {
     kind: 'keyspace',
@@ -300,6 +306,7 @@ function buildKeyspace(draft: KeyspaceDraft, cluster: Cluster | undefined, versi
     replication: resolveCompetingDefinitions(replication, draft.statements, draft.statement),
     durableWrites: draft.durableWrites,
     tables: [...draft.tables.values()].map(buildTable),
+    scripts,
     isSystem: findSystemKeyspace(draft.name.text, version.series) !== undefined,
     features: draft.features,
     statements: draft.statements,

@@ -1,19 +1,14 @@
 /** Reports table options that the Cassandra version rejects, such as the read repair options that 4.0 removed. */
 
-import {
-  acceptsTableOption,
-  listTableOptionNames,
-  nonCassandraTableClasses,
-  nonCassandraTableOptions,
-} from '../../catalog/cql-table-options.ts'
+import { acceptsTableOption, listTableOptionNames } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
-import type { CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
-import { findCqlMapValue } from '../../validation/cql/replication-map.ts'
+import { isForAnotherProduct } from '../../validation/cql/other-product.ts'
 import { type CqlTableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
 import { formatCassandraWithVersion } from '../replication/replication-messages.ts'
 import { defineRule, type Fix } from '../rule.ts'
@@ -92,19 +87,6 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND 
     }
   },
 })
-
-/** Checks whether any table has an option that only ScyllaDB or DataStax Enterprise accepts. */
-function isForAnotherProduct({ statements }: ParsedCql): boolean {
-  return statements.some(statement => {
-    if (!('properties' in statement) || !/-(?:table|view)$/.test(statement.kind)) return false
-    return statement.properties.some(({ name, value }) => {
-      if (nonCassandraTableOptions.has(name.value)) return true
-      if (value?.kind !== 'map' || !/^comp(?:action|ression)$/.test(name.value)) return false
-      const className = findCqlMapValue(value, 'class') ?? findCqlMapValue(value, 'sstable_compression')
-      return className !== undefined && nonCassandraTableClasses.has(className.text.split('.').at(-1)!)
-    })
-  })
-}
 
 function buildFixes(
   error: CqlTableError,

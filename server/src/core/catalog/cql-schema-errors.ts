@@ -1,0 +1,76 @@
+/** The errors with which Cassandra rejects a table, type, index or view, and the versions that raise each. */
+import { isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
+
+export type SchemaErrorKind =
+  | 'duplicate-column'
+  | 'duplicate-field'
+  | 'duplicate-key-column'
+  | 'key-not-frozen'
+  | 'key-counter'
+  | 'key-duration'
+  | 'key-static'
+  | 'counter-mixed'
+  | 'counter-ttl'
+  | 'unknown-type'
+  | 'nested-counter'
+  | 'nested-not-frozen'
+  | 'sorted-duration'
+  | 'type-with-collection'
+  | 'field-not-frozen'
+  | 'unknown-column'
+  | 'existing-column'
+  | 'static-added'
+  | 'counter-added'
+  | 'non-counter-added'
+  | 'key-dropped'
+  | 'non-key-renamed'
+  | 'type-changed'
+  | 'indexed-column-dropped'
+  | 'base-column-dropped'
+  | 'base-dropped'
+  | 'base-gc-grace'
+  | 'index-on-view'
+  | 'index-on-counters'
+  | 'index-of-several-columns'
+  | 'index-on-partition-key'
+  | 'index-on-duration'
+  | 'index-on-type'
+  | 'index-needs-full'
+  | 'index-selector'
+  | 'view-ttl'
+  | 'view-gc-grace-altered'
+  | 'view-on-view'
+  | 'view-on-counters'
+  | 'view-gc-grace'
+  | 'view-static'
+  | 'view-key-incomplete'
+  | 'view-key-too-wide'
+  | 'view-key-nullable'
+  | 'view-partition-key-nullable'
+  | 'view-key-not-selected'
+
+/** The first version that raises an error. An error that is not listed occurs in every version. */
+const firstSeriesByError: { readonly [K in SchemaErrorKind]?: VersionSeries } = {
+  'view-key-not-selected': '4.0',
+  'view-partition-key-nullable': '4.0',
+}
+
+export function raisesSchemaError(kind: SchemaErrorKind, series: VersionSeries): boolean {
+  const first = firstSeriesByError[kind]
+  return first === undefined || isSince(series, first)
+}
+
+/** Type names of other languages that are mistaken for CQL, each with the CQL type that is meant. */
+export const cqlTypeByForeignName: ReadonlyMap<string, string> = new Map([
+  ['string', 'text'],
+  ['integer', 'int'],
+  ['long', 'bigint'],
+  ['bool', 'boolean'],
+])
+
+/** The last second since 1970 at which data can expire before 5.0, and in compatibility mode CASSANDRA_4. */
+export const legacyMaxExpirationSeconds = 2 ** 31 - 2
+/** The first version that can store later expiration dates. */
+export const extendedExpirationSince: VersionSeries = '5.0'
+export const storageAttachedIndexSince: VersionSeries = '5.0'

@@ -1,0 +1,148 @@
+/** Reports views, indexes and column types that work at first and cause trouble as a cluster grows. */
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { storageAttachedIndexSince } from '../../catalog/cql-schema-errors.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { type Entity, nodeSettingEntity } from '../../model/entity.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { SchemaIndex, SchemaTable } from '../../validation/cql/schema/schema-state.ts'
+import { defineRule } from '../rule.ts'
+import { createSchemaChecks, type SchemaAdvice, type SchemaContext } from './schema-advice.ts'
+
+export default defineRule({
+  id: 'cql/risky-data-model',
+  scope: 'keyspace',
+  effects: ['costs'],
+  certainty: 'advice',
+  versions: 'all',
+  appliesTo: 'production',
+  title: 'data model that does not scale',
+  description: joinSentences(
+    'Reports materialized views, SASI indexes, legacy secondary indexes, lists that are not frozen, and partition keys',
+    'that consist only of booleans. Each kind is one finding, with an occurrence for each table or index.',
+  ),
+  rationale: joinSentences(
+    'Cassandra calls materialized views and SASI experimental, and does not recommend them for production.',
+    'A query on a secondary index may contact every node unless it also names a partition.',
+    'Appending to a list is not idempotent, and overwriting a list writes a tombstone.',
+    'A boolean partition key puts all rows into two partitions, however many nodes there are.',
+  ),
+  remedy: joinSentences(
+    'Write one table for each query, use a set or a frozen list, and choose a partition key with many values.',
+    'If you have tested the design with your data, suppress the finding.',
+  ),
+  errorMessages: [
+    'Materialized views are experimental and are not recommended for production use.',
+    'SASI indexes are experimental and are not recommended for production use.',
+  ],
+  sources: [
+    'Cassandra: View.USAGE_WARNING, SASIIndex.USAGE_WARNING',
+    'Cassandra: Lists.Appender, Lists.Setter',
+    'DataStax Montecristo: MaterializedViews, SecondaryIndexes, CollectionTypes',
+    'AxonOps cassandra-analyzer: datamodel.py',
+  ],
+  supersededBy: [{ rule: 'cql/feature-switched-off', sharing: 'setting' }],
+  invalid: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.jobs (
+    done boolean,
+--  ^^^^ info[cql/risky-data-model]: at most 2 partitions
+    id timeuuid,
+    owner text,
+    PRIMARY KEY (done, id)
+);
+CREATE INDEX jobs_by_owner ON shop.jobs (owner);
+--           ^^^^^^^^^^^^^ info[cql/risky-data-model]: every node
+`,
+  valid: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.jobs_by_owner (owner text, id timeuuid, done boolean, PRIMARY KEY (owner, id));
+`,
+  ...createSchemaChecks(function* ({ tables, indexes }, context) {
+    for (const table of tables.values()) yield* table.isView ? [adviseOnView(table, context)] : adviseOnColumns(table)
+    for (const index of indexes.values()) yield* adviseOnIndex(index, context)
+  }),
+})
+
+/** Links a finding to the setting that enables its feature, so that it is hidden while the feature is disabled. */
+function listSettingEntities({ cluster }: SchemaContext, setting: string): readonly Entity[] {
+  return cluster?.nodes.slice(0, 1).map(node => nodeSettingEntity(node, setting)) ?? []
+}
+
+function adviseOnView({ creation }: SchemaTable, context: SchemaContext): SchemaAdvice {
+  return {
+    creation,
+    cause: 'materialized view',
+    span: creation.name.span,
+    message: joinSentences(
+      `Materialized view ${code(creation.name.value)} can drift from its base table, and Cassandra will not detect it.`,
+      'Views are experimental, and they add a read to writes to the base table.',
+      'Consider a second table that the application writes.',
+    ),
+    relatedEntities: listSettingEntities(context, 'materialized_views_enabled'),
+  }
+}
+
+function* adviseOnColumns({ creation, columns, partitionKey }: SchemaTable): Iterable<SchemaAdvice> {
+  const table = code(creation.name.value)
+  if (partitionKey.length > 0 && partitionKey.every(name => columns.get(name)?.type.name === 'boolean'))
+    yield {
+      creation,
+      cause: 'boolean partition key',
+      span: columns.get(partitionKey[0]!)!.span,
+      message: joinSentences(
+        `Table ${table} will have at most ${2 ** partitionKey.length} partitions because its partition key is boolean.`,
+        'Their replicas will hold all rows and serve all requests, however many nodes you add.',
+        'Add a column with many values to the partition key.',
+      ),
+    }
+  const lists = [...columns.values()].filter(
+    ({ type }) => type.kind === 'collection' && type.name === 'list' && !type.isFrozen,
+  )
+  if (lists.length > 0)
+    yield {
+      creation,
+      cause: 'list',
+      span: lists[0]!.span,
+      message: joinSentences(
+        msg`[Column|Columns] ${lists.map(({ name }) => code(name))} of table ${table} [is a list that is|are lists that are] not frozen.`,
+        'A retried append will add its elements twice, and every overwrite will leave a tombstone.',
+        'In a new column, prefer a set, or a frozen list if it is always written as a whole.',
+      ),
+    }
+}
+
+function* adviseOnIndex(index: SchemaIndex, context: SchemaContext): Iterable<SchemaAdvice> {
+  const { creation, implementation } = index
+  const { value, span } = creation.name
+  const alternative = isVersionCertainlySince(context.version, storageAttachedIndexSince)
+    ? "Consider a table for this query, or a storage-attached index (`USING 'sai'`)."
+    : 'Consider a table for this query.'
+  if (implementation === 'sasiindex')
+    yield {
+      creation,
+      cause: 'SASI index',
+      span,
+      message: `Index ${code(value)} uses SASI, which is experimental and not recommended for production. ${alternative}`,
+      relatedEntities: listSettingEntities(context, 'sasi_indexes_enabled'),
+    }
+  else if (implementation === 'legacy_local_table' || (implementation === undefined && !defaultsToSai(context)))
+    yield {
+      creation,
+      cause: 'secondary index',
+      span,
+      message: joinSentences(
+        `A query on secondary index ${code(value)} may contact every node unless it also names a partition.`,
+        'Such queries get slower as the cluster grows.',
+        alternative,
+      ),
+    }
+}
+
+function defaultsToSai({ cluster }: SchemaContext): boolean {
+  return (cluster?.nodes ?? []).some(node =>
+    /sai|StorageAttached/i.test(knownValue(getStringSetting(node, 'default_secondary_index')) ?? ''),
+  )
+}

@@ -1,0 +1,65 @@
+/** Reports table options that Cassandra accepts but that make a table slow or unsafe. */
+import { code, joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { createSchemaChecks } from './schema-advice.ts'
+import { readOptionValue, tableOptionRisks } from './table-option-risks-table.ts'
+
+export default defineRule({
+  id: 'cql/risky-table-option',
+  scope: 'keyspace',
+  effects: ['costs'],
+  certainty: 'advice',
+  versions: 'all',
+  appliesTo: 'production',
+  title: 'table option that is rarely a good choice',
+  description: joinSentences(
+    'Reports table options that make a table slow or unsafe.',
+    'For compaction, these are `enabled: false`, leveled SSTables of 16 MiB or less, and TimeWindowCompactionStrategy',
+    'with more than 100 windows or without a default TTL.',
+    'For reads, they are a row cache for whole partitions, no key cache, no compression, chunks above 64 KiB,',
+    "`crc_check_chance = 0`, `speculative_retry = 'ALWAYS'`, a bloom_filter_fp_chance above 0.1 or below 0.001, and",
+    'a read_repair_chance above 0.',
+  ),
+  rationale: joinSentences(
+    'Each of these values suits a rare workload, and is often copied from another table or left over from an',
+    'experiment. Its cost shows only when the table has grown.',
+  ),
+  remedy: joinSentences(
+    'Change the option with ALTER TABLE, as the message describes.',
+    'If you have measured that the value suits the table, suppress the finding.',
+  ),
+  sources: [
+    'Cassandra: TimeWindowCompactionStrategy, CachingParams, CompressionParams, TableParams',
+    'Cassandra: AbstractReadExecutor.AlwaysSpeculatingReadExecutor',
+    'DataStax Montecristo: Compaction, Caches, Compression, ReadRepair',
+    'AxonOps cassandra-analyzer: table_analyzer.py',
+  ],
+  invalid: `
+#- schema.cql
+CREATE KEYSPACE metrics WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE metrics.readings (sensor uuid, at timestamp, PRIMARY KEY (sensor, at))
+  WITH default_time_to_live = 31536000
+  AND compaction = {'class': 'TimeWindowCompactionStrategy', 'compaction_window_unit': 'HOURS'};
+--    ^^^^^^^^^^ info[cql/risky-table-option]: about 8,760 SSTables
+`,
+  valid: `
+#- schema.cql
+CREATE KEYSPACE metrics WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE metrics.readings (sensor uuid, at timestamp, PRIMARY KEY (sensor, at))
+  WITH default_time_to_live = 31536000
+  AND compaction = {'class': 'TimeWindowCompactionStrategy', 'compaction_window_size': 14};
+`,
+  ...createSchemaChecks(function* ({ tables }, { version, cluster }) {
+    const target = cluster?.config.upgradeTo?.series
+    const versions = target === undefined ? version.candidates : [...version.candidates, target]
+    for (const [name, table] of tables)
+      for (const { cause, option, describe } of tableOptionRisks) {
+        const property = table.options.get(option)
+        if (!property?.value) continue
+        const { value } = property
+        const label = `${table.isView ? 'materialized view' : 'table'} ${code(name)}`
+        const message = describe({ label, table, versions, read: key => readOptionValue(value, key) })
+        if (message) yield { creation: table.creation, cause, span: property.name.span, message }
+      }
+  }),
+})

@@ -1,0 +1,62 @@
+/** Reports a role whose password is written in a CQL script. */
+import { code, joinSentences } from '../../format/message-template.ts'
+import { statementEntity } from '../../model/entity.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import { getEmbedding, resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import { findRolePassword } from '../../validation/cql/role-password.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'security/role-password',
+  scope: 'file',
+  effects: ['informs'],
+  certainty: 'advice',
+  versions: 'all',
+  title: 'role password in plain text',
+  description: 'Reports a CREATE or ALTER of a role or user that has its password in plain text.',
+  rationale: joinSentences(
+    'Everyone who can read the script or its history can log in with the password.',
+    'A superuser can read and delete all data, and change every other role.',
+  ),
+  remedy: joinSentences(
+    'Insert the password at deployment time, from a vault or a variable.',
+    'Change any password that has been exposed, and give applications a role that is not a superuser.',
+  ),
+  sources: ['Cassandra: CreateRoleStatement, AlterRoleStatement', 'Apache Cassandra documentation: Security'],
+  invalid: `
+#- roles.cql
+USE shop;
+CREATE ROLE deployer WITH SUPERUSER = true AND LOGIN = true
+--          ^^^^^^^^ info[security/role-password]: superuser
+  AND PASSWORD = 'correct-horse';
+`,
+  valid: `
+#- roles.cql
+USE shop;
+CREATE ROLE shop_app WITH LOGIN = true AND PASSWORD = '\${SHOP_PASSWORD}';
+`,
+  *check({ parsed }) {
+    if (parsed.kind !== 'cql' || getEmbedding(parsed.file) === 'notes') return
+    for (const statement of parsed.statements) {
+      if ((statement.kind !== 'create-role' && statement.kind !== 'alter-role') || !statement.name) continue
+      const password = findRolePassword(statement)
+      if (!password) continue
+      // A deployment tool may have substituted the password from a variable.
+      const origin = resolveOrigin(password.span)
+      const isLiteral = origin.file === resolveOrigin(statement.span).file && !containsPlaceholder(getSpanText(origin))
+      if (!isLiteral) continue
+      const { text, span } = statement.name
+      yield {
+        span,
+        message: joinSentences(
+          `Everyone who can read this file can log in as ${password.isSuperuser ? 'superuser' : 'role'} ${code(text)},`,
+          'because its password is in plain text.',
+          'Insert the password at deployment time, and change it if it has been used in production.',
+        ),
+        cause: password.isSuperuser ? 'superuser' : 'role',
+        entities: [statementEntity(parsed, `role ${text}`)],
+      }
+    }
+  },
+})

@@ -1,0 +1,181 @@
+/** Values of cassandra.yaml that Cassandra accepts but that are far from any recommendation. */
+import { formatDuration } from '../../format/duration.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getClassSetting, getNodeSettingName, getSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Violation } from '../rule.ts'
+
+interface RiskyValue {
+  /** The settings that share this risk, by their newest names. A node gets one finding for all of them. */
+  readonly settings: readonly string[]
+  /** Receives milliseconds, bytes or bytes per second, and 1 for true. */
+  readonly isRisky: (value: number, node: Node) => boolean
+  /** `name` is the setting as the node's file spells it. */
+  readonly describe: (name: string, value: number) => string
+}
+
+const mebibyte = 2 ** 20
+const minute = 60_000
+
+function usesClass(node: Node, setting: string, className: string): boolean {
+  return knownValue(getClassSetting(node, setting)) === className
+}
+const hasPasswords = (node: Node) => usesClass(node, 'authenticator', 'PasswordAuthenticator')
+const hasPermissions = (node: Node) => usesClass(node, 'authorizer', 'CassandraAuthorizer')
+
+/** A limit counts as disabled only far beyond its default, which leaves room for deliberate tuning. */
+export const disabledSafeguards: readonly RiskyValue[] = [
+  {
+    settings: ['tombstone_failure_threshold'],
+    isRisky: value => value >= 1_000_000,
+    describe: (name, value) =>
+      joinSentences(
+        `One read can scan ${value.toLocaleString('en-US')} tombstones before Cassandra aborts it, which can exhaust`,
+        `the heap. Fix the queries that scan tombstones, then return ${name} to its default of 100000.`,
+      ),
+  },
+  {
+    settings: ['batch_size_fail_threshold'],
+    isRisky: value => value > mebibyte,
+    describe: (name, value) =>
+      joinSentences(
+        `Cassandra will accept multi-partition batches of up to ${formatBytes(value)}, which can overload their`,
+        `coordinator. Split large batches in the application, then return ${name} to its default of 50 KiB.`,
+      ),
+  },
+  {
+    settings: [
+      'read_request_timeout',
+      'write_request_timeout',
+      'counter_write_request_timeout',
+      'range_request_timeout',
+      'request_timeout',
+    ],
+    isRisky: value => value > minute,
+    describe: describeLongTimeout,
+  },
+  {
+    settings: ['compaction_throughput'],
+    isRisky: value => value === 0,
+    describe: name =>
+      joinSentences(
+        `Compaction is not throttled because ${name} is 0, so it can take the disk and CPU time that requests need.`,
+        'Set a limit that keeps up with your writes, such as 64 MiB/s.',
+      ),
+  },
+  {
+    settings: ['permissions_validity'],
+    isRisky: (value, node) => value > 60 * minute && hasPermissions(node),
+    describe: describeStaleAuthCache,
+  },
+  {
+    settings: ['roles_validity', 'credentials_validity'],
+    isRisky: (value, node) => value > 60 * minute && hasPasswords(node),
+    describe: describeStaleAuthCache,
+  },
+]
+
+function describeLongTimeout(name: string, value: number): string {
+  return joinSentences(
+    `An overloaded node will keep requests queued for up to ${formatDuration(value)} (${name}) before it drops them,`,
+    'long after most clients have given up and retried. Lower the timeout to a few seconds.',
+  )
+}
+
+function describeStaleAuthCache(name: string, value: number): string {
+  return joinSentences(
+    `A change to a role can take up to ${formatDuration(value)} (${name}) to reach this node, so revoked access may`,
+    'keep working. Lower the setting to a few minutes.',
+  )
+}
+
+export const costlyValues: readonly RiskyValue[] = [
+  {
+    settings: ['concurrent_reads'],
+    // Cassandra will not start with fewer than 2.
+    isRisky: value => value >= 2 && value < 8,
+    describe: (name, value) =>
+      joinSentences(
+        `This node will run only ${value} reads at a time, so a few slow reads will delay all others.`,
+        `Set ${name} to 16 for each data disk. The default is 32.`,
+      ),
+  },
+  {
+    settings: ['concurrent_writes'],
+    isRisky: value => value >= 2 && value < 8,
+    describe: (name, value) =>
+      joinSentences(
+        `This node will run only ${value} writes at a time, so writes will queue up under load.`,
+        `Set ${name} to 8 for each CPU core. The default is 32.`,
+      ),
+  },
+  {
+    settings: ['native_transport_max_threads'],
+    isRisky: value => value > 0 && value < 16,
+    describe: (name, value) =>
+      joinSentences(
+        `This node will coordinate at most ${value} client requests at a time, so one slow replica can stall its clients.`,
+        `Remove ${name} to use the default of 128.`,
+      ),
+  },
+  {
+    settings: ['snapshot_before_compaction'],
+    isRisky: value => value === 1,
+    describe: name =>
+      joinSentences(
+        'The disk will fill up because every compaction takes a snapshot, and Cassandra never removes these snapshots.',
+        `Set ${name} to false.`,
+      ),
+  },
+  {
+    settings: ['permissions_validity'],
+    isRisky: (value, node) => value === 0 && hasPermissions(node),
+    describe: name =>
+      joinSentences(
+        `Permissions are not cached because ${name} is 0, so every request will also read from keyspace`,
+        '`system_auth`. Remove the setting to cache them for 2 s, or set a longer time.',
+      ),
+  },
+  {
+    settings: ['roles_validity', 'credentials_validity'],
+    isRisky: (value, node) => value === 0 && hasPasswords(node),
+    describe: name =>
+      joinSentences(
+        `Every login will read from keyspace \`system_auth\` because ${name} is 0, so many clients that reconnect at`,
+        'once can overload its replicas. Remove the setting to cache the result for 2 s, or set a longer time.',
+      ),
+  },
+  {
+    settings: ['row_cache_size'],
+    isRisky: value => value > 0,
+    describe: (name, value) =>
+      joinSentences(
+        `The row cache can take ${formatBytes(value)} from the page cache, which serves most workloads better.`,
+        `Set ${name} to 0 unless \`nodetool info\` shows a high hit rate for the row cache.`,
+      ),
+  },
+]
+
+/** Reports the risky values that a node's files set. Defaults are never reported. */
+export function* checkRiskyValues(node: Node, risks: readonly RiskyValue[]): Iterable<Violation> {
+  for (const { settings, isRisky, describe } of risks) {
+    const [first, ...others] = settings.flatMap(setting => {
+      const fact = getSetting(node, setting)
+      if (fact.kind !== 'known' || !fact.span) return []
+      const value = Number(fact.value)
+      if (fact.value === null || !isRisky(value, node)) return []
+      return [{ setting, value, span: fact.span, name: getNodeSettingName(node, setting) }]
+    })
+    if (!first) continue
+    yield {
+      span: first.span,
+      message: describe(first.name, first.value),
+      related: others.map(({ span, name }) => ({ span, message: `${name} has the same problem` })),
+      entities: [nodeSettingEntity(node, first.setting)],
+      relatedEntities: [node],
+    }
+  }
+}

@@ -1,0 +1,46 @@
+/** Reports a limit that is so high that it no longer protects the node. */
+import { joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByOutOfRange } from '../shared-supersessions.ts'
+import { checkRiskyValues, disabledSafeguards } from './risky-values-table.ts'
+
+export default defineRule({
+  id: 'settings/safeguard-disabled',
+  scope: 'node',
+  effects: ['informs'],
+  certainty: 'advice',
+  versions: 'all',
+  appliesTo: 'production',
+  title: 'limit that no longer protects the node',
+  description: joinSentences(
+    'Reports a tombstone_failure_threshold of 1,000,000 or more, a batch_size_fail_threshold above 1 MiB, request',
+    'timeouts above 1 minute, a compaction_throughput of 0, and authentication caches that are valid for more than',
+    '1 hour.',
+  ),
+  rationale: joinSentences(
+    'These limits make one bad request fail so that the node stays available for all others.',
+    'They are often raised during an incident to silence an error, and then forgotten.',
+  ),
+  remedy: joinSentences(
+    'Find out why the limit was raised, and fix that cause first. Otherwise, requests that succeed today will fail.',
+    'Then return to the default.',
+  ),
+  sources: [
+    'cassandra.yaml: tombstone_failure_threshold, batch_size_fail_threshold, read_request_timeout, compaction_throughput, permissions_validity',
+    'DataStax Montecristo: CompactionSettings',
+    'AxonOps cassandra-analyzer: extended_configuration.py',
+  ],
+  supersededBy: [supersededByOutOfRange],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+tombstone_failure_threshold: 10000000
+#                            ^^^^^^^^ info[settings/safeguard-disabled]: 10,000,000 tombstones
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+tombstone_failure_threshold: 200000
+`,
+  check: node => checkRiskyValues(node, disabledSafeguards),
+})

@@ -1,0 +1,53 @@
+/** Parses the type of a column or field into a tree. */
+import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
+import { latestSeries } from '../../catalog/versions/version-series.ts'
+import { type CqlCursor, consumeCqlSymbol } from './cursor.ts'
+
+export interface CqlType {
+  /** `other` is a vector, a Java class, or text that is no type. */
+  readonly kind: 'native' | 'collection' | 'tuple' | 'user' | 'other'
+  /** Such as `int`, `list` or the name of a user-defined type. */
+  readonly name: string
+  /** Everything inside `frozen<>` or a tuple is frozen. */
+  readonly isFrozen: boolean
+  readonly parameters: readonly CqlType[]
+}
+
+const otherType: CqlType = { kind: 'other', name: '', isFrozen: true, parameters: [] }
+const collectionNames: ReadonlySet<string> = new Set(['list', 'set', 'map'])
+/** Bounds the recursion. A type that is nested more deeply is not interpreted. */
+const maxDepth = 32
+
+export function parseCqlType(cursor: CqlCursor, isFrozen = false, depth = 0): CqlType {
+  const token = cursor.tokens[cursor.index++]
+  if (depth > maxDepth || (token?.kind !== 'word' && token?.kind !== 'quoted-name')) return otherType
+  const name = token.text
+  if (consumeCqlSymbol(cursor, '.'))
+    return { kind: 'user', name: cursor.tokens[cursor.index++]?.text ?? '', isFrozen, parameters: [] }
+  if (!consumeCqlSymbol(cursor, '<')) {
+    const isNative = token.kind === 'word' && classifyCqlWord(name, latestSeries) === 'native-type'
+    return { kind: isNative ? 'native' : 'user', name, isFrozen, parameters: [] }
+  }
+  const isCollection = collectionNames.has(name)
+  const parameters: CqlType[] = []
+  do parameters.push(parseCqlType(cursor, isFrozen || !isCollection, depth + 1))
+  while (consumeCqlSymbol(cursor, ','))
+  if (!consumeCqlSymbol(cursor, '>')) return otherType
+  if (isCollection) return { kind: 'collection', name, isFrozen, parameters }
+  if (name === 'tuple') return { kind: 'tuple', name, isFrozen: true, parameters }
+  return name === 'frozen' ? parameters[0]! : otherType
+}
+
+/** Checks for a collection or user-defined type that is not frozen, whose elements Cassandra stores separately. */
+export function isMultiCell({ kind, isFrozen }: CqlType): boolean {
+  return !isFrozen && (kind === 'collection' || kind === 'user')
+}
+
+export function isNativeType(type: CqlType | undefined, name: string): boolean {
+  return type?.kind === 'native' && type.name === name
+}
+
+/** Lists a type and all types inside it. */
+export function flattenCqlType(type: CqlType): readonly CqlType[] {
+  return [type, ...type.parameters.flatMap(flattenCqlType)]
+}

@@ -1,0 +1,103 @@
+/**
+ * Parses the details of a schema operation that validation needs: column types, the target of an index and the query
+ * of a materialized view. A statement that does not have the expected form has no definition.
+ */
+import type { Span } from '../../source/span.ts'
+import { parseCqlColumnDefinitions } from './column-parser.ts'
+import { type CqlType, parseCqlType } from './column-type.ts'
+import { consumeCqlSymbol, consumeCqlWord, isCqlSymbol, isCqlWord, peekCqlToken } from './cursor.ts'
+import { tokenizeCql } from './lexer.ts'
+import { type CqlParserState, parseCqlName, parseCqlQualifiedName } from './name-parser.ts'
+import type { SchemaOperation } from './schema-operations.ts'
+import type { CqlName } from './syntax-tree.ts'
+
+export interface ColumnDefinition {
+  readonly name: string
+  readonly span: Span
+  readonly type: CqlType
+  readonly isStatic: boolean
+}
+
+export interface IndexDefinition {
+  readonly table: CqlName
+  /** `selector` is `keys`, `values`, `entries` or `full`. */
+  readonly targets: readonly { readonly column: CqlName; readonly selector: string | undefined }[]
+  /** The text after USING, in lowercase and without a package. Undefined for the default implementation. */
+  readonly implementation: string | undefined
+}
+
+export interface ViewDefinition {
+  readonly baseTable: CqlName
+  readonly selectedColumns: readonly CqlName[] | '*'
+  /** Every word and quoted name in the WHERE clause. */
+  readonly restrictedNames: ReadonlySet<string>
+  readonly primaryKey: readonly CqlName[]
+}
+
+function createParser({ file, start, end }: Span): CqlParserState {
+  return { file, tokens: tokenizeCql(file.text, start, end), index: 0 }
+}
+
+/** Lists the columns or fields that an operation declares. Returns undefined if a template fills in any of them. */
+export function parseColumnDefinitions({ attributes, span }: SchemaOperation): readonly ColumnDefinition[] | undefined {
+  const columns = attributes.filter(({ kind }) => kind === 'column')
+  if (columns.length === 0) return []
+  const parser = createParser({ ...span, start: columns[0]!.span.start })
+  const options = parser.tokens.findIndex(token => isCqlWord(token, 'with'))
+  if (parser.tokens.some(({ kind }, i) => kind === 'placeholder' && (options < 0 || i < options))) return undefined
+  return columns.map(({ name, span: nameSpan, display }) => {
+    while ((peekCqlToken(parser)?.start ?? Number.POSITIVE_INFINITY) < nameSpan.end) parser.index++
+    return { name, span: nameSpan, type: parseCqlType({ ...parser }), isStatic: display.endsWith(' static') }
+  })
+}
+
+/** Checks whether an ALTER TABLE changes the type of a column, and returns that column. */
+export function findRetypedColumn({ name, span }: SchemaOperation): CqlName | undefined {
+  const parser = createParser({ ...span, start: name.span.end })
+  const column = consumeCqlWord(parser, 'alter') ? parseCqlName(parser) : undefined
+  return consumeCqlWord(parser, 'type') ? column : undefined
+}
+
+export function parseIndexDefinition({ span }: SchemaOperation): IndexDefinition | undefined {
+  const parser = createParser(span)
+  parser.index = parser.tokens.findIndex(token => isCqlWord(token, 'on')) + 1
+  const table = parseCqlQualifiedName(parser).name
+  if (!table || !consumeCqlSymbol(parser, '(')) return undefined
+  const targets: IndexDefinition['targets'][number][] = []
+  do {
+    const hasSelector = isCqlSymbol(peekCqlToken(parser, 1), '(')
+    const selector = hasSelector ? peekCqlToken(parser)!.text : undefined
+    if (hasSelector) parser.index += 2
+    const column = parseCqlName(parser)
+    if (!column || column.placeholder || (hasSelector && !consumeCqlSymbol(parser, ')'))) return undefined
+    targets.push({ column, selector })
+  } while (consumeCqlSymbol(parser, ','))
+  if (!consumeCqlSymbol(parser, ')')) return undefined
+  const className = consumeCqlWord(parser, 'using') ? peekCqlToken(parser)?.text : undefined
+  return { table, targets, implementation: className?.split('.').at(-1)?.toLowerCase() }
+}
+
+export function parseViewDefinition({ name, span }: SchemaOperation): ViewDefinition | undefined {
+  const parser = createParser({ ...span, start: name.span.end })
+  if (!consumeCqlWord(parser, 'as') || !consumeCqlWord(parser, 'select')) return undefined
+  const selectedColumns = consumeCqlSymbol(parser, '*') ? '*' : parseNames(parser)
+  const baseTable = consumeCqlWord(parser, 'from') ? parseCqlQualifiedName(parser).name : undefined
+  const keyIndex = parser.tokens.findIndex(token => isCqlWord(token, 'primary'))
+  if (!selectedColumns || !baseTable || keyIndex < parser.index) return undefined
+  const whereClause = parser.tokens.slice(parser.index, keyIndex)
+  const { partitionKey, clusteringKey } = parseCqlColumnDefinitions({ ...parser, index: keyIndex })
+  const primaryKey = [...partitionKey, ...clusteringKey]
+  const isTemplated = whereClause.some(({ kind }) => kind === 'placeholder') || primaryKey.some(key => key.placeholder)
+  if (primaryKey.length === 0 || isTemplated) return undefined
+  return { baseTable, selectedColumns, restrictedNames: new Set(whereClause.map(({ text }) => text)), primaryKey }
+}
+
+function parseNames(parser: CqlParserState): readonly CqlName[] | undefined {
+  const names: CqlName[] = []
+  do {
+    const name = parseCqlName(parser)
+    if (!name || name.placeholder) return undefined
+    names.push(name)
+  } while (consumeCqlSymbol(parser, ','))
+  return names
+}

@@ -1,0 +1,90 @@
+/** Validates the columns of CREATE TABLE and the fields of CREATE TYPE. */
+import { cqlTypeByForeignName } from '../../../catalog/cql-schema-errors.ts'
+import { type CqlType, flattenCqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
+import type { ColumnDefinition } from '../../../syntax/cql/definitions.ts'
+import type { CqlName, CqlProperty, CqlTableStatement } from '../../../syntax/cql/syntax-tree.ts'
+import { findCqlProperty } from '../replication-map.ts'
+import { createSchemaError, readNumberOption, type SchemaError, type SchemaState } from './schema-state.ts'
+
+export const isCounterColumn = ({ type }: ColumnDefinition): boolean => isNativeType(type, 'counter')
+
+export function* validateNewTable(
+  { name, partitionKey, clusteringKey, properties }: CqlTableStatement,
+  columns: readonly ColumnDefinition[],
+  state: SchemaState,
+): Iterable<SchemaError> {
+  // From 4.0 on, this is a syntax error.
+  yield* findDuplicates(columns).map(column => createSchemaError('duplicate-column', column))
+  const key = [...partitionKey, ...clusteringKey]
+  const columnsByName = new Map(columns.map(column => [column.name, column]))
+  yield* validatePrimaryKey(key, columnsByName)
+  for (const { text } of key) columnsByName.delete(text)
+  for (const column of columns) yield* validateColumnType(column, state)
+  const otherColumns = [...columnsByName.values()]
+  const counter = otherColumns.find(isCounterColumn)
+  if (!counter) return
+  const nonCounter = otherColumns.find(column => !isCounterColumn(column) && column.type.kind !== 'other')
+  if (nonCounter) yield createSchemaError('counter-mixed', nonCounter, counter.name)
+  yield* validateCounterOptions(properties, name!.text)
+}
+
+export function* validateCounterOptions(properties: readonly CqlProperty[], name: string): Iterable<SchemaError> {
+  const ttl = findCqlProperty(properties, 'default_time_to_live')
+  if (ttl && (readNumberOption(ttl) ?? 0) > 0) yield { kind: 'counter-ttl', span: ttl.span, name }
+}
+
+export function* validatePrimaryKey(
+  key: readonly CqlName[],
+  columns: ReadonlyMap<string, ColumnDefinition>,
+): Iterable<SchemaError> {
+  const names = key.map(({ text, span }) => ({ name: text, span }))
+  yield* findDuplicates(names).map(name => createSchemaError('duplicate-key-column', name))
+  for (const name of names) {
+    const column = columns.get(name.name)
+    if (!column || isForeignType(column.type)) continue
+    if (isMultiCell(column.type)) yield createSchemaError('key-not-frozen', name)
+    else if (isCounterColumn(column)) yield createSchemaError('key-counter', name)
+    else if (containsDuration(column.type)) yield createSchemaError('key-duration', name)
+    else if (column.isStatic) yield createSchemaError('key-static', name)
+  }
+}
+
+export function containsDuration(type: CqlType): boolean {
+  return flattenCqlType(type).some(part => isNativeType(part, 'duration'))
+}
+
+const isForeignType = ({ kind, name }: CqlType) => kind === 'user' && cqlTypeByForeignName.has(name)
+
+export function* validateColumnType(column: ColumnDefinition, { types }: SchemaState): Iterable<SchemaError> {
+  const parts = flattenCqlType(column.type)
+  const foreignType = parts.find(part => isForeignType(part) && !types.has(part.name))
+  if (foreignType) {
+    yield createSchemaError('unknown-type', column, foreignType.name)
+    return
+  }
+  for (const { kind, name, parameters } of parts) {
+    if (parameters.some(part => isNativeType(part, 'counter'))) yield createSchemaError('nested-counter', column, name)
+    else if (parameters.some(isMultiCell)) yield createSchemaError('nested-not-frozen', column, name)
+    else if (kind === 'collection' && name !== 'list' && isNativeType(parameters[0], 'duration'))
+      yield createSchemaError('sorted-duration', column, name)
+  }
+  const fields = column.type.kind === 'user' && !column.type.isFrozen ? types.get(column.type.name) : undefined
+  if (fields?.some(({ type }) => isMultiCell(type)))
+    yield createSchemaError('type-with-collection', column, column.type.name)
+}
+
+export function* validateNewType(fields: readonly ColumnDefinition[], state: SchemaState): Iterable<SchemaError> {
+  yield* findDuplicates(fields).map(field => createSchemaError('duplicate-field', field))
+  for (const field of fields) {
+    const [typeError] = validateColumnType(field, state)
+    if (typeError && typeError.kind !== 'type-with-collection') yield typeError
+    else if (isCounterColumn(field)) yield createSchemaError('nested-counter', field, 'user-defined type')
+    else if (field.type.kind === 'user' && !field.type.isFrozen)
+      yield createSchemaError('field-not-frozen', field, field.type.name)
+  }
+}
+
+function findDuplicates<T extends { readonly name: string }>(items: readonly T[]): readonly T[] {
+  const seen = new Set<string>()
+  return items.filter(({ name }) => seen.has(name) || !seen.add(name))
+}

@@ -1,0 +1,102 @@
+/** Validates an index or a materialized view against the table that it is built on. */
+import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
+import type { CqlType } from '../../../syntax/cql/column-type.ts'
+import type { IndexDefinition, ViewDefinition } from '../../../syntax/cql/definitions.ts'
+import type { CqlProperty } from '../../../syntax/cql/syntax-tree.ts'
+import { findCqlProperty } from '../replication-map.ts'
+import {
+  createSchemaError,
+  knowsAllColumns,
+  listKeyColumns,
+  readNumberOption,
+  type SchemaError,
+  type SchemaTable,
+  type ScriptOperation,
+} from './schema-state.ts'
+import { containsDuration, validatePrimaryKey } from './validate-columns.ts'
+
+export function* validateIndex(
+  index: IndexDefinition,
+  table: SchemaTable,
+  operation: ScriptOperation,
+): Iterable<SchemaError> {
+  if (table.isView) return yield createSchemaError('index-on-view', index.table)
+  if (table.hasCounters) return yield createSchemaError('index-on-counters', index.table)
+  const isDefault = index.implementation === undefined
+  if (isDefault && index.targets.length > 1) return yield createSchemaError('index-of-several-columns', index.table)
+  for (const { column: name, selector } of index.targets) {
+    const column = table.columns.get(name.text)
+    if (!column) {
+      if (knowsAllColumns(table, operation)) yield createSchemaError('unknown-column', name, index.table.text)
+    } else if (table.partitionKey.length === 1 && table.partitionKey[0] === name.text)
+      yield createSchemaError('index-on-partition-key', name)
+    else {
+      const kind = validateIndexTarget(column.type, selector)
+      // Custom indexes have their own rules for what they can index.
+      if (kind && isDefault) yield createSchemaError(kind, name, selector)
+    }
+  }
+}
+
+function validateIndexTarget(type: CqlType, selector: string | undefined): SchemaErrorKind | undefined {
+  if (type.kind === 'other') return undefined
+  if (containsDuration(type)) return 'index-on-duration'
+  if (type.kind === 'user' && !type.isFrozen) return 'index-on-type'
+  const isCollection = type.kind === 'collection'
+  if (isCollection && type.isFrozen) return selector === 'full' ? undefined : 'index-needs-full'
+  if (selector === undefined) return undefined
+  const fits = isCollection && (selector === 'values' || (selector !== 'full' && type.name === 'map'))
+  return fits ? undefined : 'index-selector'
+}
+
+export function* validateViewOptions(
+  properties: readonly CqlProperty[],
+  operation: ScriptOperation,
+): Iterable<SchemaError> {
+  const name = operation.name.value
+  const gcGrace = findCqlProperty(properties, 'gc_grace_seconds')
+  if (gcGrace && operation.verb === 'alter' && readNumberOption(gcGrace) === 0)
+    yield { kind: 'view-gc-grace-altered', span: gcGrace.span, name }
+  const ttl = findCqlProperty(properties, 'default_time_to_live')
+  if (ttl && (readNumberOption(ttl) ?? 0) > 0) yield { kind: 'view-ttl', span: ttl.span, name }
+}
+
+export function* validateView(
+  view: ViewDefinition,
+  base: SchemaTable,
+  operation: ScriptOperation,
+): Iterable<SchemaError> {
+  const { baseTable, selectedColumns, primaryKey } = view
+  if (base.isView) return yield createSchemaError('view-on-view', baseTable)
+  if (base.hasCounters) return yield createSchemaError('view-on-counters', baseTable)
+  if (readNumberOption(base.options.get('gc_grace_seconds')) === 0) yield createSchemaError('view-gc-grace', baseTable)
+  const named = [...(selectedColumns === '*' ? [] : selectedColumns), ...primaryKey]
+  const unknownColumn = named.find(({ text }) => !base.columns.has(text))
+  if (unknownColumn) {
+    if (knowsAllColumns(base, operation)) yield createSchemaError('unknown-column', unknownColumn, baseTable.text)
+    return
+  }
+  const included = selectedColumns === '*' ? [...base.columns.keys()] : named.map(({ text }) => text)
+  const staticColumn = included.find(name => base.columns.get(name)!.isStatic)
+  if (staticColumn !== undefined) return yield createSchemaError('view-static', baseTable, staticColumn)
+  yield* validatePrimaryKey(primaryKey, base.columns)
+  yield* validateViewKey(view, base)
+}
+
+function* validateViewKey(view: ViewDefinition, base: SchemaTable): Iterable<SchemaError> {
+  const baseKey = new Set(listKeyColumns(base))
+  const { baseTable, selectedColumns, primaryKey, restrictedNames } = view
+  const keyNames = new Set(primaryKey.map(({ text }) => text))
+  const missing = [...baseKey].find(name => !keyNames.has(name))
+  if (missing !== undefined) yield createSchemaError('view-key-incomplete', baseTable, missing)
+  const [first, second] = primaryKey.filter(({ text }) => !baseKey.has(text))
+  if (first && second) yield createSchemaError('view-key-too-wide', second, first.text)
+  for (const column of primaryKey.filter(({ text }) => !restrictedNames.has(text))) {
+    const isOnlyPartitionKey = base.partitionKey.length === 1 && base.partitionKey[0] === column.text
+    yield createSchemaError(isOnlyPartitionKey ? 'view-partition-key-nullable' : 'view-key-nullable', column)
+  }
+  if (selectedColumns === '*') return
+  const selectedNames = new Set(selectedColumns.map(({ text }) => text))
+  const unselected = primaryKey.find(({ text }) => !selectedNames.has(text))
+  if (unselected) yield createSchemaError('view-key-not-selected', unselected)
+}
