@@ -52,7 +52,7 @@ test('a workspace with only another database passes, but gets no all-clear', asy
     ['simulate', '--lose', 'db1'],
     ['plan', 'rolling-restart'],
   ])
-    expect((await runCommand(argv, scylla)).errorOutput).toMatch(/could be analyzed\.\ncompose\.yaml:\d.*ScyllaDB/)
+    expect((await runCommand(argv, scylla)).errorOutput).toMatch(/could be analyzed\. compose\.yaml:\d.*ScyllaDB/)
 })
 
 function getCoverage(set: readonly { path: string; text: string }[]) {

@@ -82,5 +82,5 @@ export function renderCoverageMarkdown(coverage: Coverage, listAllCommand?: stri
 /** Explains that there is no cluster, and names what was not analyzed, because that is the likely cause. */
 export function describeMissingCluster(coverage: Coverage): string {
   if (coverage.complete) return noClusterText
-  return ['No Cassandra cluster could be analyzed.', ...summarizeNotAnalyzed(coverage)].join('\n')
+  return ['No Cassandra cluster could be analyzed.', ...summarizeNotAnalyzed(coverage)].join(' ')
 }

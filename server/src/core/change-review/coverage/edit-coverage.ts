@@ -43,7 +43,10 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const baseGaps = listGaps(base)
     .filter(({ file, reason }) => !known.has(`${file}\0${reason}`))
     .map(({ file, reason }) => ({ file, reason: `In the base revision: ${reason}` }))
-  return createCoverage([...describeEdits(unexplained), ...gaps, ...baseGaps])
+  // A reader's entry for the same line says more than that the line was edited.
+  const gapLines = new Set(gaps.flatMap(({ file, line }) => (line === undefined ? [] : `${line} ${file}`)))
+  const entries = describeEdits(unexplained).filter(({ file, line }) => !gapLines.has(`${line} ${file}`))
+  return createCoverage([...entries, ...gaps, ...baseGaps])
 }
 
 const isReadable = (parsed: ParsedFile | undefined) => parsed !== undefined && parsed.file.readError === undefined
