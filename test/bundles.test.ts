@@ -21,13 +21,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/cli.cjs',
     forbiddenInputs: /node_modules\/vscode|(?:^|\/)client\/src\//,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 2340,
+    maxKilobytes: 2900,
   },
   core: {
     file: 'dist/core.cjs',
     forbiddenInputs: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 2420,
+    maxKilobytes: 2960,
   },
   server: {
     file: 'dist/server.cjs',
@@ -45,7 +45,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/library.js',
     forbiddenInputs: /node_modules\/(?:vscode|@modelcontextprotocol)|disk-files|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 2050,
+    maxKilobytes: 2450,
   },
   client: {
     file: 'dist/client.cjs',

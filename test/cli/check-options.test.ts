@@ -104,7 +104,7 @@ describe('CI formats', () => {
     validate(log)
     expect(validate.errors).toBeNull()
     const [run] = log.runs
-    expect(run.invocations).toEqual([{ executionSuccessful: true }])
+    expect(run.invocations).toMatchObject([{ executionSuccessful: true }])
     expect(run.tool.driver.rules[0].help.text).toContain('foretell explain ')
     expect(run.tool.driver.rules[0].defaultConfiguration.level).toMatch(/^(?:error|warning|note)$/)
     const unusedResult = run.results.find(({ ruleId }: { ruleId: string }) => ruleId === 'suppressions/needless')

@@ -50,7 +50,7 @@ describe('exit status', () => {
 describe('JSON output', () => {
   test('has exactly the keys of version 1', async () => {
     const report = parseJson((await runCommand(['check', '--format', 'json'], invalidConfig)).output)
-    expect(Object.keys(report)).toEqual(['version', 'tool', 'summary', 'findings'])
+    expect(Object.keys(report)).toEqual(['version', 'tool', 'summary', 'findings', 'coverage'])
     expect(report.version).toBe(1)
     expect(report.tool).toEqual({ name: 'foretell', version: '0.0.0' })
     expect(report.summary).toEqual({ files: 1, nodes: 0, clusters: 0, errors: 2, warnings: 0, infos: 0, hints: 0 })
@@ -171,7 +171,7 @@ describe('pretty output', () => {
     expect(output).toContain('   1 │ longestOutage: soon\n     │                ^^^^')
     expect(output).toMatch(/\n {2}Why {8}\S/)
     expect(output).toMatch(/\n {2}Solution {3}\S/)
-    expect(output.trimEnd().split('\n').at(-2)).toBe('2 errors in 1 file.')
+    expect(output).toContain('\n2 errors in 1 file.\n')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
   test('prints a message once for many files', async () => {

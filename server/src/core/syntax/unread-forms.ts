@@ -81,7 +81,7 @@ const foreignDetectors: readonly FormDetector[] = [
 
 /** Forms with file names that the readers use too. */
 const sharedDetectors: readonly FormDetector[] = [
-  { path: /(?:^|\/)templates\/[^\n]{1,300}\.ya?ml$/i, reason: helmReason, find: findHelmWorkload },
+  { path: yamlPath, reason: helmReason, find: findHelmWorkload },
   { path: /(?:^|\/)(?:Chart|requirements)\.yaml$/, reason: helmReason, find: findChartDependency },
   { path: yamlPath, reason: helmReason, find: findHelmRelease },
   { path: yamlPath, reason: helmReason, find: findChartValues },
@@ -93,7 +93,7 @@ const sharedDetectors: readonly FormDetector[] = [
   {
     path: yamlPath,
     reason: doesNotRead('netplan', 'WireGuard'),
-    find: search(/^[ \t]{2,20}mode:[ \t]*["']?wireguard\b/m),
+    find: search(/ mode: ["']?wireguard\b/),
   },
   { path: /\.(?:sh|bash)$/i, reason: doesNotRead('a script'), find: findStartCommand },
 ]
@@ -138,23 +138,23 @@ function findTerraformBlock({ path, text }: SourceFile): number {
 }
 
 function findHelmWorkload({ path, text }: SourceFile): number {
-  if (!/\{\{[^\n}]{0,200}(?:\.Values|\.Release|\.Chart|\b(?:include|template) ")/.test(text)) return -1
+  const isTemplate = `/${path}`.includes('/templates/') && text.includes('{{')
+  if (!isTemplate || !/\.(?:Values|Release|Chart)\b|\b(?:include|template) "/.test(text)) return -1
   const operatorResource = text.search(
     /^kind:[ \t]*(?:CassandraDatacenter|K8ssandraCluster|CassandraCluster|ScyllaCluster)/m,
   )
   if (operatorResource >= 0) return operatorResource
+  const isServerImage = (line: string) =>
+    line.includes('image:') && databasePattern.test(line) && !/exporter|reaper|medusa|web|client/i.test(line)
   const isServer =
-    /\bimage:[^\n]{0,200}(?:cassandra|scylla)(?![-_]?(?:exporter|reaper|medusa|web|client))|\bCASSANDRA_(?:SEEDS|NUM_TOKENS)\b/i.test(
-      text,
-    ) ||
+    text.split('\n').some(isServerImage) ||
+    /\bCASSANDRA_(?:SEEDS|NUM_TOKENS)\b/.test(text) ||
     (databasePattern.test(path) && /^kind:[ \t]*StatefulSet/m.test(text))
   return isServer ? text.search(/^kind:[ \t]*(?:StatefulSet|Deployment|DaemonSet)/m) : -1
 }
 
 function findChartDependency({ text }: SourceFile): number {
-  return /^dependencies:/m.test(text)
-    ? text.search(/^[ \t]*(?:- | )[ \t]*name:[ \t]*["']?(?:cassandra|k8ssandra|scylla)["']?[ \t\r]*$/m)
-    : -1
+  return /^dependencies:/m.test(text) ? text.search(/ name: ["']?(?:cassandra|k8ssandra|scylla)(?![\w-])/) : -1
 }
 
 /** Finds the chart of a Flux HelmRelease, an Argo CD Application or a helmfile. */
