@@ -43,7 +43,15 @@ export function listAssumedAuthPreconditions(cluster: Cluster): readonly PlanPre
 }
 
 /** Checks that each datacenter keeps as many nodes as its highest replication factor. */
-export function checkRemainingNodes(cluster: Cluster, leaving: readonly Node[]): readonly PlanPrecondition[] {
+export function checkRemainingNodes(
+  cluster: Cluster,
+  leaving: readonly Node[],
+  areDead = false,
+): readonly PlanPrecondition[] {
+  // Lowering the RF needs a repair, which fails while a replica is down.
+  const remedy = areDead
+    ? `Replace the node instead, with ${code('foretell plan replace-node')}.`
+    : `Lower the RF first with ${code('foretell plan change-factor')}.`
   return cluster.datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition[] => {
     const remaining = nodes.filter(node => !leaving.includes(node)).length
     if (remaining === nodes.length || remaining === 0) return []
@@ -51,7 +59,7 @@ export function checkRemainingNodes(cluster: Cluster, leaving: readonly Node[]):
     const description = joinSentences(
       `Datacenter ${name} must keep at least as many nodes as its highest replication factor (RF ${maxRf}).`,
       msg`${remaining} [node|nodes] will remain.`,
-      remaining < maxRf && `Lower the RF first with ${code('foretell plan change-factor')}.`,
+      remaining < maxRf && remedy,
     )
     return maxRf === 0 ? [] : [{ description, isMet: remaining >= maxRf }]
   })

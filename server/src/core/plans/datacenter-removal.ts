@@ -146,9 +146,13 @@ export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
     edit: state =>
       draftReplication(state, computeFactors(state.cluster, listReplicatedKeyspaces(state.cluster, datacenter))),
     actions: ({ cluster }) => [
-      ...buildAlterActions(computeFactors(cluster, listReplicatedKeyspaces(start.cluster, datacenter)), start.cluster),
+      ...[...computeFactors(cluster, listReplicatedKeyspaces(start.cluster, datacenter))].map(([name, factors]) => {
+        // The undo keeps a copy that an earlier step has made, because only that copy has the latest writes.
+        const before = new Map([...factors, [datacenter, getRfIn(findKeyspace(start.cluster, name), datacenter)]])
+        return buildAlterAction(name, factors, before)
+      }),
       ...buildAlterActions(systemFactors, start.cluster),
-      ...(isDead ? listRejectedAlterActions(cluster) : []),
+      ...(isDead ? listRejectedAlterActions(removal) : []),
     ],
     outOfOrder: joinSentences(
       isDead
@@ -178,12 +182,15 @@ function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): reado
 }
 
 /** From 4.0 to 5.0, a node that announced its shutdown blocks ALTER KEYSPACE (validateNoRangeMovements). */
-function listRejectedAlterActions({ version: { series } }: Cluster): readonly PlanStepAction[] {
+function listRejectedAlterActions(removal: DatacenterRemoval): readonly PlanStepAction[] {
+  const { series } = removal.start.cluster.version
   if (!isSince(series, '4.0') || isSince(series, '6.0')) return []
   const instruction = joinSentences(
     'If the nodes were shut down cleanly,',
     'these statements fail with "Cannot alter RF while some endpoints are not in normal state".',
     'In that case, run the `nodetool removenode` commands of this plan first, and then these statements.',
+    keepsAuthReplica(removal) &&
+      'Then skip the one for `system_auth`, which names a datacenter that is gone. A later step alters that keyspace.',
   )
   return [{ kind: 'do', instruction }]
 }

@@ -91,5 +91,8 @@ const isNotComment = (line: string) => !line.startsWith('#')
 export function summarizeWireGuardFile(text: string): readonly string[] {
   const [section = '', ...peers] = text.split('[Peer]')
   const note = `# and a [Peer] section for each of the ${peers.length} other hosts, as in their files`
-  return [...redactLines(section.split('\n')).filter(isNotComment), ...(peers.length > 0 ? [note] : [])]
+  const lines = redactLines(section.split('\n')).filter(isNotComment)
+  const hidden = '# Copy the text that is hidden here (•••) from the file of an existing host'
+  const hasHiddenHook = lines.some(line => line.includes('•') && !line.startsWith('PrivateKey'))
+  return [...lines, ...(hasHiddenHook ? [hidden] : []), ...(peers.length > 0 ? [note] : [])]
 }

@@ -9,6 +9,8 @@ import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { applyStepEdit } from './apply-step-edit.ts'
+import { resumeRepairsAction } from './cluster-checks.ts'
+import { noRepairPrecondition } from './data-preconditions.ts'
 import { checkDataSafety } from './data-safety.ts'
 import { adaptPlanToDeployment, adaptRequestToDeployment, enableOverrides } from './deployed/adapt-plan.ts'
 import type { Plan, PlannedStep } from './plan.ts'
@@ -35,7 +37,7 @@ export function generatePlan(procedure: Procedure, request: PlanRequest, initial
     state = planned.value.after
   }
   const dataRisks = checkDataSafety(start, steps).map(describeDataRisks)
-  return adaptPlanToDeployment({
+  const plan = adaptPlanToDeployment({
     name: procedure.name,
     cluster: start.cluster.name,
     title: outline.title,
@@ -44,6 +46,14 @@ export function generatePlan(procedure: Procedure, request: PlanRequest, initial
     start,
     steps: steps.map((step, index) => ({ ...step, result: { ...step.result, dataRisks: dataRisks[index]! } })),
   })
+  return plan.ok ? ok(resumePausedRepairs(plan.value)) : plan
+}
+
+/** A plan that asks for paused repairs ends by resuming them, because deleted data comes back if they stay paused. */
+function resumePausedRepairs(plan: Plan): Plan {
+  const last = plan.steps.at(-1)
+  if (!last || !plan.steps.some(({ preconditions }) => preconditions.includes(noRepairPrecondition))) return plan
+  return { ...plan, steps: [...plan.steps.slice(0, -1), { ...last, actions: [...last.actions, resumeRepairsAction] }] }
 }
 
 function applyStep(

@@ -5,6 +5,7 @@ import { joinSentences, msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { listNames } from './data-commands.ts'
+import { isContainer } from './deployed/platform.ts'
 import { createPlanFileDrafts, type PlanFileDrafts } from './file-drafts.ts'
 import { includesSeed, removeFromSeedLists, removeNodeFiles, removeTunnels } from './node-removal.ts'
 import { getReloadSeedsCommand } from './operator-commands.ts'
@@ -31,7 +32,13 @@ export function buildLiveSeedReloadAction({ nodes, version }: Cluster): PlanStep
         instruction: 'Deploy the files, but do not restart. Each node reads its seed list at its next start.',
         undo,
       }
-    : { kind: 'run', on: 'each live node', command, verify: 'The command prints the new seed list.', undo }
+    : {
+        kind: 'run',
+        on: 'each live node',
+        command,
+        verify: 'The command prints the new seed list, without the address of the node itself.',
+        undo: 'Restore the previous seed lists, and run the command again.',
+      }
 }
 
 /** Creates the step that removes the nodes from every seed list, or no step if none of them is a seed. */
@@ -79,7 +86,12 @@ export function listRetireActions(
     kind: 'do',
     instruction: msg`Stop Cassandra on [node|nodes] ${nodes}, and disable its automatic start.`,
   }
-  return [...(areDead ? [] : [stop]), ...buildTunnelSyncActions(cluster.mesh?.interfaces ?? [], 'each remaining host')]
+  // A container that is stopped from the inside is started again. Its deployment removes it instead.
+  const needsStop = !areDead && !nodes.every(isContainer)
+  return [
+    ...(needsStop ? [stop] : []),
+    ...buildTunnelSyncActions(cluster.mesh?.interfaces ?? [], 'each remaining host'),
+  ]
 }
 
 export const earlyFileRemovalWarning: string = joinSentences(

@@ -4,7 +4,7 @@
  */
 
 import { escapeControlCharacters } from '../format/escape.ts'
-import { msg } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { formatIpAddress, getAddressWidth, parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { suggestPeerSection } from '../model/mesh/mesh-queries.ts'
@@ -138,8 +138,12 @@ export function buildTunnelCommands(
       kind: 'run',
       on: newHostsLabel,
       // A second run must not replace a key that the peers already have.
-      command: `umask 077; [ -s ${keyFile} ] || wg genkey > ${keyFile}; wg pubkey < ${keyFile}`,
-      verify: 'The command prints the public key. Put it in place of its placeholder, and deploy the files.',
+      command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
+      verify: joinSentences(
+        'The command prints the public key. Put it in place of its placeholder, and deploy the files.',
+        iface.file.interface.privateKey.kind !== 'absent' &&
+          `The private key is in ${keyFile}. Do not commit it unencrypted.`,
+      ),
       undo: `Delete ${keyFile}.`,
     },
     ...buildTunnelSyncActions(

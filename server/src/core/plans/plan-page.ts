@@ -8,7 +8,7 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { isManagedByOperator } from './deployed/platform.ts'
 import type { EditDescription } from './edit-description.ts'
-import type { Plan, PlannedStep } from './plan.ts'
+import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
 import { type PlanSummaryLine, summarizePlan } from './plan-summary.ts'
 import type { PlanPrecondition, PlanStepAction } from './procedure.ts'
 import { describeStepEdits } from './step-edits.ts'
@@ -38,12 +38,14 @@ export interface PlanPage {
 
 export function buildPlanPage(plan: Plan): PlanPage {
   const edits = describeStepEdits(plan)
+  // The simulated tolerance counts dead nodes as up, so it holds only once they are replaced or removed.
+  const firstValid = findRecoveryStep(plan)?.index ?? 0
   const steps = plan.steps.map((step, index) => ({
     title: step.title,
     lines: [
       ...buildPreconditionLines(plan.steps, index),
       ...buildWorkLines(step, edits[index]!),
-      ...buildResultLines(step.result, index === 0),
+      ...buildResultLines(step.result, index === firstValid || (index > firstValid && !step.result.isUnchanged)),
       ...buildFindingLines(plan.steps, index),
       { label: 'Risk', kind: 'text', text: step.outOfOrder } as const,
     ],
@@ -198,10 +200,10 @@ function shortenRepeatedLines(steps: readonly PlanStepPage[]): readonly PlanStep
 }
 
 function buildResultLines(
-  { tolerance, isUnchanged, guarantee, dataRisks }: PlannedStep['result'],
-  isFirst: boolean,
+  { tolerance, guarantee, dataRisks }: PlannedStep['result'],
+  showsTolerance: boolean,
 ): readonly PlanLine[] {
-  const texts = isUnchanged && !isFirst ? [] : tolerance
+  const texts = showsTolerance ? tolerance : []
   const kind = guarantee.isMet === false ? 'fails' : 'to check'
   return [
     ...dataRisks.map((text): PlanLine => ({ label: 'After', kind: 'fails', text })),

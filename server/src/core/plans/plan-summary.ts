@@ -7,7 +7,7 @@ import { joinSentences, msg } from '../format/message-template.ts'
 import { capitalize, formatList } from '../format/text-format.ts'
 import { formatAllClear, formatCoverageWarning } from '../reports/coverage-text.ts'
 import type { EditDescription } from './edit-description.ts'
-import type { Plan, PlannedStep } from './plan.ts'
+import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
 
 export interface PlanSummaryLine {
   readonly kind: 'good' | 'bad' | 'unknown' | 'to do'
@@ -61,14 +61,28 @@ export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescript
       : [...problems, ...(warning ? [{ kind: 'unknown' as const, text: warning }] : [])]
   const placeholders = listNewPlaceholders(edits.flat())
   const toDo = `Fill in these placeholders in the edits: ${formatList(placeholders, 12)}.`
-  return placeholders.length > 0 ? [...results, { kind: 'to do', text: toDo }] : results
+  return [
+    ...results,
+    ...listDeadNodeWarnings(plan),
+    ...(placeholders.length > 0 ? [{ kind: 'to do' as const, text: toDo }] : []),
+  ]
+}
+
+function listDeadNodeWarnings(plan: Plan): readonly PlanSummaryLine[] {
+  const recovery = findRecoveryStep(plan)
+  if (!recovery) return []
+  const text = joinSentences(
+    `Do not stop or restart another node before step ${recovery.index + 1} is done.`,
+    msg`With [node|nodes] ${recovery.deadNodes} down, one more failure may make requests fail.`,
+  )
+  return [{ kind: 'to do', text }]
 }
 
 /** Builds one line for each distinct problem. Steps with the same problem share a line. */
 function summarizeProblem({ kind, describe, listDetails }: StepProblem, steps: readonly PlannedStep[]) {
   const stepsByText = new Map<string, string[]>()
   for (const [index, step] of steps.entries()) {
-    const text = joinResults(listDetails(step))
+    const text = joinResults([...new Set(listDetails(step))])
     if (text !== '') addToGroup(stepsByText, text, String(index + 1))
   }
   return [...stepsByText].map(([text, numbers]): PlanSummaryLine => {
@@ -89,19 +103,26 @@ function joinResults(sentences: readonly string[]): string {
   )
 }
 
-function buildSuccessLine({ steps, start: { snapshot } }: Plan): PlanSummaryLine {
-  const [first] = steps
-  if (!first || steps.every(({ result }) => result.rows.length === 0))
+function buildSuccessLine(plan: Plan): PlanSummaryLine {
+  const { steps, start } = plan
+  if (steps.every(({ result }) => result.rows.length === 0))
     return { kind: 'unknown', text: 'The effect on clients is unknown, because the files define no keyspace.' }
+  const { coverage } = start.snapshot
+  const claim = describeSuccess(plan)
+  return { kind: coverage.complete ? 'good' : 'unknown', text: formatAllClear({ kind: 'safe-plan', claim }, coverage) }
+}
+
+function describeSuccess(plan: Plan): string {
+  const { steps } = plan
+  const tolerance = joinResults(steps.at(-1)!.result.tolerance)
+  if (findRecoveryStep(plan)) return `When this plan is finished, no node of the cluster is down. ${tolerance}`
   const prefix = steps.length === 1 ? 'After this step' : `After each of the ${steps.length} steps`
-  const claim = steps.every(({ result }) => result.isUnchanged)
-    ? `${prefix}, failure tolerance is the same as now. ${joinResults(first.result.tolerance)}`
+  return steps.every(({ result }) => result.isUnchanged)
+    ? `${prefix}, failure tolerance is the same as now. ${tolerance}`
     : joinSentences(
         `${prefix}, requests that succeed now will still succeed.`,
         'Requests that now succeed with any one node down will also continue to do so.',
       )
-  const { coverage } = snapshot
-  return { kind: coverage.complete ? 'good' : 'unknown', text: formatAllClear({ kind: 'safe-plan', claim }, coverage) }
 }
 
 /** Lists the placeholders that the edits add, which only the operator can fill in. */

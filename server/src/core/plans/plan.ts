@@ -58,3 +58,11 @@ export interface PlanStepResult {
   /** Describes how the step can lose data or let reads miss it, the worst risk first. Empty if the step is safe. */
   readonly dataRisks: readonly string[]
 }
+
+/** Finds the step that replaces or removes the dead nodes of a plan. The files still show them as healthy before it. */
+export function findRecoveryStep({ steps }: Plan): { index: number; deadNodes: readonly string[] } | undefined {
+  const listDeadNodes = ({ actions }: PlannedStep) =>
+    actions.flatMap(({ data }) => (data?.kind === 'replace' || data?.kind === 'remove-node' ? data.nodes : []))
+  const index = steps.findLastIndex(step => listDeadNodes(step).length > 0)
+  return index < 0 ? undefined : { index, deadNodes: steps.flatMap(listDeadNodes) }
+}

@@ -1,6 +1,6 @@
 /** Changes to the replication of keyspaces in a plan: the migration to add, and the ALTER KEYSPACE statement to run. */
 
-import { code, joinSentences } from '../format/message-template.ts'
+import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
@@ -71,26 +71,44 @@ const formatFactors = (factors: RfByDatacenter) => formatNetworkTopologyMap([...
 const formatAlterKeyspace = (name: string, map: string) =>
   `ALTER KEYSPACE ${quoteCqlName(name)} WITH replication = ${map};`
 
-/** Builds the statement that gives a keyspace its new replication. `before` is the keyspace as it was, if known. */
-export function buildAlterAction(name: string, factors: RfByDatacenter, before?: Keyspace): PlanStepAction {
+/**
+ * Builds the statement that gives a keyspace its new replication. `before` is the replication right before the
+ * statement, if known. Going back to an older one could drop replicas that an earlier step has added.
+ */
+export function buildAlterAction(
+  name: string,
+  factors: RfByDatacenter,
+  before?: Keyspace | RfByDatacenter,
+): PlanStepAction {
   return {
     kind: 'cql',
     statement: formatAlterKeyspace(name, formatFactors(factors)),
     verify: `${code(nodetoolCommands.describeCluster)} shows one schema version for all live nodes.`,
-    undo: describeAlterUndo(name, factors, before),
+    undo:
+      before && 'replication' in before
+        ? describeKeyspaceUndo(before, factors)
+        : describeFactorsUndo(name, factors, before),
   }
 }
 
-function describeAlterUndo(name: string, factors: RfByDatacenter, before: Keyspace | undefined): string {
-  const oldFactors = findRfByDatacenter(before)
-  const replication = before && getRingReplication(before)
-  const repair = 'Then repair the keyspace, because the old replicas have missed writes.'
-  if (replication?.kind === 'simple') {
-    const map = `{'class': 'SimpleStrategy', 'replication_factor': ${replication.rf.total}}`
-    return `Run ${code(formatAlterKeyspace(name, map))} ${repair}`
-  }
-  if (!oldFactors || hasFactors(before, factors))
-    return 'Restore the previous replication with ALTER KEYSPACE, and repair the keyspace.'
-  const removesReplicas = [...oldFactors].some(([datacenter, rf]) => rf > (factors.get(datacenter) ?? 0))
-  return joinSentences(`Run ${code(formatAlterKeyspace(name, formatFactors(oldFactors)))}`, removesReplicas && repair)
+const repairAfterUndo = 'Then repair the keyspace. Until that is done, reads from the restored replicas can miss data.'
+
+function describeKeyspaceUndo(before: Keyspace, factors: RfByDatacenter): string {
+  const replication = getRingReplication(before)
+  if (replication?.kind !== 'simple') return describeFactorsUndo(before.name, factors, findRfByDatacenter(before))
+  const map = `{'class': 'SimpleStrategy', 'replication_factor': ${replication.rf.total}}`
+  return `Finish the repair first, and run ${code(formatAlterKeyspace(before.name, map))} ${repairAfterUndo}`
+}
+
+function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfByDatacenter | undefined): string {
+  const unknown = 'Restore the previous replication with ALTER KEYSPACE, and repair the keyspace.'
+  if (!before) return unknown
+  const statement = code(formatAlterKeyspace(name, formatFactors(before)))
+  if ([...before].some(([datacenter, rf]) => rf > (factors.get(datacenter) ?? 0)))
+    return `Run ${statement} ${repairAfterUndo}`
+  const [raised] = [...factors].find(([datacenter, rf]) => rf > (before.get(datacenter) ?? 0)) ?? []
+  if (raised === undefined) return unknown
+  return before.get(raised)
+    ? `Finish the repair first, so that the old replicas have every write. Then run ${statement}`
+    : `As long as no client has used datacenter ${raised}, run ${statement}`
 }

@@ -52,18 +52,35 @@ const getRequestKey = ({ keyspace, operation, level, commitLevel, clientDatacent
 export function describeClientTolerance(rows: readonly ResilienceRow[]): readonly string[] {
   const units = listRelevantFailureUnits(rows)
   const clientCount = distinct(rows.map(({ clientDatacenter }) => clientDatacenter)).length
+  const rowsByClient = groupBy(rows, getClientKey)
+  // Reads and writes are named only where their results differ, as in a datacenter that is not rebuilt yet.
+  const describeSubject = (row: ResilienceRow) =>
+    rowsByClient
+      .get(getClientKey(row))!
+      .every(other => describeTolerance(other, units) === describeTolerance(row, units))
+      ? 'Requests to'
+      : `${capitalize(requestOperationNouns[row.operation])} in`
   const results = [
-    ...groupBy(rows, row => `${row.keyspace} ${row.level} ${describeTolerance(row, units)}`).values(),
+    ...groupBy(
+      rows,
+      row => `${describeSubject(row)} ${row.keyspace} ${row.level} ${describeTolerance(row, units)}`,
+    ).values(),
   ].map(group => {
     const clients = distinct(group.map(({ clientDatacenter }) => clientDatacenter))
     const from = clients.length < clientCount ? ` from ${formatList(clients)}` : ''
-    return { keyspace: group[0]!.keyspace, text: `at ${group[0]!.level}${from} ${describeTolerance(group[0]!, units)}` }
+    const row = group[0]!
+    const text = `at ${row.level}${from} ${describeTolerance(row, units)}`
+    return { subject: describeSubject(row), keyspace: row.keyspace, text }
   })
-  return [...groupBy(results, ({ text }) => text)].map(([text, group]) => {
+  return [...groupBy(results, ({ subject, text }) => subject + text).values()].map(group => {
+    const { subject, text } = group[0]!
     const keyspaces = group.map(({ keyspace }) => code(keyspace))
-    return `Requests to ${keyspaces.length > 1 ? 'keyspaces' : 'keyspace'} ${formatList(keyspaces, 4)} ${text}.`
+    return `${subject} ${keyspaces.length > 1 ? 'keyspaces' : 'keyspace'} ${formatList(keyspaces, 4)} ${text}.`
   })
 }
+
+const getClientKey = ({ keyspace, level, clientDatacenter }: ResilienceRow) =>
+  JSON.stringify([keyspace, level, clientDatacenter])
 
 function describeTolerance(row: ResilienceRow, units: readonly FailureUnitKind[]): string {
   if (row.smallestFatal.nodes.size === 0) return 'fail even with all nodes up'

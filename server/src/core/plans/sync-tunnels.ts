@@ -5,10 +5,12 @@
  * the command therefore reads it from the hook's key file.
  */
 
-import { addToGroup } from '../collections/group-by.ts'
+import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
+import { parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
+import { knownValue } from '../source/fact.ts'
 import { quoteShellWord } from './operator-commands.ts'
 import type { PlanStepAction } from './procedure.ts'
 
@@ -62,4 +64,20 @@ export function findPrivateKeyFile({ file, interfaceName }: MeshInterface): stri
     .replace(/^["']|["']$/g, '')
   // A hook may also pipe the key in, or compute the path.
   return path === undefined || path.startsWith('/dev/') || /[$`"']/.test(path) ? undefined : path
+}
+
+/** `wg syncconf` adds no routes. A peer needs one unless the network of its own address contains the new address. */
+export function listRouteActions(peers: readonly MeshInterface[], to: string): readonly PlanStepAction[] {
+  const address = parseIpAddress(to)!
+  const unrouted = peers.filter(({ addresses }) => !addresses.some(({ network }) => prefixContains(network, address)))
+  const getTable = ({ file }: MeshInterface) => knownValue(file.interface.table) ?? 'auto'
+  const groups = groupBy(unrouted, iface => `${getTable(iface)} ${iface.interfaceName}`)
+  return [...groups.values()].map((group): PlanStepAction => {
+    const [table, device] = [getTable(group[0]!), quoteShellWord(group[0]!.interfaceName)]
+    const verify = `${code(`ip route get ${to}`)} must show ${code(`dev ${device}`)}.`
+    if (table === 'off') return { kind: 'do', instruction: `Add a route to ${to} on ${formatHosts(group)}.`, verify }
+    const route = `${to} dev ${device}${table === 'auto' ? '' : ` table ${quoteShellWord(table)}`}`
+    const undo = `Run ${code(`ip route del ${route}`)}.`
+    return { kind: 'run', on: formatHosts(group), command: `ip route replace ${route}`, verify, undo }
+  })
 }

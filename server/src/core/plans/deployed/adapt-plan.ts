@@ -5,7 +5,7 @@
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Plan } from '../plan.ts'
+import { findRecoveryStep, type Plan } from '../plan.ts'
 import type { PlanClusterState, PlanRequest } from '../procedure.ts'
 import { applyOverrides, noOverrides } from './deployment-overrides.ts'
 import { adaptRequestToOperator, adaptRequestToStatefulSet } from './kubernetes-requests.ts'
@@ -46,7 +46,7 @@ const needsAddresses = ({ nodes }: Cluster) => nodes.some(node => !isContainer(n
 export function adaptPlanToDeployment(plan: Plan): Result<Plan> {
   const { cluster } = plan.start
   const hasEdits = plan.steps.some(({ files, pendingEdits }) => files.length + pendingEdits.length > 0)
-  const withNotes = { ...plan, notes: listPlatformNotes(cluster, hasEdits) }
+  const withNotes = { ...plan, notes: listPlatformNotes(cluster, hasEdits, findRecoveryStep(plan)?.deadNodes ?? []) }
   if (isManagedByOperator(cluster)) return adaptPlanToOperator(withNotes)
   return ok({ ...withNotes, steps: plan.steps.map(step => adaptStepToPlatform(step, plan)) })
 }

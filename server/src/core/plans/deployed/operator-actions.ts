@@ -14,7 +14,7 @@ import { formatPodKubectl, formatResourceKubectl, getNodePlatform } from './plat
 export const isK8ssandra = (node: Node): boolean => getNodePlatform(node) === 'k8ssandra'
 
 /** Returns one node of each datacenter. */
-export const pickOnePerDatacenter = (nodes: readonly Node[]): readonly Node[] =>
+const pickOnePerDatacenter = (nodes: readonly Node[]): readonly Node[] =>
   [...groupBy(nodes, getDatacenterResource).values()].map(([node]) => node!)
 
 /** Returns the name of the CassandraDatacenter of a pod. A pod of a new datacenter has the facts of an existing one. */
@@ -48,6 +48,20 @@ export function buildTaskAction(node: Node, command: TaskCommand, args?: Record<
       'a `completionTime` for the task, and no `failed` count.',
     ),
   }
+}
+
+/** Builds one task for each datacenter. Separate tasks would run at the same time, so each waits for the one before. */
+export function buildDatacenterTasks(
+  nodes: readonly Node[],
+  command: TaskCommand,
+  args?: Record<string, string>,
+): readonly PlanStepAction[] {
+  return pickOnePerDatacenter(nodes).map((node, index) => {
+    const task = buildTaskAction(node, command, args)
+    return index > 0 && task.kind === 'run'
+      ? { ...task, on: `${task.on}, only after the previous task is complete` }
+      : task
+  })
 }
 
 /** Describes how to see that the operator has finished with the datacenters of the nodes. */

@@ -27,7 +27,11 @@ export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
         'Put the stores in a Secret, and mount it in the container `cassandra` so that the paths above exist.',
         'The passwords will be in the resource as plain text, so keep it out of version control or encrypt it.',
         isK8ssandra(first.node)
-          ? 'Use `spec.cassandra.extraVolumes` and `spec.cassandra.containers` for that. The operator ignores `serverEncryptionStores` while `internode_encryption` is `none`.'
+          ? joinSentences(
+              'Add the volume to `spec.cassandra.extraVolumes.volumes`,',
+              'and its `volumeMounts` to an entry named `cassandra` in `spec.cassandra.containers`.',
+              'The operator ignores `serverEncryptionStores` while `internode_encryption` is `none`.',
+            )
           : 'Use `spec.podTemplateSpec` for that.',
       )
   return {

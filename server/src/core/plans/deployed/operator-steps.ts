@@ -14,10 +14,9 @@ import type { PlanStepAction } from '../procedure.ts'
 import { describeRestartCheck } from '../rolling-restart.ts'
 import {
   buildApplyAction,
-  buildTaskAction,
+  buildDatacenterTasks,
   getDatacenterResource,
   isK8ssandra,
-  pickOnePerDatacenter,
   runsOn,
 } from './operator-actions.ts'
 import { adaptKeystoreEdits } from './operator-keystores.ts'
@@ -182,8 +181,7 @@ function adaptRestart(
     return [...(followsCanary ? [removeCanary] : []), { ...apply, verify: joinSentences(apply.verify, changeCheck) }]
   }
   const checks = undo === undefined ? {} : { undo }
-  if (nodes.length > 1)
-    return pickOnePerDatacenter(nodes).map(node => ({ ...buildTaskAction(node, 'restart'), ...checks }))
+  if (nodes.length > 1) return buildDatacenterTasks(nodes, 'restart').map(task => ({ ...task, ...checks }))
   const command = `${formatPodKubectl(first)} delete pod ${quoteShellWord(first.deployed!.name)}`
   const verify = `The pod drains its node and is recreated. ${code(nodetoolCommands.status)} must then show every node as UN.`
   return [{ kind: 'run', on: runsOn, command, verify, ...checks }]
@@ -198,9 +196,9 @@ function adaptCommand(
   if (action.kind !== 'run') return [action]
   const { data, command, undo } = action
   const nodes = data && 'nodes' in data ? findNodes(cluster, data.nodes) : cluster.nodes
-  const toTasks = (name: Parameters<typeof buildTaskAction>[1], args?: Record<string, string>) =>
-    pickOnePerDatacenter(nodes).map(node => ({
-      ...buildTaskAction(node, name, args),
+  const toTasks = (name: Parameters<typeof buildDatacenterTasks>[1], args?: Record<string, string>) =>
+    buildDatacenterTasks(nodes, name, args).map(task => ({
+      ...task,
       ...(undo && { undo }),
       ...(data && { data }),
     }))

@@ -50,8 +50,7 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster): PlannedSt
 const isAboutTheCluster = ({ isMet, verifyWith }: PlanPrecondition) => isMet !== undefined || verifyWith !== undefined
 
 const describeVolumeDeletion = ({ name }: Node): PlanPrecondition => ({
-  description: `You no longer need the volumes of pod ${name}, which the task deletes. Every other node is up (UN).`,
-  verifyWith: 'nodetool status',
+  description: `You no longer need the volumes of pod ${name}, which the task deletes.`,
 })
 
 const isStillNeeded = ({ kind, data }: PlanStepAction) =>
@@ -64,6 +63,7 @@ function describeReplacement(node: Node): StepContent {
       {
         ...task,
         undo: `This cannot be undone. The task deletes the volumes of pod ${node.name}, and starts it as a replacement.`,
+        data: { kind: 'replace', nodes: [node.name] },
       },
     ],
     outOfOrder: 'If you delete the volume of the pod yourself, the operator may start it as a new node or not at all.',
@@ -104,7 +104,8 @@ function describeNewDatacenter(node: Node): StepContent {
     }
   const instruction = joinSentences(
     'Apply the edited resource. The operator starts the nodes, and replicates and rebuilds the system keyspaces.',
-    'It streams them from the first ready datacenter, unless you set `spec.cassandra.rebuild.sourceDc`.',
+    'It streams them from the first ready datacenter, unless you set `spec.cassandra.rebuild.sourceDc`',
+    '(in older operators, the annotation `k8ssandra.io/rebuild-src-dc`).',
     'Do not set the annotation `k8ssandra.io/dc-replication`, because the next steps replicate your keyspaces.',
   )
   const command = `${formatResourceKubectl(node)} get k8ssandraclusters -o yaml`

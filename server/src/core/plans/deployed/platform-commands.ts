@@ -30,6 +30,8 @@ export interface Restart {
   /** What to do while each node is stopped. */
   readonly instruction: string | undefined
   readonly hasEdits: boolean
+  /** Every batch has a single node. */
+  readonly isOneAtATime: boolean
 }
 
 const { drain } = nodetoolCommands
@@ -39,11 +41,11 @@ export function describeRestart(restart: Restart): readonly RestartInstruction[]
   const { nodes, instruction } = restart
   const [first] = nodes
   const platform = new Set(nodes.map(getNodePlatform)).size === 1 ? getNodePlatform(first!) : 'mixed'
-  const subject = nodes.length === 1 ? 'that node' : 'each node of a batch'
-
+  const eachNode = restart.isOneAtATime ? 'one node at a time' : 'each node of a batch'
+  const subject = nodes.length === 1 ? 'that node' : eachNode
   const inTurn = joinSentences(
     instruction,
-    nodes.length === 1 ? 'Run:' : `Run this for each node of a batch, with its name in place of ${first?.name}:`,
+    nodes.length === 1 ? 'Run:' : `Run this for ${eachNode}, with its name in place of ${first?.name}:`,
   )
   switch (platform) {
     case 'hosts':
@@ -181,27 +183,44 @@ function checkRollout(restart: Restart): readonly PlanPrecondition[] {
     const description = `The nodes must run in a StatefulSet. A deleted pod of ${other.kind} ${other.name.value} will not come back as the same node.`
     return [{ description, isMet: false }]
   }
-  const isOnDelete = objects.every(
-    ({ root }) => readManifestString(root, 'spec', 'updateStrategy', 'type')?.value === 'OnDelete',
-  )
+  return hasEdits ? listNoRolloutPreconditions(pods) : []
+}
+
+/** Lists what must hold so that applying an edit of a StatefulSet restarts no pod. */
+export function listNoRolloutPreconditions(nodes: readonly Node[]): readonly PlanPrecondition[] {
+  const isOnDelete = nodes
+    .filter(node => getNodePlatform(node) === 'kubernetes')
+    .every(
+      pod =>
+        readManifestString(findKubernetesObject(pod)?.root, 'spec', 'updateStrategy', 'type')?.value === 'OnDelete',
+    )
   const description = joinSentences(
     'You have set `spec.updateStrategy` to `{type: OnDelete}` in each StatefulSet.',
     'Otherwise, Kubernetes will restart the pods in its own order as soon as you apply the edit.',
   )
-  return hasEdits && !isOnDelete ? [{ description }] : []
+  return isOnDelete ? [] : [{ description }]
 }
 
-/** Describes how to reach nodetool and cqlsh, and how edits reach the nodes. */
-export function listPlatformNotes(cluster: Cluster, hasEdits: boolean): readonly string[] {
-  const container = cluster.nodes.find(isContainer)
+/** Describes how to reach nodetool and cqlsh on a node that is not dead, and how edits reach the nodes. */
+export function listPlatformNotes(
+  cluster: Cluster,
+  hasEdits: boolean,
+  deadNodes: readonly string[],
+): readonly string[] {
+  const container = cluster.nodes.find(node => isContainer(node) && !deadNodes.includes(node.name))
   if (container) {
-    const isCompose = getNodePlatform(container) === 'compose'
+    const platform = getNodePlatform(container)
+    const isCompose = platform === 'compose'
+    // These operators add their own container after the sidecars of the resource, and kubectl picks the first one.
+    const option = platform === 'k8ssandra' || platform === 'cass-operator' ? ' -c cassandra' : ''
     const exec = isCompose
       ? formatComposeExec(container)
-      : `${formatPodKubectl(container)} exec -it ${quoteShellWord(container.deployed!.name)} --`
+      : `${formatPodKubectl(container)} exec -it ${quoteShellWord(container.deployed!.name)}${option} --`
     return [
       joinSentences(
         `Run nodetool and cqlsh in the container of the node, such as ${code(`${exec} nodetool status`)}.`,
+        platform === 'k8ssandra' &&
+          'If nodetool asks for credentials, pass those of the superuser Secret with `-u` and `-pw`.',
         isCompose &&
           `Run ${code('docker compose')} in the folder of ${container.deployment!.scope}, with your usual options.`,
       ),

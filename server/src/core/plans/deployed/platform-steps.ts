@@ -13,6 +13,7 @@ import {
   describeRestart,
   formatCompose,
   formatComposeUp,
+  listNoRolloutPreconditions,
   listRestartRequirements,
   type Restart,
 } from './platform-commands.ts'
@@ -21,13 +22,16 @@ export function adaptStepToPlatform(step: PlannedStep, { name, start }: Plan): P
   const { cluster } = step.after
   const hasEdits = step.files.length + step.pendingEdits.length > 0
   const preconditions = [...step.preconditions]
+  if (step.actions.some(action => reloadsContainerSeeds(action, cluster)) && name !== 'change-seeds')
+    preconditions.push(...listNoRolloutPreconditions(cluster.nodes))
   const actions = addContainerActions(step, start.cluster)
     .flatMap(action => (reloadsContainerSeeds(action, cluster) ? replaceSeedReload(step, name) : action))
     .map((action): PlanStepAction => {
       if (action.kind !== 'restart') return action
       const nodes = findNodes(cluster, action.batches.flat())
       if (nodes.length === 0) return action
-      const restart: Restart = { cluster, nodes, instruction: action.instruction, hasEdits }
+      const isOneAtATime = action.batches.every(batch => batch.length === 1)
+      const restart: Restart = { cluster, nodes, instruction: action.instruction, hasEdits, isOneAtATime }
       preconditions.push(...listRestartRequirements(restart))
       return { verify: describeRestartCheck(action.batches), ...action, method: describeRestart(restart) }
     })
@@ -50,8 +54,8 @@ function replaceSeedReload({ after }: PlannedStep, procedure: string): readonly 
   if (procedure === 'change-seeds') return buildRestartActions(after, after.cluster.nodes)
   const instruction = joinSentences(
     'Do not restart the running containers for the new seed list. Each gets the list when it is next recreated.',
-    after.cluster.nodes.some(node => getNodePlatform(node) === 'kubernetes') &&
-      'So set `spec.updateStrategy` to `{type: OnDelete}` in each StatefulSet before you apply the edit.',
+    after.cluster.nodes.some(node => getNodePlatform(node) === 'compose') &&
+      'Until then, never run `docker compose up` without a service name, because it would restart all nodes at once.',
   )
   return [{ kind: 'do', instruction }]
 }
@@ -113,6 +117,8 @@ function buildReplaceActions(node: Node): readonly PlanStepAction[] {
       : joinSentences(
           'The variable applies to every pod of the StatefulSet, so set `spec.updateStrategy` to `{type: OnDelete}` first.',
           `Then apply the edit, delete the PersistentVolumeClaims of pod ${node.name}, and delete the pod.`,
+          'Deleting a claim usually destroys its disk, so take a volume snapshot first if you may need the old data.',
+          'If the new pod stays Pending because its claim is gone, delete the pod once more.',
         ),
   )
   if (!isCompose) return [{ kind: 'do', instruction }]

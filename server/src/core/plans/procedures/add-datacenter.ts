@@ -22,6 +22,7 @@ import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { findReadSafeguard, type ReadSafeguard, toRingReplication, withRestrictedReads } from '../read-restrictions.ts'
 import {
+  buildAlterAction,
   findKeyspace,
   findRfByDatacenter,
   getRfIn,
@@ -186,9 +187,9 @@ function createReplicationStep(params: NewDatacenter): PlanStep {
       return drafts.contents
     },
     actions: ({ cluster }) => [
-      ...[...computeNewReplication(params, cluster)].flatMap(([name, factors]) =>
+      ...[...computeNewReplication(params, cluster)].map(([name, factors]) =>
         // A keyspace that this plan has converted must not go back to SimpleStrategy now.
-        buildAlterActions(new Map([[name, factors]]), converted.has(name) ? cluster : start),
+        buildAlterAction(name, factors, converted.get(name) ?? findKeyspace(start, name)),
       ),
       ...buildAlterActions(chooseSystemFactors(cluster), cluster),
     ],

@@ -9,7 +9,7 @@ import { prepareAddressRename } from '../../editor/rename/address.ts'
 import { findAddressLiterals } from '../../editor/rename/address-literals.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
-import { formatIpAddress, normalizeIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
+import { formatIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { getNodeInterfaces } from '../../model/mesh/mesh-queries.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
@@ -22,7 +22,7 @@ import { getReloadSeedsCommand, nodetoolCommands, quoteShellWord } from '../oper
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildConfigRestartActions } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
-import { buildTunnelSyncActions, formatHosts } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, formatHosts, listRouteActions } from '../sync-tunnels.ts'
 
 interface AddressChange {
   readonly node: Node
@@ -185,7 +185,7 @@ function createStartStep(change: AddressChange, tunnel: MeshInterface): PlanStep
     edit: state => draftAddress(state, change),
     actions: state => [
       ...buildTunnelSyncActions(peers, formatHosts(peers)),
-      ...listRouteActions(change),
+      ...listRouteActions(change.peers, to),
       {
         kind: 'run',
         on: `host ${node.name}`,
@@ -203,22 +203,6 @@ function createStartStep(change: AddressChange, tunnel: MeshInterface): PlanStep
     ],
     outOfOrder: `A peer that has not reloaded its file drops the packets from ${to}. ${seedRisk}`,
   }
-}
-
-/** `wg syncconf` adds no routes. A peer needs one unless the network of its own address contains the new address. */
-function listRouteActions({ peers, to }: AddressChange): readonly PlanStepAction[] {
-  const address = parseIpAddress(to)!
-  const unrouted = peers.filter(({ addresses }) => !addresses.some(({ network }) => prefixContains(network, address)))
-  const getTable = ({ file }: MeshInterface) => knownValue(file.interface.table) ?? 'auto'
-  const groups = groupBy(unrouted, iface => `${getTable(iface)} ${iface.interfaceName}`)
-  return [...groups.values()].map((group): PlanStepAction => {
-    const [table, device] = [getTable(group[0]!), quoteShellWord(group[0]!.interfaceName)]
-    const verify = `${code(`ip route get ${to}`)} must show ${code(`dev ${device}`)}.`
-    if (table === 'off') return { kind: 'do', instruction: `Add a route to ${to} on ${formatHosts(group)}.`, verify }
-    const route = `${to} dev ${device}${table === 'auto' ? '' : ` table ${quoteShellWord(table)}`}`
-    const undo = `Run ${code(`ip route del ${route}`)}.`
-    return { kind: 'run', on: formatHosts(group), command: `ip route replace ${route}`, verify, undo }
-  })
 }
 
 /** Running nodes keep the old seed list until they reload it, or before 4.0 until their next start. */

@@ -51,7 +51,8 @@ function getClientAddress(node: Node | undefined): string {
 }
 
 /**
- * Builds the precondition that the datacenter has no clients. It is not met if foretell.yaml declares clients there.
+ * Builds the precondition that the datacenter has no clients. They leave only for this step, so foretell.yaml cannot show
+ * it. It is not met if there are declared clients and no other datacenter.
  */
 function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition {
   const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
@@ -62,10 +63,10 @@ function checkNoClients({ cluster }: PlanClusterState, datacenter: string): Plan
           'The cluster has no other datacenter that they could use, so this change needs downtime.',
         )
       : joinSentences(
-          `The clients of datacenter ${datacenter} must be using another datacenter.`,
+          `You have moved the clients of datacenter ${datacenter} to another datacenter for this step.`,
           'See `foretell plan switch-clients`.',
         )
-  return hasClients ? { description, isMet: false } : { description }
+  return hasClients && cluster.datacenters.length === 1 ? { description, isMet: false } : { description }
 }
 
 const createPortStep = (datacenter: string, port: number): PlanStep => ({

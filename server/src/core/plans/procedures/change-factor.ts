@@ -133,7 +133,7 @@ const createRaiseStep = (params: PlanParameters): PlanStep => ({
   },
   edit: state => editReplication(params, state),
   actions: ({ cluster }) => [
-    buildAlterAction(params.keyspace.name, getNewFactors(params), params.keyspace),
+    buildAlterAction(params.keyspace.name, getNewFactors(params), getNewFactors({ ...params, rf: params.rf - 1 })),
     buildRepairAction(cluster, params.keyspace.name),
   ],
   outOfOrder: joinSentences(

@@ -28,6 +28,13 @@ export const clientEncryptionProcedure: Procedure = {
       ? `The current client encryption of node ${undetermined.name} is unknown, because it comes from a template.`
       : validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
+    if (state.cluster.nodes.every(node => getTlsState(node) === to))
+      return err(
+        joinSentences(
+          `The files of every node already ${to === 'on' ? 'require' : 'disable'} TLS for clients.`,
+          'If the nodes have not restarted since that edit, use `foretell plan rolling-restart`.',
+        ),
+      )
     return ok({
       title: to === 'on' ? 'Enable TLS for clients' : 'Disable TLS for clients',
       rationale: joinSentences(

@@ -33,6 +33,12 @@ const hasCustomKeystore = (node: Node) => {
 const acceptsTls = (node: Node) =>
   connectsWithTls(node) || isOptional(node) === true || (hasCustomKeystore(node) && isOptional(node) !== false)
 
+/** Checks whether the node's files are as after the last step. */
+function hasReachedMode(node: Node, mode: InternodeEncryption): boolean {
+  if (mode === 'none') return !acceptsTls(node)
+  return knownValue(getInternodeEncryption(node)) === mode && (mode !== 'all' || isOptional(node) !== true)
+}
+
 export const internodeEncryptionProcedure: Procedure = {
   name: 'internode-encryption',
   summary: 'Enable or disable TLS between nodes',
@@ -51,6 +57,13 @@ export const internodeEncryptionProcedure: Procedure = {
         joinSentences(
           'Before 4.0, internode encryption cannot be changed with a rolling restart.',
           'Upgrade to 4.0 first, or stop all nodes, change the setting on every node, and start them again.',
+        ),
+      )
+    if (nodes.every(node => hasReachedMode(node, mode)))
+      return err(
+        joinSentences(
+          `The files of every node already have \`internode_encryption: ${mode}\`.`,
+          'If the nodes have not restarted since that edit, use `foretell plan rolling-restart`.',
         ),
       )
     return ok({

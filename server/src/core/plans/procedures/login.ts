@@ -177,7 +177,8 @@ function createFirstNodeStep({ isEnabled, key, value, buildSetupAction, ...step 
       {
         description: joinSentences(
           `No client uses node ${getFirstNode(state).name}.`,
-          'This node will reject clients until their roles, permissions and credentials are set up.',
+          'Drivers discover every node by themselves, so block its client port for them until this step is done.',
+          'Otherwise, it will reject their logins or requests until their roles and permissions are set up.',
         ),
       },
     ],

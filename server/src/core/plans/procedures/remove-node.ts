@@ -57,7 +57,7 @@ const createRemoveStep = (node: Node): PlanStep => ({
       verifyWith: nodetoolCommands.status,
     },
     noRepairPrecondition,
-    ...checkRemainingNodes(state.cluster, findCurrentNodes(state, [node])),
+    ...checkRemainingNodes(state.cluster, findCurrentNodes(state, [node]), true),
     ...listAssumedAuthPreconditions(state.cluster),
     ...listCmsPreconditions(state.cluster, node.name),
     { description: 'The remaining nodes have enough disk space for the data that they take over.' },

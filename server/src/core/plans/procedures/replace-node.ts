@@ -21,7 +21,7 @@ import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { writeSeeds } from '../seed-lists.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
-import { buildTunnelSyncActions } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, listRouteActions } from '../sync-tunnels.ts'
 import { computeRenderedEdits } from './change-address.ts'
 
 const replaceFlag = '-Dcassandra.replace_address_first_boot='
@@ -111,6 +111,7 @@ function createReplaceStep(replacement: Replacement): PlanStep {
     guarantee: 'as before',
     preconditions: state => [
       buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
+      { description: `Every node except ${name} is up (UN).`, verifyWith: nodetoolCommands.status },
       noRepairPrecondition,
       ...listAssumedAuthPreconditions(state.cluster),
       ...listCmsPreconditions(state.cluster, name),
@@ -155,6 +156,7 @@ function listReplaceActions(
     ...(oldAddress === undefined ? [{ kind: 'do' as const, instruction: lookUp }] : []),
     ...(node.wireguard.length > 0 ? [{ kind: 'do' as const, instruction: tunnel }] : []),
     ...buildTunnelSyncActions(peers, 'each other host'),
+    ...(newAddress === undefined ? [] : listRouteActions(peers, newAddress)),
     buildStreamingStartAction('replace', node.name, replaceFlag + (oldAddress ?? 'ADDRESS')),
   ]
 }
@@ -163,7 +165,7 @@ function listReplaceActions(
  * The repair is always needed, because each range is streamed from only one replica. A node that keeps the address also
  * gets no writes while it streams (StorageService.prepareToJoin).
  */
-const createRepairStep = ({ node: { name }, newAddress }: Replacement): PlanStep => ({
+const createRepairStep = ({ node: { name }, oldAddress, newAddress }: Replacement): PlanStep => ({
   title: `Repair node ${name}`,
   guarantee: 'as before',
   preconditions: () => [
@@ -173,7 +175,10 @@ const createRepairStep = ({ node: { name }, newAddress }: Replacement): PlanStep
   outOfOrder: joinSentences(
     'The new node streamed each range from only one replica, which may have missed writes.',
     newAddress === undefined &&
-      'It also received no writes while it was streaming, because it has the address of the dead node.',
+      joinSentences(
+        'It also received no writes while it was streaming,',
+        `${oldAddress === undefined ? 'if' : 'because'} it has the address of the dead node.`,
+      ),
     'Until the repair is done, reads can miss those writes.',
   ),
 })

@@ -79,7 +79,10 @@ const createMaintenanceStep = (from: string): PlanStep => ({
   title: `Do the maintenance in datacenter ${from}`,
   guarantee: 'as before',
   preconditions: state => [buildOutagePrecondition(state, `datacenter ${from}`, [`dc:${from}`])],
-  actions: state => listRecoveryActions(state, [`dc:${from}`]),
+  actions: state => [
+    { kind: 'do', instruction: `You can now stop the nodes of datacenter ${from}. Note how long each is down.` },
+    ...listRecoveryActions(state, [`dc:${from}`]),
+  ],
   outOfOrder: `Clients that still use datacenter ${from} will lose their connections.`,
 })
 

@@ -127,7 +127,7 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
 const createLegacyPortStep = ({ series }: CassandraVersion): PlanStep =>
   createRollingStep({
     title: 'Close the legacy TLS port',
-    instruction: `Start each node with ${code(`server_encryption_options.${getLegacySslPortKey(series)}: false`)}.`,
+    instruction: `Make sure that the node has ${code(`server_encryption_options.${getLegacySslPortKey(series)}: false`)}.`,
     write(drafts, { cluster }) {
       for (const node of cluster.nodes.filter(isLegacySslPortEnabled)) {
         // Cassandra 4.1 accepts both names, so change the one that the file has.
@@ -166,7 +166,7 @@ const buildModeChange = (
   mode: string,
   isAffected: (node: Node) => boolean,
 ): Pick<RollingChange, 'instruction' | 'write'> => ({
-  instruction: `Start each node with ${code(`storage_compatibility_mode: ${mode}`)}.`,
+  instruction: `Make sure that the node has ${code(`storage_compatibility_mode: ${mode}`)}.`,
   write: (drafts, { cluster }) =>
     draftSettingEdit(drafts, cluster.nodes.filter(isAffected), ['storage_compatibility_mode'], mode),
 })

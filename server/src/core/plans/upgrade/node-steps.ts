@@ -85,11 +85,6 @@ function describeRolloutLimit({ deployment, name }: Node): string | undefined {
       )
     case 'ansible':
       return `You run the playbook for one batch of hosts at a time, as in ${code(`--limit ${name}`)}.`
-    case 'kubernetes':
-      return joinSentences(
-        'The StatefulSet has `updateStrategy.type: OnDelete`, so that only the pods that you delete are upgraded.',
-        'Otherwise, Kubernetes upgrades all of its pods in turn.',
-      )
     case 'cass-operator':
       return joinSentences(
         joinSentences(
@@ -129,7 +124,10 @@ function buildUpgradeAction(
     instruction: joinSentences(
       nodes.every(runsFromImage)
         ? `Start each node from the image of Cassandra ${version}, with the same data volume.`
-        : `While a node is stopped, install Cassandra ${version} and its configuration files.`,
+        : joinSentences(
+            `While a node is stopped, install Cassandra ${version} and its configuration files.`,
+            'A Debian package starts Cassandra as soon as it is installed, so put the files in place first.',
+          ),
       settings.size > 0 && `From its first start on the new version, the node needs ${formatList([...settings], 4)}.`,
     ),
     verify: joinSentences(

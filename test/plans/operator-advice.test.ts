@@ -1,0 +1,167 @@
+/** Tests the advice around the commands of a plan, which must be safe to follow literally: undo, order and warnings. */
+import { describe, expect, test } from 'vitest'
+import { buildCluster } from './cluster-sketch.ts'
+import { createClusterState } from './plan-fixtures.ts'
+import { parseFixtureFiles, planText, tryPlanText } from './plan-text.ts'
+
+const load = (text: string) => createClusterState(parseFixtureFiles(text))
+const alter = (name: string, factors: string) =>
+  `\`ALTER KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\``
+const getStep = (text: string, title: string) =>
+  text.split(/^(?=\d+\. )/m).find(step => step.split('\n')[0]!.includes(title))!
+
+const twoDatacenters = buildCluster({ nodes: [3, 3], keyspaces: { shop: [3, 3] } })
+const schema = `#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`
+
+describe('the undo of ALTER KEYSPACE', () => {
+  test('keeps the copy that has the latest writes', () => {
+    const text = planText(
+      buildCluster({ nodes: [3, 3], keyspaces: { reports: [0, 3] } }),
+      'remove-datacenter',
+      '--dc dc2',
+    )
+    expect(getStep(text, 'from the replication')).toContain(`Run ${alter('reports', "'dc1': 3, 'dc2': 3")}`)
+    expect(getStep(text, 'Copy keyspace')).toContain('As long as no client has used datacenter dc1, run')
+  })
+
+  test('goes back by one replica, after the repair', () => {
+    const text = planText(
+      buildCluster({ nodes: [5], keyspaces: { shop: [3] } }),
+      'change-factor',
+      '--keyspace shop --to 5',
+    )
+    expect(getStep(text, 'dc1 to 5')).toContain(
+      `Finish the repair first, so that the old replicas have every write. Then run ${alter('shop', "'dc1': 4")}`,
+    )
+  })
+
+  test('keeps a strategy that an earlier step has set', () => {
+    const text = planText(
+      buildCluster({ nodes: [3], keyspaces: { shop: 3 } }),
+      'add-datacenter',
+      '--dc dc2 --new b1=10.20.2.1,r1',
+    )
+    const step = getStep(text, 'Replicate the keyspaces')
+    expect(step).toContain(`run ${alter('shop', "'dc1': 3")}`)
+    expect(step).toContain('Reads in keyspace `shop` at LOCAL_QUORUM from dc2 fail even with all nodes up.')
+    expect(step).not.toContain('Requests to keyspace `shop` at LOCAL_QUORUM from dc2')
+  })
+})
+
+describe('a plan for dead nodes', () => {
+  test('claims no failure tolerance while the node is down', () => {
+    const text = planText(twoDatacenters, 'replace-node', '--node a1')
+    expect(text).toContain('Do not stop or restart another node before step 2 is done. With node a1 down')
+    expect(text).not.toContain('the same as now')
+    expect(getStep(text, 'from the seed lists')).not.toContain('tolerate')
+    expect(getStep(text, 'Start an empty node')).toContain('tolerate the failure of any one node')
+    expect(text).toContain('Every node except a1 is up (UN).')
+  })
+
+  test('does not suggest a plan that needs every node', () => {
+    const text = planText(twoDatacenters, 'remove-node', '--node a3')
+    expect(text).toContain('Replace the node instead')
+    expect(text).not.toContain('change-factor')
+  })
+
+  test('does not name a removed datacenter in system_auth', () => {
+    const state = buildCluster({ nodes: [3, 3], keyspaces: { system_auth: [3, 3] } })
+    expect(planText(state, 'remove-datacenter', '--dc dc2 --dead')).toContain('Then skip the one for `system_auth`')
+  })
+
+  test('routes the new address of a replacement into the tunnels', () => {
+    const formatPeer = (n: number) => `[Peer]\nPublicKey = ${String(n).repeat(42)}A=\nAllowedIPs = 10.20.1.${n}/32\n`
+    const formatFile = (n: number) =>
+      `[Interface]\nPrivateKey = \${KEY}\nAddress = 10.20.1.${n}/32\n${[1, 2, 3]
+        .filter(other => other !== n)
+        .map(formatPeer)
+        .join('')}`
+    const files = Object.fromEntries([1, 2, 3].map(n => [`dc1/a${n}/wg0.conf`, formatFile(n)]))
+    const text = planText(
+      buildCluster({ nodes: [3], keyspaces: { shop: [3] }, files }),
+      'replace-node',
+      '--node a3 --to 10.20.1.9',
+    )
+    expect(text).toMatch(/On hosts a1 and a2:\s+ip route replace 10\.20\.1\.9 dev wg0[\s\S]*Start Cassandra on node a3/)
+  })
+})
+
+test('a plan that pauses repairs ends by resuming them', () => {
+  const text = planText(twoDatacenters, 'change-factor', '--keyspace shop --dc dc1 --to 2')
+  expect(getStep(text, 'Clean up')).toContain('Resume the repairs that you paused.')
+})
+
+test.each([
+  ['internode-encryption', '--to none'],
+  ['client-encryption', '--to off'],
+])('%s %s restarts nothing if there is nothing to change', (name, options) => {
+  expect(tryPlanText(twoDatacenters, name, options)).toEqual({ ok: false, error: expect.stringContaining('already') })
+})
+
+test('clients that can move for each step do not fail a change of their port', () => {
+  const workloads = ['{keyspace: shop, clients: [dc1, dc2]}']
+  const state = buildCluster({ nodes: [3, 3], keyspaces: { shop: [3, 3] }, workloads })
+  expect(planText(state, 'change-client-port', '--to 9142')).not.toContain('Not met')
+})
+
+test('login says how to keep the clients away from the first node', () => {
+  expect(planText(twoDatacenters, 'login')).toContain('block its client port')
+})
+
+describe('containers', () => {
+  const statefulSet = load(`#- cassandra.yml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  serviceName: db
+  replicas: 4
+  template:
+    spec:
+      containers:
+        - name: cassandra
+          image: cassandra:4.1.5
+          env:
+            - {name: CASSANDRA_SEEDS, value: db-0.db}
+            - {name: CASSANDRA_DC, value: dc1}
+            - {name: CASSANDRA_ENDPOINT_SNITCH, value: GossipingPropertyFileSnitch}
+${schema}`)
+
+  test('a StatefulSet is kept from restarting its pods before it is edited', () => {
+    const text = planText(statefulSet, 'replace-node', '--node db-0')
+    expect(getStep(text, 'from the seed lists')).toMatch(/OnDelete[\s\S]*\n\s+Edit /)
+    expect(text).toContain('exec -it db-1 -- nodetool status')
+    expect(text).toContain('Deleting a claim usually destroys its disk')
+  })
+
+  test('a decommissioned pod is removed, not stopped', () => {
+    expect(planText(statefulSet, 'decommission', '--node db-3')).not.toContain('Stop Cassandra')
+  })
+
+  test('an edit that Compose has not applied comes with a warning', () => {
+    const services = [1, 2, 3].map(
+      n => `  db${n}:\n    image: cassandra:4.1\n    environment: {CASSANDRA_SEEDS: db1}\n`,
+    )
+    const text = planText(load(`#- compose.yaml\nservices:\n${services.join('')}`), 'replace-node', '--node db1')
+    expect(text).toContain('never run `docker compose up` without a service name')
+  })
+
+  test('K8ssandra restarts one datacenter after another', () => {
+    const state = load(`#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: {name: shop}
+spec:
+  cassandra:
+    serverVersion: 4.1.5
+    datacenters:
+      - {metadata: {name: dc1}, size: 3}
+      - {metadata: {name: dc2}, size: 3}
+`)
+    const text = planText(state, 'upgrade', '--to 5.0.4')
+    expect(text).toContain('task in datacenter dc2, only after the previous task is complete')
+    expect(text).toContain('-c cassandra -- nodetool status')
+  })
+})
