@@ -148,8 +148,7 @@ ${schema}`)
     expect(text).toContain('never run `docker compose up` without a service name')
   })
 
-  test('K8ssandra restarts one datacenter after another', () => {
-    const state = load(`#- cluster.yaml
+  const k8ssandra = load(`#- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
 metadata: {name: shop}
@@ -160,7 +159,9 @@ spec:
       - {metadata: {name: dc1}, size: 3}
       - {metadata: {name: dc2}, size: 3}
 `)
-    const text = planText(state, 'upgrade', '--to 5.0.4')
+
+  test('K8ssandra runs a task in one datacenter after another', () => {
+    const text = planText(k8ssandra, 'upgrade', '--to 5.0.4')
     expect(text).toContain('task in datacenter dc2, only after the previous task is complete')
     expect(text).toContain('-c cassandra -- nodetool status')
   })

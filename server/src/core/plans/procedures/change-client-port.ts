@@ -51,8 +51,8 @@ function getClientAddress(node: Node | undefined): string {
 }
 
 /**
- * Builds the precondition that the datacenter has no clients. They leave only for this step, so foretell.yaml cannot show
- * it. It is not met if there are declared clients and no other datacenter.
+ * Builds the precondition that the datacenter has no clients. They leave only for this step, so foretell.yaml cannot
+ * show it. It is not met if there are declared clients and no other datacenter.
  */
 function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition {
   const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))

@@ -164,10 +164,12 @@ interface FirstNodeChange extends Pick<PlanStep, 'title' | 'outOfOrder'> {
   readonly isEnabled: (node: Node) => boolean
   readonly key: string
   readonly value: string
+  /** What the clients need before the node accepts them. */
+  readonly missing: string
   readonly buildSetupAction: (node: string, cluster: Cluster) => PlanStepAction
 }
 
-function createFirstNodeStep({ isEnabled, key, value, buildSetupAction, ...step }: FirstNodeChange): PlanStep {
+function createFirstNodeStep({ isEnabled, key, value, missing, buildSetupAction, ...step }: FirstNodeChange): PlanStep {
   const getFirstNode = ({ cluster: { nodes } }: PlanClusterState) => nodes.find(isEnabled) ?? nodes[0]!
   return {
     ...step,
@@ -177,8 +179,8 @@ function createFirstNodeStep({ isEnabled, key, value, buildSetupAction, ...step 
       {
         description: joinSentences(
           `No client uses node ${getFirstNode(state).name}.`,
-          'Drivers discover every node by themselves, so block its client port for them until this step is done.',
-          'Otherwise, it will reject their logins or requests until their roles and permissions are set up.',
+          'Drivers discover every node by themselves, so block its client port for them.',
+          `The node will reject them until they have their ${missing}. Unblock the port after that.`,
         ),
       },
     ],
@@ -199,6 +201,7 @@ const createRolesStep = createFirstNodeStep({
   isEnabled: hasAuthenticator,
   key: 'authenticator',
   value: 'PasswordAuthenticator',
+  missing: 'roles and credentials',
   buildSetupAction: node => ({
     kind: 'do',
     instruction: joinSentences(
@@ -222,6 +225,7 @@ const grantPermissionsStep = createFirstNodeStep({
   isEnabled: hasAuthorizer,
   key: 'authorizer',
   value: 'CassandraAuthorizer',
+  missing: 'permissions',
   buildSetupAction(node, { keyspaces }) {
     const keyspace = quoteCqlName(keyspaces.find(({ isSystem }) => !isSystem)?.name ?? 'my_keyspace')
     const [read, write] = ['SELECT', 'MODIFY'].map(right => code(`GRANT ${right} ON KEYSPACE ${keyspace} TO app`))
