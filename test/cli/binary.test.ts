@@ -139,10 +139,12 @@ describe('reports malformed input without crashing', () => {
     const folder = `input-${name.replaceAll(' ', '-')}`
     for (const file of fileNames) write(`${folder}/${file}`, content)
     const { status, stdout, stderr } = foretell(['check', '--format', 'json', folder])
-    expect([0, 1]).toContain(status)
-    expect(stderr).toBe('')
+    const isBeyondLimit = name === 'brackets'
+    const expectedErrors = isBeyondLimit ? /^(?:foretell: .*levels of nesting.*\n)+$/ : /^$/
+    expect(isBeyondLimit ? [2] : [0, 1]).toContain(status)
+    expect(stderr).toMatch(expectedErrors)
     expect(JSON.parse(stdout).version).toBe(1)
-    expect(foretell(['check', folder]).stderr).toBe('')
+    expect(foretell(['check', folder]).stderr).toMatch(expectedErrors)
   })
 })
 

@@ -101,6 +101,7 @@ test.each([
     'kind: Deployment\nspec:\n  image: {{ .Values.image }}\n  env: [{ name: CASSANDRA_HOST }]\n',
   ],
   ['src/test/resources/db.tf', terraform],
+  ['app.py', 'prefix = "CREATE KEYSPACE shop WITH replication = {"\n'],
   ['graph.cql', 'MATCH (person:Person) RETURN person;\n'],
 ])('does not list %s', (path, text) => {
   expect(listNotAnalyzed(path, text)).toEqual([])

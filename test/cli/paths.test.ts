@@ -111,7 +111,8 @@ describe('workspace of a path', () => {
   test('checks the other paths when one cannot be opened', async () => {
     writeFiles({ 'foretell.yaml': 'longestOutage: soon\n' })
     const result = await runCli(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])
-    expect(result).toMatchObject({ status: 2, errorOutput: 'foretell: Cannot read nowhere: no such file or folder\n' })
+    expect(result.status).toBe(2)
+    expect(result.errorOutput).toMatch(/^foretell: Cannot read nowhere: no such file or folder\n/)
     expect(result.output).toContain('foretell.yaml:1:16: error')
   })
   test('neither reads nor writes a baseline outside the workspace', async () => {

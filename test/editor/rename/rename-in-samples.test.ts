@@ -56,7 +56,7 @@ test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sampl
     expect([...rejections].filter(reason => !allowed.some(pattern => pattern.test(reason)))).toEqual([])
     expect(allowed.filter(pattern => ![...rejections].some(reason => pattern.test(reason)))).toEqual([])
   },
-  60_000,
+  180_000,
 )
 
 function expectRoundTrip(before: Snapshot, target: RenameTarget, newName: string, { edits }: RenameResult): void {

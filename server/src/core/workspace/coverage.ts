@@ -8,6 +8,7 @@ import { isTestResource } from '../model/node/node-role.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import { type Coverage, createCoverage, type NotAnalyzed, notAnalyzedAt } from '../source/not-analyzed.ts'
+import { getEmbedding } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import type { CqlStatement, ParsedCql } from '../syntax/cql/syntax-tree.ts'
@@ -30,7 +31,8 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
   return createCoverage([
     ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
     ...files.filter(({ file }) => !baselines.has(file.path)).flatMap(listFileGaps),
-    ...model.renderedFiles.flatMap(listFileGaps),
+    // A statement in source code is often only a fragment, which the program completes.
+    ...model.renderedFiles.filter(({ file }) => !getEmbedding(file)).flatMap(listFileGaps),
     ...files.filter(isDeployable).flatMap(listUnreadForms),
     ...files.filter(isDeployable).flatMap(listLimitGaps),
     ...model.deployments.flatMap(listDeploymentGaps),
