@@ -65,6 +65,8 @@ test('the GitLab job writes the report that it saves as an artifact', () => {
   const path = join(folder, artifacts.reports.codequality)
   expect(existsSync(path)).toBe(true)
   expect(JSON.parse(readFileSync(path, 'utf8'))[0]).toMatchObject({ fingerprint: expect.any(String) })
+  // The bundle has example schemas in it, which are not the cluster's.
+  expect(readFileSync(path, 'utf8')).not.toContain('foretell.cjs')
 })
 
 /** Creates a Git repository that stands in for the Foretell project, and an `npm` that builds by copying the bundle. */

@@ -28,6 +28,10 @@ const generatedHeaderPattern = /@generated\b|<auto-?generated|\bCode generated\b
 const headerLength = 2000
 /** Minifiers write few, very long lines. */
 const minMinifiedLineLength = 1000
+/**
+ * A bundle can also have short lines, as Foretell's own does, which pipelines keep in the repository that they check.
+ */
+const minBundleLength = 500_000
 
 /**
  * Classifies a source file. `base` is the folder of the governing foretell.yaml, and the folders above it are ignored.
@@ -47,7 +51,8 @@ export function classifySourceCodeFile({ path, text }: SourceFile, base: string)
     folders.some(folder => outputFolderPattern.test(folder)) ||
     generatedNamePattern.test(name) ||
     generatedHeaderPattern.test(text.slice(0, headerLength)) ||
-    (name.endsWith('js') && text.length / text.split('\n').length > minMinifiedLineLength)
+    (name.endsWith('js') &&
+      (text.length > minBundleLength || text.length / text.split('\n').length > minMinifiedLineLength))
   return isGenerated ? 'generated' : 'application'
 }
 
