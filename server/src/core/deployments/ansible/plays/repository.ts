@@ -48,5 +48,14 @@ export function findMatchingFiles(
   return []
 }
 
+/** Finds the files at any depth below a folder. */
+export function findFilesBelow(name: string, folders: readonly string[], reader: FileReader): readonly SourceFile[] {
+  for (const folder of listCandidatePaths(name, folders)) {
+    const paths = reader.paths.filter(path => path.startsWith(`${folder}/`))
+    if (paths.length > 0) return paths.flatMap(path => reader.readFile(path) ?? [])
+  }
+  return []
+}
+
 /** Converts a name with placeholders to a pattern for `findMatchingFiles`. */
 export const toFilePattern = (name: string): string => name.replace(/\{\{[^{}]*\}\}/g, '*')

@@ -6,6 +6,7 @@ import { createUncertainValue, noVariables } from '../inventory/variables-file.t
 import type { JinjaValue } from '../jinja/value.ts'
 import { runFileTask } from './file-tasks.ts'
 import { descend, enterInclude, listIncludedNames, listInclusions } from './inclusions.ts'
+import { inertModules } from './keywords.ts'
 import {
   combineUncertainty,
   evaluateForHost,
@@ -114,8 +115,21 @@ function runTaskInclude(task: AnsibleTask, scope: TaskScope, targets: readonly T
     for (const file of files) {
       // A file that includes itself is a retry loop, and a pattern may match the files that led here.
       if (!scope.taskFiles.includes(file)) runTaskFile(file, enterInclude(included, scope), inclusion.targets)
+      else if (isKnownPath(name) && mayChangeConfiguration(parseAnsibleTaskFile(file) ?? []))
+        skipMissing(task.span, 'Foretell does not follow a task file that includes itself', scope, inclusion.targets)
     }
   }
+}
+
+/** A retry loop that only waits and counts leaves the same files after any number of rounds. */
+function mayChangeConfiguration(tasks: readonly AnsibleTask[]): boolean {
+  return tasks.some(
+    task =>
+      mayChangeConfiguration(task.children) ||
+      (['dest', 'path'].some(name => task.args.has(name)) &&
+        mentionsNodeSoftware(getSpanText(task.span)) &&
+        !inertModules.has(task.module)),
+  )
 }
 
 /** The old `include` takes parameters after the name of the file. */

@@ -1,6 +1,7 @@
 /** Evaluates the loop, conditions and arguments of a task for one host. */
 
 import { memoize } from '../../../cache/memoize.ts'
+import { baseName, dirName } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
 import { createAnsibleHostContext } from '../inventory/host-variables.ts'
@@ -140,9 +141,8 @@ function listLoopItems(
   { span, module }: Pick<AnsibleTask, 'span' | 'module'>,
   evaluation: HostEvaluation,
 ): readonly JinjaValue[] | undefined {
-  const terms = items.kind === 'list' ? items.items : [items]
   if (keyword === 'with_fileglob' || keyword === 'with_first_found')
-    return findLoopFiles(keyword, terms, module, evaluation)
+    return findLoopFiles(keyword, items, module, evaluation)
   const context = createAnsibleHostContext(evaluation.variables)
   const value = renderJinjaValue(items, context)
   if (value.kind === 'unknown' || value.kind === 'undefined') return undefined
@@ -161,22 +161,39 @@ function listLoopItems(
   return undefined
 }
 
+const toList = (value: JinjaValue): readonly JinjaValue[] => (value.kind === 'list' ? value.items : [value])
+
+/** Lists the paths that `with_first_found` tries, in order. A term is a name, or has `files` and `paths`. */
+export function listFirstFoundPaths(terms: JinjaValue, evaluation: HostEvaluation): readonly string[] {
+  return toList(terms).flatMap(term => {
+    if (term.kind !== 'dictionary') return renderPath(term, evaluation)
+    const [names, folders] = ['files', 'paths'].map(key => {
+      const value = term.entries.get(key)
+      return value && toList(value).flatMap(item => renderPath(item, evaluation).split(','))
+    })
+    if (!names) return '{{ }}'
+    return folders ? folders.flatMap(folder => names.map(name => `${folder}/${name}`)) : names
+  })
+}
+
 function findLoopFiles(
   keyword: 'with_fileglob' | 'with_first_found',
-  terms: readonly JinjaValue[],
+  terms: JinjaValue,
   module: string,
   evaluation: HostEvaluation,
 ): readonly JinjaValue[] | undefined {
   const subfolder = { include_vars: 'vars', template: 'templates' }[module] ?? 'files'
   const folders = getSearchPath(evaluation.scope, keyword === 'with_fileglob' ? 'files' : subfolder)
   const items: JinjaValue[] = []
-  for (const term of terms) {
-    const name = renderPath(term, evaluation)
-    if (!isKnownPath(name) || term.kind === 'dictionary' || /[?[]/.test(name)) return undefined
+  const names = listFirstFoundPaths(terms, evaluation)
+  for (const name of names) {
+    if (!isKnownPath(name) || /[?[]/.test(name)) return undefined
     const files =
       keyword === 'with_fileglob' ? findMatchingFiles(name, folders, evaluation) : [findFile(name, folders, evaluation)]
     for (const file of files) if (file) items.push(createJinjaString(`${workspaceRoot}/${file.path}`))
     if (keyword === 'with_first_found' && items.length > 0) break
   }
-  return items
+  // Outside the folders of a role, the file may exist without having been read.
+  const isElsewhere = (name: string) => name.includes('/') && baseName(dirName(name)) !== subfolder
+  return keyword === 'with_first_found' && items.length === 0 && names.some(isElsewhere) ? undefined : items
 }

@@ -1,6 +1,6 @@
 /** Runs the parts of a play that give variables to hosts: `vars_files`, `include_vars`, `set_fact` and `group_by`. */
 
-import { baseName, type SourceFile } from '../../../source/source-file.ts'
+import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 import { matchesStarPattern } from '../../../strings/wildcards.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
@@ -23,8 +23,16 @@ import {
   type TaskScope,
   type TaskTarget,
 } from './playbook-run.ts'
-import { findFile, findMatchingFiles, toFilePattern } from './repository.ts'
-import { isKnownPath, iterateTask, renderPath, type TaskIteration, withGaps } from './task-iterations.ts'
+import { findFile, findFilesBelow, findMatchingFiles, toFilePattern } from './repository.ts'
+import {
+  isKnownPath,
+  iterateTask,
+  listFirstFoundPaths,
+  renderPath,
+  type TaskIteration,
+  type WithGaps,
+  withGaps,
+} from './task-iterations.ts'
 import { type AnsibleTask, getIncludedName } from './tasks.ts'
 
 export function runSetFact(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
@@ -75,9 +83,7 @@ export function runIncludeVars(task: AnsibleTask, scope: TaskScope, targets: rea
 function includeVariables(task: AnsibleTask, iteration: TaskIteration): readonly AnsibleVariableSet[] {
   const { span, args } = task
   const unsupported = [...args.keys()].find(name => !['', 'file', 'dir', 'name'].includes(name))
-  const loaded = args.has('dir')
-    ? loadVariableFolder(task, iteration)
-    : loadVariables([getIncludedName(task)], span, iteration)
+  const loaded = args.has('dir') ? loadVariableFolder(task, iteration) : loadVariableFile(task, iteration)
   const option = { span, reason: describeUnsupported(`the argument \`${unsupported}\` of \`include_vars\``) }
   const gaps = unsupported === undefined ? iteration.uncertainty?.gaps : [option]
   const sets = gaps ? loaded.map(set => toUncertain(set, gaps)) : loaded
@@ -85,6 +91,15 @@ function includeVariables(task: AnsibleTask, iteration: TaskIteration): readonly
   const nested = createJinjaDict(new Map(sets.flatMap(({ values }) => [...values])))
   const value = sets.find(set => set.fallback)?.fallback ?? (gaps ? createUncertainValue(gaps) : nested)
   return [{ values: new Map([[renderPath(args.get('name'), iteration), value]]) }]
+}
+
+function loadVariableFile(task: AnsibleTask, iteration: TaskIteration): readonly AnsibleVariableSet[] {
+  const { span, loop } = task
+  const isSearchUndecided =
+    loop?.keyword === 'with_first_found' && iteration.variables.locals?.get(loop.variable)?.kind === 'unknown'
+  if (!isSearchUndecided) return loadVariables([getIncludedName(task)], span, iteration)
+  const paths = withGaps(iteration, span, () => listFirstFoundPaths(loop.items, iteration))
+  return loadFirstExisting(paths, span, iteration)
 }
 
 /** Returns the variables of a file that may or may not be loaded. */
@@ -98,9 +113,10 @@ const isVariablesFileName = ({ path }: SourceFile): boolean => /\.(?:ya?ml|json)
 function loadVariableFolder({ args, span }: AnsibleTask, evaluation: HostEvaluation): readonly AnsibleVariableSet[] {
   const { scope } = evaluation
   const folder = renderPath(args.get('dir'), evaluation)
-  const findAtDepth = (pattern: string) =>
-    findMatchingFiles(`${folder}/${pattern}`, getSearchPath(scope, 'vars'), evaluation)
-  const files = [...findAtDepth('*'), ...findAtDepth('*/*'), ...findAtDepth('*/*/*')].filter(isVariablesFileName)
+  // Ansible loads the folders in the order of their paths, and the files of each by name.
+  const files = findFilesBelow(folder, getSearchPath(scope, 'vars'), evaluation)
+    .filter(isVariablesFileName)
+    .sort((a, b) => Number(dirName(a.path) > dirName(b.path)) - Number(dirName(a.path) < dirName(b.path)))
   if (files.length === 0 || !files.every(isInVarsFolder))
     return [createUnreadableVariables(span, 'The folder that this task loads variables from was not read')]
   return files.map(file => readVariablesFile(file, scope.run.repository.cache))
@@ -118,10 +134,18 @@ export function loadVariables(
   span: Span,
   evaluation: HostEvaluation,
 ): readonly AnsibleVariableSet[] {
+  const paths = withGaps(evaluation, span, () => names.map(name => renderPath(name, evaluation)))
+  return loadFirstExisting(paths, span, evaluation)
+}
+
+function loadFirstExisting(
+  { value: paths, gaps }: WithGaps<readonly string[]>,
+  span: Span,
+  evaluation: HostEvaluation,
+): readonly AnsibleVariableSet[] {
   const { scope } = evaluation
   const folders = getSearchPath(scope, 'vars')
   const read = (file: SourceFile) => readVariablesFile(file, scope.run.repository.cache)
-  const { value: paths, gaps } = withGaps(evaluation, span, () => names.map(name => renderPath(name, evaluation)))
   const unknownIndex = paths.findIndex(path => !isKnownPath(path))
   for (const path of unknownIndex < 0 ? paths : paths.slice(0, unknownIndex)) {
     const file = findFile(path, folders, evaluation)
@@ -135,7 +159,8 @@ export function loadVariables(
   if (candidates.length > 0 && candidates.every(isInVarsFolder))
     return candidates.map(file => toUncertain(read(file), gaps))
   // A role looks for optional files for each operating system, and may have none.
-  if (scope.roleFolders.length > 0 && paths.every(path => !path.includes('/'))) return []
+  if (scope.roleFolders.length > 0 && paths.every(path => !path.includes('/') || baseName(dirName(path)) === 'vars'))
+    return []
   return [createUnreadableVariables(span, 'The name of this variables file is only known at run time')]
 }
 
