@@ -172,8 +172,10 @@ describe.each(['compose-two-datacenters', 'k8ssandra-two-datacenters', 'ansible-
     reviewText(path, files[path]!.split('\n').with(index, text).join('\n'))
 
   test('a changed word appears in the changes, the findings or the coverage', () => {
+    // The name of an Ansible play or task is only printed.
+    const editable = lines.filter(({ path, line }) => !/site\.yml|tasks\//.test(path) || !line.includes('- name:'))
     fc.assert(
-      fc.property(fc.constantFrom(...lines), fc.nat(), (target, position) => {
+      fc.property(fc.constantFrom(...editable), fc.nat(), (target, position) => {
         const words = [...target.line.matchAll(/\w+/g)]
         const { index, 0: word } = words[position % words.length]!
         const changed = /^\d+$/.test(word) ? String(Number(word) + 1) : `${word}x`

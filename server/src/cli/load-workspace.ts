@@ -1,6 +1,5 @@
 /** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
-import { isLimitGap } from '../core/workspace/limit-gaps.ts'
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { escapeControlCharacters, stringifyCiSafeJson } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
@@ -15,6 +14,7 @@ import {
 } from '../core/source/source-file.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
 import { listDeploymentErrorFindings } from '../core/workspace/internal-error-findings.ts'
+import { isLimitGap } from '../core/workspace/limit-gaps.ts'
 import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/workspace/workspace.ts'
@@ -109,7 +109,10 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
 }
 
 /** Lists the input that exceeds a limit or crashed a reader. Either ends the run with status 2. */
-function listAnalysisErrors({ deployments, coverage }: Snapshot, formatPath: (path: string) => string): readonly string[] {
+function listAnalysisErrors(
+  { deployments, coverage }: Snapshot,
+  formatPath: (path: string) => string,
+): readonly string[] {
   return [
     ...listDeploymentErrorFindings(deployments).map(({ message }) => message),
     ...coverage.notAnalyzed.filter(isLimitGap).map(({ file, reason }) => `${formatPath(file)}: ${reason}`),

@@ -139,7 +139,7 @@ function toSettingChange(node: Node, change: SettingChange, conflict: SavedState
     key: change.name,
     before: change.before,
     after: change.after,
-    takesEffect: conflict ? getConflictEffect(conflict) : getSettingEffect(activation),
+    takesEffect: conflict ? getConflictEffect(conflict) : getSettingEffect(activation, change),
     ...(activation.command === undefined ? {} : { command: activation.command }),
     span: change.span,
     side: change.side,
@@ -147,8 +147,10 @@ function toSettingChange(node: Node, change: SettingChange, conflict: SavedState
 }
 
 /** A setting that is checked against the node's saved state has no effect if it does not conflict with that state. */
-const getSettingEffect = ({ when: effect }: SettingActivation): ChangeEffect =>
-  effect === 'saved' ? 'ignored' : effect
+function getSettingEffect({ when: effect }: SettingActivation, { becomesUnknown }: SettingChange): ChangeEffect {
+  if (effect !== 'saved') return effect
+  return becomesUnknown ? 'restart' : 'ignored'
+}
 
 function getConflictEffect({ reaction }: SavedStateConflict): ChangeEffect {
   switch (reaction) {

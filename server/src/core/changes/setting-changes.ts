@@ -24,6 +24,8 @@ export interface SettingChange {
   /** The value for display. Undefined if it is not set, is a secret, or comes from a template. */
   readonly before: string | undefined
   readonly after: string | undefined
+  /** The old value was known, and the new one is only known at run time. False for secrets. */
+  readonly becomesUnknown: boolean
   /** The entry in the new revision, or in the old revision if the entry was removed. */
   readonly span: Span
   readonly side: 'before' | 'after'
@@ -60,7 +62,14 @@ const compareSettings = memoize((pair: BeforeAfter<Node>): readonly (SettingChan
     const isSameText = oldEntry && newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)
     const { span, side } = edited ?? { span: (newEntry ?? oldEntry)!.span, side: newEntry ? 'after' : 'before' }
     const isDefault = hasNewDefaults && (!edited || isSameText === true)
-    return [{ name, before: formatValue(before, name), after: formatValue(after, name), span, side, isDefault }]
+    const oldValue = formatValue(before, name)
+    const becomesUnknown =
+      oldValue !== undefined &&
+      [getSetting(after, name), getRawNodeSetting(after, name)].every(({ kind }) => kind === 'unknown')
+    const values = becomesUnknown
+      ? { before: undefined, after: undefined }
+      : { before: oldValue, after: formatValue(after, name) }
+    return [{ name, ...values, becomesUnknown, span, side, isDefault }]
   })
 })
 

@@ -181,6 +181,8 @@ export interface Deployment {
    * copied into the image, and templates. None of them counts as a node by itself.
    */
   readonly usedPaths: ReadonlySet<string>
+  /** All files that the tool merges, such as overrides and `.env`, even if no modeled value comes from them. */
+  readonly projectPaths?: readonly string[]
   /** Datacenters of the same cluster that are named here but declared elsewhere. */
   readonly otherDatacenters?: readonly string[]
   /** Some seeds are not among the declared nodes, so the cluster may be larger than the declaration. */

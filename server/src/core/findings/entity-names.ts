@@ -7,6 +7,7 @@
 import { memoize } from '../cache/memoize.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
@@ -40,7 +41,7 @@ export interface EntityNameProvider {
 
 const getOwnName = ({ name }: { readonly name: string }) => name
 const defaultNameProvider: EntityNameProvider = {
-  cluster: getOwnName,
+  cluster: ({ name }) => toStoredClusterName(name),
   node: getOwnName,
   host: getOwnName,
   path: path => path,

@@ -12,6 +12,7 @@ import { subtractFindings } from '../findings/diff-findings.ts'
 import { createEntityResolver, type EntityNameProvider } from '../findings/entity-names.ts'
 import type { Finding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
+import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
 import { runChangeRules, runRulesOutsideClusters, runTemplateEditRules } from './check-subjects.ts'
@@ -69,7 +70,7 @@ function mapToCurrentNames(comparison: ModelComparison, before: Snapshot, after:
     after.meshes.flatMap(mesh => mesh.interfaces.map(({ file, host }) => [file.file.path, host.name] as const)),
   )
   return {
-    cluster: cluster => clusterNames.get(cluster) ?? cluster.name,
+    cluster: cluster => toStoredClusterName(clusterNames.get(cluster) ?? cluster.name),
     node: node => nodeNames.get(node) ?? node.name,
     host: memoize((host: MeshHost) => hostNames.get(path(host.interfaces[0]?.file.file.path ?? '')) ?? host.name),
     path,

@@ -4,11 +4,14 @@
  */
 
 import type { RevisionChange } from '../../changes/change.ts'
+import type { ModelComparison } from '../../changes/comparison.ts'
+import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
 import { type Coverage, createCoverage, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
-import { dirName } from '../../source/source-file.ts'
+import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -16,7 +19,8 @@ import type { RevisionReview } from '../review-revisions.ts'
 import { listComparedEdits } from './compared-edits.ts'
 import { createExplainedOffsets, type ExplainedOffsets } from './explained-offsets.ts'
 import type { FileEdit } from './file-edits.ts'
-import { isUnrelatedEdit } from './unrelated-edits.ts'
+import { listSupportingEdits } from './supporting-edits.ts'
+import { isUnrelatedEdit, isVariablesFile, mentions } from './unrelated-edits.ts'
 import { listAccountedFiles, listEmbeddedCqlEdits, listWorkspaceEdits } from './workspace-edits.ts'
 
 /**
@@ -31,11 +35,21 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     files: [before, after].flatMap(listAccountedFiles).map(({ file }) => file),
   }
   const edits = listWorkspaceEdits(before, after, comparison).filter(edit => !isUnrelatedEdit(edit, context))
+  const supportingEdits = listSupportingEdits(before, after, context)
   const embeddedEdits = listEmbeddedCqlEdits(before, after)
   const explained = collectExplainedOffsets(review, embeddedEdits)
   const isMembershipEdit = createMembershipFilter(changes)
-  const unexplained = [...edits, ...embeddedEdits].filter(edit => !explained.explains(edit) && !isMembershipEdit(edit))
-  const isEdited = [edits, embeddedEdits, changes, added, fixed].some(list => list.length > 0)
+  const findUnexplained = (edit: FileEdit): readonly FileEdit[] => {
+    if (isMembershipEdit(edit) || isUnrelatedEdit(edit, context)) return []
+    if (isImageVariableEdit(edit, comparison, context.files)) return []
+    const parts = splitEdit(edit)
+    if (!parts) return explained.explains(edit) ? [] : [edit]
+    const remaining = parts.flatMap(findUnexplained)
+    const isWhole = remaining.length === parts.length && remaining.every((part, index) => part === parts[index])
+    return isWhole && parts.length > 1 ? [edit] : remaining
+  }
+  const unexplained = [...[...edits, ...embeddedEdits].flatMap(findUnexplained), ...supportingEdits]
+  const isEdited = [edits, embeddedEdits, supportingEdits, changes, added, fixed].some(list => list.length > 0)
   const listGaps = (snapshot: Snapshot) =>
     snapshot.coverage.notAnalyzed.filter(({ file }) => isEdited || !isReadable(snapshot.parsed.get(file)))
   const gaps = listGaps(current)
@@ -43,10 +57,66 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const baseGaps = listGaps(base)
     .filter(({ file, reason }) => !known.has(`${file}\0${reason}`))
     .map(({ file, reason }) => ({ file, reason: `In the base revision: ${reason}` }))
-  // A reader's entry for the same line says more than that the line was edited.
+  // A reader's own entry for a line says more than the fact that the line was edited.
   const gapLines = new Set(gaps.flatMap(({ file, line }) => (line === undefined ? [] : `${line} ${file}`)))
-  const entries = describeEdits(unexplained).filter(({ file, line }) => !gapLines.has(`${line} ${file}`))
-  return createCoverage([...entries, ...gaps, ...baseGaps])
+  const entries = [...listRemovedClusters(review), ...describeEdits(unexplained), ...listUnknownSettings(comparison)]
+  return createCoverage([...entries.filter(({ file, line }) => !gapLines.has(`${line} ${file}`)), ...gaps, ...baseGaps])
+}
+
+/**
+ * Splits an added or removed variables file, Compose file, service or environment into its entries.
+ * Otherwise one entry that is a listed change would account for all the others.
+ */
+function splitEdit({ format, path, before, after }: FileEdit): readonly FileEdit[] | undefined {
+  const [root, top] = path
+  const isSplitFile =
+    isVariablesFile(root!.span.file.path) || root!.children?.parts.some(({ key }) => key === 'services')
+  const isService = top?.key === 'services' && (path.length <= 3 || path.at(-1)!.key === 'environment')
+  if (format !== 'yaml' || (before && after) || !isSplitFile || !(path.length === 1 || isService)) return undefined
+  return path
+    .at(-1)!
+    .children?.parts.map(part => ({ format, path: [...path, part], [after ? 'after' : 'before']: part }))
+}
+
+/** Lists the clusters that only the base revision has, unless a finding already warns about their removal. */
+function listRemovedClusters({ aligned, comparison, added }: RevisionReview): readonly NotAnalyzed[] {
+  const reportedFiles = new Set(
+    added.flatMap(({ rule, occurrences }) =>
+      rule.startsWith('change/') ? occurrences.map(({ span }) => notAnalyzedAt(span, '').file) : [],
+    ),
+  )
+  return aligned.before.clusters
+    .filter(cluster => !comparison.clusters.some(({ before }) => before === cluster))
+    .map(({ name, nodes }) => ({
+      file: notAnalyzedAt(nodes[0]!.span, '').file,
+      reason: `Cluster ${name} has no nodes after this edit. If the cluster is running, make sure that you mean to remove it.`,
+    }))
+    .filter(({ file }) => !reportedFiles.has(file))
+}
+
+/** Returns whether an edit changes a variable that only selects images, and the report lists a node's new image. */
+function isImageVariableEdit(
+  { format, path }: FileEdit,
+  { clusters }: ModelComparison,
+  files: readonly SourceFile[],
+): boolean {
+  if (format !== 'assignments') return false
+  const { key, span } = path[0]!
+  const getImage = ({ deployed }: Node) => deployed?.container?.image.value
+  if (!clusters.some(({ nodes }) => nodes.some(({ before, after }) => getImage(before) !== getImage(after))))
+    return false
+  const uses = files
+    .flatMap(({ path, text }) => (path !== span.file.path && text.includes(key) ? text.split('\n') : []))
+    .filter(line => mentions(line, key))
+  return uses.length > 0 && uses.every(line => line.trimStart().startsWith('image:'))
+}
+
+/** No rule can check a value that the edit makes unknown, for example by moving it to a vault. */
+function listUnknownSettings({ clusters }: ModelComparison): readonly NotAnalyzed[] {
+  return clusters
+    .flatMap(({ nodes }) => nodes.flatMap(listSettingChanges))
+    .filter(({ becomesUnknown }) => becomesUnknown)
+    .map(({ name, span }) => notAnalyzedAt(span, `The new value of ${code(name)} is unknown, so it was not checked.`))
 }
 
 const isReadable = (parsed: ParsedFile | undefined) => parsed !== undefined && parsed.file.readError === undefined
@@ -79,6 +149,8 @@ const countKeys: ReadonlySet<string> = new Set(['replicas', 'scale', 'size', 'co
 function createMembershipFilter(changes: readonly RevisionChange[]): (edit: FileEdit) => boolean {
   const nodes = changes.flatMap(({ kind, nodes }) => (kind === 'node-added' || kind === 'node-removed' ? nodes : []))
   const names = new Set<string>(nodes.flatMap(({ name, knownAddresses }) => [name, ...knownAddresses]))
+  // The replicas of a Compose service are numbered.
+  const services = new Set(nodes.map(({ name }) => name.replace(/-\d+$/, '')))
   const isOwnFile = (path: string) =>
     nodes.some(node =>
       node.deployed
@@ -90,7 +162,7 @@ function createMembershipFilter(changes: readonly RevisionChange[]): (edit: File
   return ({ path, before, after }) => {
     const { key, span } = path.at(-1)!
     if (before && after) return nodes.length > 0 && countKeys.has(key)
-    return names.has(key) || isOwnFile(span.file.path)
+    return names.has(key) || (path.at(-2)?.key === 'services' && services.has(key)) || isOwnFile(span.file.path)
   }
 }
 
@@ -115,7 +187,8 @@ function describeEdit(edit: FileEdit): NotAnalyzed {
 }
 
 /** Names the edited part by its keys. Values and the text of lines are never quoted, because they may be secret. */
-function describeSubject({ format, path }: FileEdit): string {
+function describeSubject({ format, path, before, after, isFileRemoved }: FileEdit): string {
+  if (isFileRemoved && format !== 'yaml') return 'The file'
   if (format === 'cql') {
     const keywords =
       /^(?:(?:create|alter|drop) (?:materialized view|custom index|[a-z]{3,12})|insert|update|delete|truncate|grant|revoke|copy|source)\b/.exec(
@@ -123,10 +196,15 @@ function describeSubject({ format, path }: FileEdit): string {
       )
     return keywords ? `A statement (${keywords[0].toUpperCase()})` : 'A statement'
   }
+  if (format === 'yaml' && path.length === 1 && path[0]!.key === '') return 'The file'
+  // Without the name of the service, the same edit of several services is printed once, with all its lines.
+  const start = after && path[1]?.key === 'services' && path.length > 3 ? 3 : 0
   // The children of a block of text are its lines, not keys.
   const keys = path
-    .filter((_, index) => !path[index - 1]?.isText)
+    .filter((_, index) => index >= start && !path[index - 1]?.isText)
     .map(({ key }) => key)
     .filter(key => /^[\w ./-]{1,63}$/.test(key))
-  return format === 'lines' || keys.length === 0 ? 'A line' : code(keys.slice(-3).join(' > '))
+  if (format === 'lines' || keys.length === 0) return 'A line'
+  const subject = code(keys.slice(-3).join(' > '))
+  return format === 'yaml' && !(before && after) && path.at(-1)!.key === '' ? `An item of ${subject}` : subject
 }

@@ -1,5 +1,6 @@
 /** Lists the edits of a file that are more than comments, formatting and order, using the outline of its format. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
@@ -15,6 +16,7 @@ export type OutlineFormat = 'yaml' | 'cql' | 'assignments' | 'inventory' | 'wire
 
 export interface FileEdit extends OutlineEdit {
   readonly format: OutlineFormat
+  readonly isFileRemoved?: boolean
 }
 
 /** Compares two revisions of a file. One of them is undefined if the file was added or removed. */
@@ -24,7 +26,11 @@ export function listFileEdits(before: ParsedFile | undefined, after: ParsedFile 
   const format = formats.size === 1 ? [...formats][0]! : 'lines'
   const [oldOutline, newOutline] = [before, after].map(parsed => parsed && outlineFile(parsed, format))
   const empty = { parts: [], isOrdered: false }
-  return diffOutlines(oldOutline ?? empty, newOutline ?? empty).map(edit => ({ ...edit, format }))
+  return diffOutlines(oldOutline ?? empty, newOutline ?? empty).map(edit => ({
+    ...edit,
+    format,
+    isFileRemoved: !after,
+  }))
 }
 
 function detectFormat(parsed: ParsedFile): OutlineFormat {
@@ -47,6 +53,11 @@ function parseRoots(file: SourceFile): readonly YamlNode[] | undefined {
   return documents.some(({ problem }) => problem) ? undefined : documents.flatMap(({ root }) => root ?? [])
 }
 
+/** Outlines a YAML file. The outline is empty if the file has a syntax error. */
+export const outlineYamlFile: (file: SourceFile) => Outline = memoize(file =>
+  outlineYamlDocuments(parseRoots(file) ?? []),
+)
+
 function outlineFile(parsed: ParsedFile, format: OutlineFormat): Outline {
   const { file } = parsed
   const source = createSpan(file, 0, file.text.length)
@@ -54,9 +65,9 @@ function outlineFile(parsed: ParsedFile, format: OutlineFormat): Outline {
     case 'cql':
       return outlineCql(parsed.kind === 'cql' ? [parsed] : [])
     case 'yaml':
-      return outlineYamlDocuments(
-        parsed.kind === 'cassandra-yaml' ? [parsed.root].flatMap(root => root ?? []) : (parseRoots(file) ?? []),
-      )
+      return parsed.kind === 'cassandra-yaml'
+        ? outlineYamlDocuments([parsed.root].flatMap(root => root ?? []))
+        : outlineYamlFile(file)
     case 'assignments':
       return outlineAssignments(source)
     case 'inventory':

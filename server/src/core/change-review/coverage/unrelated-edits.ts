@@ -6,7 +6,9 @@ import type { Node } from '../../model/node/node.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
-import type { FileEdit } from './file-edits.ts'
+import { hasComposeStructure } from '../../syntax/deployment-candidates.ts'
+import { controllerKinds, controlsNodes } from './controlling-objects.ts'
+import { type FileEdit, outlineYamlFile } from './file-edits.ts'
 import type { OutlinePart } from './outline.ts'
 
 /** The nodes of both revisions, and the files of their deployments. */
@@ -22,14 +24,18 @@ export function isUnrelatedEdit(edit: FileEdit, context: DeploymentContext): boo
   const { file } = root.span
   switch (edit.format) {
     case 'assignments':
-      return baseName(file.path) === '.env' && !isEnvFileOfService(context) && !isVariableUsed(root, context)
+      return baseName(file.path) === '.env' && isOtherComposeVariable(root, context)
     case 'inventory':
       return isOtherHost(root.key, top, context)
     case 'yaml': {
       if (!top) return root.key !== '' && isOtherObject(root, context)
       if (root.key !== '') return isOtherObject(root, context)
       if (root.children?.parts.some(({ key }) => key === 'services')) return isOtherComposePart(edit, context)
-      if (/(?:^|\/)(?:(?:group|host)_vars|vars|defaults)\//.test(file.path)) return !isVariableUsed(top, context)
+      if (isVariablesFile(file.path))
+        return !isVariableUsed(
+          top,
+          context.files.map(({ text }) => text),
+        )
       if (root.children?.isOrdered) return isOtherPlay(top, context)
       const hosts = edit.path.findLastIndex(({ key }) => key === 'hosts')
       return hosts > 0 && isOtherHost(edit.path[hosts - 1]!.key, edit.path[hosts + 1], context)
@@ -39,20 +45,39 @@ export function isUnrelatedEdit(edit: FileEdit, context: DeploymentContext): boo
   }
 }
 
-function mentions(text: string, word: string): boolean {
+export function mentions(text: string, word: string): boolean {
   for (let index = text.indexOf(word); index >= 0 && word !== ''; index = text.indexOf(word, index + 1))
     if (!/\w/.test(text[index - 1] ?? '') && !/\w/.test(text[index + word.length] ?? '')) return true
   return false
 }
 
-const isEnvFileOfService = ({ files }: DeploymentContext) => files.some(({ text }) => /[\s"'/[]\.env\b/.test(text))
+export const isVariablesFile = (path: string): boolean => /(?:^|\/)(?:(?:group|host)_vars|vars|defaults)\//.test(path)
+
+/** Returns whether a variable of `.env` reaches only other services, by interpolation or through `env_file`. */
+function isOtherComposeVariable(variable: OutlinePart, context: DeploymentContext): boolean {
+  const texts = context.files.map(file => removeOtherServices(file, context))
+  return !texts.some(text => /[\s"'/[]\.env\b/.test(text)) && !isVariableUsed(variable, texts)
+}
+
+function removeOtherServices(file: SourceFile, context: DeploymentContext): string {
+  const root = hasComposeStructure(file.text) ? outlineYamlFile(file).parts[0] : undefined
+  const top = root?.children?.parts.find(({ key }) => key === 'services')
+  if (!root || !top) return file.text
+  return (
+    (top.children?.parts ?? [])
+      .filter(service => isOtherComposePart({ format: 'yaml', path: [root, top, service] }, context))
+      .map(({ span }) => getSpanText(span))
+      // A node may use an anchor that another service defines.
+      .filter(text => !/\s&\w/.test(text))
+      .reduce((rest, text) => rest.replace(text, ''), file.text)
+  )
+}
 
 /** A variable may be used if its name suggests it, or if any file of a deployment refers to it in an expression. */
-function isVariableUsed({ key }: OutlinePart, { files }: DeploymentContext): boolean {
+function isVariableUsed({ key }: OutlinePart, texts: readonly string[]): boolean {
   if (subjectPattern.test(key) || /^(?:ansible|compose|wg|jvm|java)_|heap|seed/i.test(key)) return true
-  return files.some(
-    ({ text }) =>
-      text.includes(key) && text.split('\n').some(line => mentions(line.replace(/^\w+[ \t]*[:=]/, ''), key)),
+  return texts.some(
+    text => text.includes(key) && text.split('\n').some(line => mentions(line.replace(/^\w+[ \t]*[:=]/, ''), key)),
   )
 }
 
@@ -62,7 +87,7 @@ function isOtherHost(group: string, host: OutlinePart | undefined, { nodes }: De
   return !nodes.some(node => node.name === host.key || isNodeGroup(node))
 }
 
-function isOtherPlay(play: OutlinePart, { nodes }: DeploymentContext): boolean {
+export function isOtherPlay(play: OutlinePart, { nodes }: DeploymentContext): boolean {
   const hosts = play.children?.parts.find(({ key }) => key === 'hosts')
   const pattern = hosts && /^hosts:[ \t]*([\w-]+)$/.exec(getSpanText(hosts.span).trim())?.[1]
   if (pattern === undefined || pattern === 'all' || pattern === 'localhost' || subjectPattern.test(play.content))
@@ -80,8 +105,39 @@ function declaresNode({ span }: OutlinePart, { nodes }: DeploymentContext): bool
 /** Returns whether a service or workload runs Cassandra, WireGuard or one of their tools, as opposed to a client. */
 function runsSubject(part: OutlinePart): boolean {
   if (/^(?:image|build|command|entrypoint|args|extends)$/.test(part.key))
-    return part.key === 'extends' || subjectPattern.test(part.content) || part.content.includes('$')
+    return part.key === 'extends' || subjectPattern.test(part.content) || hasVariableImageName(part)
   return part.children?.parts.some(runsSubject) ?? false
+}
+
+/** A variable in the registry or the tag cannot turn an image into Cassandra. */
+function hasVariableImageName({ key, span }: OutlinePart): boolean {
+  if (key !== 'image') return false
+  const reference = getSpanText(span).slice('image:'.length)
+  return reference
+    .slice(reference.lastIndexOf('/') + 1)
+    .split(':')[0]!
+    .includes('$')
+}
+
+/** Lists the names or paths on the host of the volumes that a service mounts. */
+function listVolumeSources(service: OutlinePart): readonly string[] {
+  const mounts = service.children?.parts.find(({ key }) => key === 'volumes')?.children?.parts ?? []
+  return mounts.flatMap(({ span, children }) => {
+    if (!children) return getSpanText(span).replace(/["']/g, '').split(':')[0]!
+    const source = children.parts.find(({ key }) => key === 'source')
+    return source ? getSpanText(source.span).replace(/["' ]/g, '').slice('source:'.length) : []
+  })
+}
+
+/** Returns whether a service can change the files of a node, because it mounts one of its volumes. */
+function sharesVolume(service: OutlinePart, nodeServices: readonly OutlinePart[]): boolean {
+  const volumes = new Set(nodeServices.flatMap(listVolumeSources))
+  const inherited = service.children?.parts.find(({ key }) => key === 'volumes_from')
+  if (inherited && nodeServices.some(({ key }) => mentions(getSpanText(inherited.span), key))) return true
+  // Files such as /etc/localtime and certificates are mounted into many services.
+  return listVolumeSources(service).some(
+    source => volumes.has(source) && (!source.includes('/') || /data/i.test(source)),
+  )
 }
 
 function isOtherComposePart({ path, before, after }: FileEdit, context: DeploymentContext): boolean {
@@ -99,10 +155,10 @@ function isOtherComposePart({ path, before, after }: FileEdit, context: Deployme
         text.includes(`service: ${service.key}`) ||
         text.includes(`service:${service.key}`),
     )
-  if (top!.key === 'services') return !isRelated(member)
+  const services = root!.children!.parts.find(({ key }) => key === 'services')?.children?.parts ?? []
+  if (top!.key === 'services') return !isRelated(member) && !sharesVolume(member, services.filter(isRelated))
   // Declaring a volume has no effect by itself. The services that mount it are compared.
   if (top!.key === 'volumes' && path.length === 3 && (!before || !after)) return true
-  const services = root!.children!.parts.find(({ key }) => key === 'services')?.children?.parts ?? []
   const isUsed = services.filter(isRelated).some(({ content }) => content.includes(member.key))
   return /^(?:volumes|networks|configs|secrets)$/.test(top!.key) && member.key !== 'default' && !isUsed
 }
@@ -110,10 +166,16 @@ function isOtherComposePart({ path, before, after }: FileEdit, context: Deployme
 function isOtherObject(object: OutlinePart, context: DeploymentContext): boolean {
   const [kind = '', name = ''] = object.key.split(' ')
   if (declaresNode(object, context) || subjectPattern.test(object.key)) return false
+  if (controllerKinds.has(kind) && controlsNodes(object, context.nodes)) return false
   const nodeObjects = context.nodes.map(node => node.name.replace(/-\d+$/, '').replace(/^.*\//, ''))
   if (nodeObjects.some(nodeObject => mentions(name, nodeObject))) return false
   if (/^(?:Deployment|DaemonSet|StatefulSet|ReplicaSet|Job|CronJob|Pod)$/.test(kind)) return !runsSubject(object)
-  if (!/^(?:Service|Ingress|ConfigMap|Secret|HorizontalPodAutoscaler|ServiceAccount)$/.test(kind)) return false
+  if (
+    !/^(?:Service|Ingress|ConfigMap|Secret|HorizontalPodAutoscaler|ScaledObject|NetworkPolicy|PodDisruptionBudget|ServiceAccount)$/.test(
+      kind,
+    )
+  )
+    return false
   const text = getSpanText(object.span)
   if (kind === 'Service' && nodeObjects.some(nodeObject => mentions(text, nodeObject))) return false
   // The name counts as used if it occurs in a document that declares a node.

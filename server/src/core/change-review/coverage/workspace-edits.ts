@@ -7,6 +7,8 @@ import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
+import { mayBeSqlMigration } from '../../syntax/cql/schema-candidates.ts'
+import { hasOtherSqlDialect } from '../../syntax/cql/script-detection.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { detectFileKindByName } from '../../syntax/file-kind.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -16,10 +18,13 @@ import { type FileEdit, listFileEdits } from './file-edits.ts'
 import { diffOutlines } from './outline.ts'
 
 /** Lists the files whose every line counts. In source code and scripts, only the CQL that they contain does. */
-export function listAccountedFiles({ parsed, deployments, coverage, configs }: Snapshot): readonly ParsedFile[] {
+export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
+  const { parsed, deployments, coverage, configs } = snapshot
+  const isDataScript = createScriptFilter(snapshot)
   const declaring = deployments.filter(({ kind }) => kind !== 'source' && kind !== 'shell')
   const paths = new Set([
     ...listConfigurationPaths({ parsed, deployments: declaring }),
+    ...declaring.flatMap(({ projectPaths = [] }) => projectPaths),
     ...coverage.notAnalyzed.map(({ file }) => file),
   ])
   return [...parsed.values()]
@@ -33,15 +38,27 @@ export function listAccountedFiles({ parsed, deployments, coverage, configs }: S
     })
 }
 
-/** `check` has nothing to say about a script that only changes rows or permissions, but an edit of it has an effect. */
-function isDataScript({ kind, file }: ParsedFile): boolean {
-  return (
-    kind === 'unrecognised' &&
-    detectFileKindByName(file.path) === 'cql' &&
-    /^[ \t]{0,99}(?:insert\s{1,99}into|delete\s{1,99}from|update\s{1,99}[\w."]{1,99}\s{1,99}(?:set|using)|grant|revoke)\b/im.test(
-      file.text,
-    )
-  )
+const dataStatementPattern =
+  /^[ \t]{0,99}(?:insert\s{1,99}into|delete\s{1,99}from|update\s{1,99}[\w."]{1,99}\s{1,99}(?:set|using)|grant|revoke|(?:create|alter|drop)\s{1,99}(?:role|user|function|aggregate|trigger))\b/im
+
+/**
+ * Returns a predicate for the scripts that `check` has nothing to say about, but whose edits have an effect: those that
+ * only change rows or permissions, and `.sql` migrations that only their folder or a keyspace name identifies as CQL.
+ */
+function createScriptFilter({ parsed, clusters }: Snapshot): (candidate: ParsedFile) => boolean {
+  const folders = new Set([...parsed.values()].flatMap(({ kind, file }) => (kind === 'cql' ? dirName(file.path) : [])))
+  const prefixes = clusters.flatMap(({ keyspaces }) => keyspaces.map(({ name }) => ` ${name.toLowerCase()}.`))
+  return ({ kind, file: { path, text } }) => {
+    if (kind !== 'unrecognised') return false
+    if (detectFileKindByName(path) === 'cql') return dataStatementPattern.test(text)
+    if (!mayBeSqlMigration(path, text)) return false
+    const isNearSchema =
+      folders.has(dirName(path)) ||
+      /cassandra/i.test(path) ||
+      /keyspace/i.test(text) ||
+      prefixes.some(name => text.toLowerCase().includes(name))
+    return isNearSchema && !hasOtherSqlDialect(text)
+  }
 }
 
 export function listWorkspaceEdits(

@@ -44,9 +44,20 @@ function outlineNode(key: string, node: YamlNode | undefined, span: Span): Outli
   return createParentPart(key, { parts: [...tag, ...parts], isOrdered }, span)
 }
 
+/** The name of an Ansible play or task is only printed. That of a handler is how tasks notify it. */
+function hasDescriptiveName(listKey: string, item: YamlNode): boolean {
+  const { path, text } = item.span.file
+  if (listKey === '') return path.includes('tasks/') || findText(item, 'hosts') !== undefined
+  return ['tasks', 'pre_tasks', 'post_tasks'].includes(listKey) && !text.includes('apiVersion')
+}
+
 function outlineItem(listKey: string, item: YamlNode): OutlinePart {
+  if (item.kind === 'mapping' && hasDescriptiveName(listKey, item)) {
+    const entries = item.entries.filter(({ key }) => key.text !== 'name')
+    return { ...outlineNode('', { ...item, entries }, item.span), key: findText(item, 'name') ?? '' }
+  }
   if (item.kind !== 'scalar' || !assignmentLists.has(listKey))
-    return outlineNode(findText(item, 'name') ?? '', item, item.span)
+    return outlineNode(findText(item, 'mountPath') ?? findText(item, 'name') ?? '', item, item.span)
   const [name = '', ...value] = item.text.split('=')
   return createLeafPart(name, value.join('='), item.span)
 }

@@ -86,6 +86,8 @@ function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): P
   const cql = results.flatMap(result => result.cql)
   const nonNodes = results.flatMap(({ nonNode }) => nonNode ?? [])
   const scope = project.paths[0]!
+  const layerFiles = declared.flatMap(({ layers }) => layers.map(({ composeFile }) => composeFile))
+  const composePaths = [...new Set([...files, ...layerFiles].map(({ file }) => file.path))]
   const deployment: Deployment = {
     kind: 'compose',
     scope,
@@ -93,17 +95,14 @@ function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): P
     nonNodes,
     schemas: toSchemaFiles(cql, scope),
     usedPaths: new Set(results.flatMap(result => result.usedPaths)),
+    projectPaths: nodes.length === 0 ? [] : [...composePaths, ...project.envPaths],
     notAnalyzed: listNotAnalyzed(skipped),
   }
-  const layerFiles = declared.flatMap(({ layers }) => layers.map(({ composeFile }) => composeFile))
   return {
     deployment: nodes.length + nonNodes.length + cql.length + skipped.length === 0 ? undefined : deployment,
     folder: project.folder,
     names: new Set(nodeServices.map(({ name }) => name)),
-    paths: [
-      ...new Set([...files, ...layerFiles].map(({ file }) => file.path)),
-      ...results.flatMap(({ dockerfilePath }) => dockerfilePath ?? []),
-    ],
+    paths: [...composePaths, ...results.flatMap(({ dockerfilePath }) => dockerfilePath ?? [])],
   }
 }
 

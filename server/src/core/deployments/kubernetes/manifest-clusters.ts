@@ -9,6 +9,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { throwIfTooManyNodes } from '../node-limit.ts'
 import { hasHiddenNodes, listNotAnalyzed } from '../skipped-input.ts'
+import { autoscalerKinds, skipAutoscalers } from './autoscalers.ts'
 import { resolveConfigMaps } from './config-maps.ts'
 import { detectKubernetesEnvironments } from './environments.ts'
 import type { KustomizeOutput } from './kustomize/kustomizations.ts'
@@ -24,7 +25,7 @@ import { createPodNameResolver, isInternalPod, isSameNamespace } from './pod-hos
 import { findManifestMapping } from './resource-fields.ts'
 import { type KubernetesWorkloadNode, type KubernetesWorkloadPods, readWorkloadPods } from './workloads.ts'
 
-const supportingKinds: ReadonlySet<string> = new Set(['ConfigMap', 'Secret', 'Service'])
+const supportingKinds: ReadonlySet<string> = new Set(['ConfigMap', 'Secret', 'Service', ...autoscalerKinds])
 const serviceKinds: ReadonlySet<string> = new Set(['Service'])
 
 /**
@@ -83,6 +84,10 @@ export function readManifestDeployments(
     namespaces.set(node, namespace)
     return node
   }
+  const autoscalers = [
+    ...findKubernetesObjectsByKind(manifests, autoscalerKinds),
+    ...built.filter(({ kind }) => autoscalerKinds.has(kind)),
+  ]
   const deployments = environments.map(([environment, workloads]): Deployment => {
     const members = workloads.flatMap(workload => podsByWorkload.get(workload) ?? [])
     const byName = groupBy(members, ({ node }) => node.name)
@@ -93,7 +98,7 @@ export function readManifestDeployments(
       nonNodes: workloads.flatMap(workload => workload.nonNodes),
       schemas: [],
       usedPaths: new Set(workloads.flatMap(workload => workload.usedPaths)),
-      notAnalyzed: listNotAnalyzed(workloads.flatMap(workload => workload.skipped)),
+      notAnalyzed: listNotAnalyzed(workloads.flatMap(workload => listSkipped(workload, autoscalers))),
     }
   })
   const isEmpty = ({ nodes, nonNodes, notAnalyzed = [] }: Deployment) =>
@@ -103,6 +108,9 @@ export function readManifestDeployments(
     node => namespaces.get(node),
   )
 }
+
+const listSkipped = ({ object, isNode, skipped }: KubernetesWorkloadPods, autoscalers: readonly KubernetesObject[]) =>
+  isNode ? [...skipped, ...skipAutoscalers(object, autoscalers)] : skipped
 
 function groupByEnvironment(
   workloads: readonly KubernetesWorkloadPods[],

@@ -16,7 +16,7 @@ import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Cluster, Datacenter, Keyspace, Rack } from './cluster.ts'
-import { defaultClusterName } from './cluster-name.ts'
+import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
@@ -103,7 +103,11 @@ export function nameClusters(groups: readonly (readonly Node[])[]): readonly str
     const folder = getCommonFolder(groups[i]!.map(getNodeCassandraYamlPath))
     return folder === '' ? withFirstNode(i) : `${plainNames[i]} (${folder})`
   })
-  return replaceDuplicates(withFolder, withFirstNode)
+  const isUnknown = (group: readonly Node[]) =>
+    group[0]!.clusterName.kind === 'unknown' && !group.some(node => node.config.cluster)
+  return replaceDuplicates(withFolder, withFirstNode).map((name, i) =>
+    isUnknown(groups[i]!) ? name.replace(defaultClusterName, unknownClusterName) : name,
+  )
 }
 
 function replaceDuplicates(names: readonly string[], rename: (index: number) => string): readonly string[] {

@@ -36,7 +36,7 @@ import type { Cluster, Keyspace, KeyspaceStatementExecution, Table } from '../cl
 import { toKeyspaceName } from '../names.ts'
 import { resolveCompetingDefinitions } from './competing-definitions.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
-import { classifySchemaScript, findRollbackSection } from './schema-scripts.ts'
+import { classifySchemaScript, findRollbackSection, hasResetName } from './schema-scripts.ts'
 
 interface KeyspaceDraft {
   readonly name: CqlName
@@ -99,7 +99,11 @@ export const compareNaturally = (a: string, b: string): number => {
 export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
   const sorted = files.toSorted((a, b) => compareNaturally(a.file.path, b.file.path))
   const scripts = sorted.filter(({ file }) => !getEmbedding(file))
-  const forwardScripts = scripts.filter(({ file }) => classifySchemaScript(file.path) === 'forward')
+  const forwardScripts = scripts.filter(
+    ({ file, statements }) =>
+      classifySchemaScript(file.path) === 'forward' &&
+      !(hasResetName(file.path) && !statements.some(({ kind }) => kind.startsWith('create'))),
+  )
   return [...sorted.filter(({ file }) => getEmbedding(file)), ...(forwardScripts.length > 0 ? forwardScripts : scripts)]
 }
 

@@ -11,6 +11,8 @@ export type SchemaScriptRole = 'forward' | 'rollback' | 'cleanup'
 
 const rollbackWords: ReadonlySet<string> = new Set(['down', 'rollback', 'undo'])
 const cleanupWords: ReadonlySet<string> = new Set(['teardown', 'drop', 'cleanup', 'clean', 'destroy', 'delete'])
+/** Scripts with these words may also create the schema again. */
+const resetWords: ReadonlySet<string> = new Set(['reset', 'wipe', 'purge', 'nuke'])
 /** Words that name no particular object. */
 const generalWords: ReadonlySet<string> = new Set(
   'all and create data database db everything keyspace keyspaces schema table tables up'.split(' '),
@@ -32,6 +34,13 @@ export function classifySchemaScript(path: string): SchemaScriptRole {
   // `003_drop_legacy_orders.cql` is a migration, and `99_drop_all.cql` is not.
   const namesObject = words.some(word => !cleanupWords.has(word) && !generalWords.has(word))
   return isNumbered && namesObject ? 'forward' : 'cleanup'
+}
+
+/** Checks whether the name of a script, or of the shell script that contains it, says that it removes a schema. */
+export function hasResetName(path: string): boolean {
+  const scriptPath = ['.sh', '.bash'].some(suffix => dirName(path).endsWith(suffix)) ? dirName(path) : path
+  const words = baseName(scriptPath).toLowerCase().split(/[._-]/)
+  return !isNumberedScript(scriptPath) && words.some(word => cleanupWords.has(word) || resetWords.has(word))
 }
 
 /** A numbered script runs once, in the order of its number. */

@@ -35,9 +35,20 @@ export function countKeyspaceStatements(text: string): number {
   return text.split(keyspaceStatementPattern).length - 1
 }
 
+const deletionPattern =
+  /^[ \t]{0,99}(?:drop\s{1,99}(?:keyspace|table|materialized|index|type)|truncate|delete\s{1,99}from|alter\s{1,99}table)\b/im
+/** A longer file with such statements is a dump of another database. */
+const maxMigrationLength = 100_000
+
+/** Returns whether a `.sql` file may remove data, with statements that look the same in CQL and in SQL. */
+export function mayBeSqlMigration(path: string, text: string): boolean {
+  return path.toLowerCase().endsWith('.sql') && text.length <= maxMigrationLength && deletionPattern.test(text)
+}
+
 /** Returns whether a candidate is worth parsing. */
 export function mentionsCqlSchema(path: string, text: string): boolean {
   const prefix = text.slice(0, maxSchemaSearchLength)
   if (!isSqlOrText(path)) return keyspaceStatementPattern.test(prefix)
+  if (mayBeSqlMigration(path, text)) return true
   return schemaKeywordPattern.test(prefix) && (keyspaceStatementPattern.test(prefix) || tableOptionPattern.test(prefix))
 }

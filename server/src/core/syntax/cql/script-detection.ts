@@ -42,8 +42,10 @@ export function isCqlScript(text: string): boolean {
   // it.
   for (let i = 0; i < dataExtents.length; i += 3)
     if (/^[ \t]*create[ \t]+keyspace\b/im.test(text.slice(dataExtents[i + 1], dataExtents[i + 2]))) return false
-  return !otherDialectPattern.test(stripCqlCommentsAndStrings(text))
+  return !hasOtherSqlDialect(text)
 }
+
+export const hasOtherSqlDialect = (text: string): boolean => otherDialectPattern.test(stripCqlCommentsAndStrings(text))
 
 function provesCql(text: string, { kind, start, end }: CqlStatementRange): boolean {
   const statement = text.slice(start, end)
