@@ -103,6 +103,9 @@ export const clientPort = 19042
 /** JVM option for labs that wait for other nodes themselves. It shortens startup by about eight seconds. */
 export const skipGossipWaitOption = '-Dcassandra.skip_wait_for_gossip_to_settle=0'
 
+/** JVM option that loads classes faster, by not verifying their bytecode. */
+export const skipVerificationOption = '-Xverify:none'
+
 const startedProcesses: ChildProcess[] = []
 
 /** Writes a node's configuration under `home` and starts it. Its output goes to home/NAME/output.txt. */
@@ -231,6 +234,8 @@ export async function runNodetool(
     'java',
     ...javaFlags,
     '-Xmx96m',
+    skipVerificationOption,
+    '-XX:+UseSerialGC',
     '-XX:TieredStopAtLevel=1',
     '-Dcom.sun.jndi.rmiURLParsing=legacy',
     '-cp',
@@ -242,7 +247,7 @@ export async function runNodetool(
     String(jmxPort),
     ...command,
   ]
-  return (await promisify(execFile)(argv[0]!, argv.slice(1), { timeout: 120_000 })).stdout
+  return (await promisify(execFile)(argv[0]!, argv.slice(1), { timeout: 300_000 })).stdout
 }
 
 /** Kills a node immediately, like a crash. Resolves when the process has exited. */

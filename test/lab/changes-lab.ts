@@ -2,27 +2,34 @@
  * Entry point of `npm run lab:changes`, which tests `foretell diff` and `foretell plan` against real nodes that are
  * edited and restarted. Requires Java 17 and Maven.
  *
- * `--small` runs every eighth edit, and runs the plans only on the first version. `--restarts` and `--plans` each run
- * only that half of the lab.
+ * `--restarts`, `--plans` and `--data` select parts of the lab. `--small` runs every eighth edit, and runs the plans
+ * only on the first version. `--skip=repair` and `--skip=rebuild` leave those commands out of the plans of `--data`, to
+ * show that the lab then finds missing rows.
  */
 import { withNodes } from './cassandra-node.ts'
+import { runDataLab } from './data-lab.ts'
 import { runPlanLab } from './plan-lab.ts'
 import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
 
 const args = process.argv.slice(2)
 const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
+const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
+const allParts = ['--restarts', '--plans', '--data']
+const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
 
 for (const version of versions) {
   const observe: ExperimentReporter = (description, mismatch) => {
     observed++
     if (mismatch !== undefined) mismatches++
-    console.log(mismatch === undefined ? `✓ ${version} ${description}` : `✗ ${version} ${description}: ${mismatch}`)
+    const line = `${Math.round(performance.now() / 1000)} s ${version} ${description}`
+    console.log(mismatch === undefined ? `✓ ${line}` : `✗ ${line}: ${mismatch}`)
   }
-  if (!args.includes('--plans')) await withNodes(() => runRestartLab(version, isSmall ? 8 : 1, observe))
-  if (!args.includes('--restarts') && (!isSmall || version === versions[0]))
-    await withNodes(() => runPlanLab(version, observe))
+  if (parts.includes('--restarts')) await withNodes(() => runRestartLab(version, isSmall ? 8 : 1, observe))
+  if (isSmall && version !== versions[0]) continue
+  if (parts.includes('--plans')) await withNodes(() => runPlanLab(version, observe))
+  if (parts.includes('--data')) await withNodes(() => runDataLab(version, observe, { isSmall, skippedOperation }))
 }
 console.log(`${observed - mismatches} of ${observed} restarts and steps went as predicted`)
 process.exit(mismatches === 0 && observed > 0 ? 0 : 1)

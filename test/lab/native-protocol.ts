@@ -126,9 +126,12 @@ export async function executeCql(connection: Connection, cql: string, level: Wir
   return reply.body
 }
 
-/** Counts the rows selected by `from`, which has the form `TABLE WHERE …`. The count is the last value in the reply. */
-export async function countRows(connection: Connection, from: string, level: WireLevel): Promise<number> {
-  const body = await executeCql(connection, `SELECT count(*) FROM ${from}`, level)
+/**
+ * Counts the rows selected by `from`, which has the form `TABLE WHERE …`, or only those with a value in `column`. The
+ * count is the last value in the reply.
+ */
+export async function countRows(connection: Connection, from: string, level: WireLevel, column = '*'): Promise<number> {
+  const body = await executeCql(connection, `SELECT count(${column}) FROM ${from}`, level)
   return Number(body.readBigInt64BE(body.length - 8))
 }
 

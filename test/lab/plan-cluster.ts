@@ -1,116 +1,152 @@
 /**
- * Runs real nodes on the files of a workspace and acts as the operator of a plan: writes its files, runs its statements
- * and commands, and restarts its batches. Uses the loopback addresses 127.0.0.41 to 127.0.0.43.
+ * Runs real nodes on the files of a workspace, for the labs that carry out plans. Uses the loopback addresses
+ * 127.0.0.41 to 127.0.0.45.
  */
 
 import type { ChildProcess } from 'node:child_process'
 import { cpSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import type { PlanClusterState, PlanStepAction } from '../../server/src/core/plans/procedure.ts'
+import type { PlanClusterState } from '../../server/src/core/plans/procedure.ts'
 import { knownValue } from '../../server/src/core/source/fact.ts'
-import { createClusterState } from '../plans/plan-fixtures.ts'
 import {
   clientPort,
-  createNodeFiles,
   launchNode,
   runNodetool,
   skipGossipWaitOption,
+  skipVerificationOption,
   stopNode,
   waitUntil,
   writeFiles,
 } from './cassandra-node.ts'
 import { type Connection, countRows, executeCql, type Login, openConnection } from './native-protocol.ts'
-import { ensureKeystore, storePassword, waitForStartup } from './restart-lab.ts'
+import { schemaPath } from './plan-workspaces.ts'
+import { ensureKeystore, readNodeOutput, storePassword, waitForStartup } from './restart-lab.ts'
+
+export interface PlanNode {
+  readonly name: string
+  readonly address: string
+  readonly datacenter: string
+  readonly folder: string
+  readonly process: ChildProcess
+  /** How the other nodes should see this node. */
+  status: 'UP' | 'DOWN' | 'LEFT'
+}
 
 export interface PlanCluster {
   readonly version: string
   readonly home: string
-  readonly running: Map<string, ChildProcess>
-  /** The files that a node reads at its next start. */
+  /** Every node that has been started, by name. */
+  readonly nodes: Map<string, PlanNode>
+  /** The workspace, with the edits of the steps so far. */
   files: PlanClusterState
-  /** The credentials that clients send when a node requests them. */
-  login: Login | undefined
-  /** The number of rows whose writes were acknowledged. */
+  /** The credentials of the operator. Like those of the clients, they are sent only if a node requests them. */
+  operatorLogin: Login
+  clientLogin: Login | undefined
+  /** The datacenters whose nodes the clients use as coordinators. */
+  clientDatacenters: readonly string[]
+  /** The number of rows in `clientRows` whose writes were acknowledged. */
   rowCount: number
 }
 
-/**
- * Returns the address of db1, db2 or db3 in the workspace. It is not a loopback address, because Foretell would treat
- * each loopback node as a separate cluster.
- */
-export const getWorkspaceAddress = (name: string) => `10.20.0.4${name.at(-1)}`
-const mapToLoopback = (text: string) => text.replaceAll('10.20.0.', '127.0.0.')
-const getLaunchOptions = (name: string) => ({
-  jmxPort: 17310 + Number(name.at(-1)),
-  javaOptions: [skipGossipWaitOption],
-})
+export const clientRows = 'shop.t WHERE bucket = 0'
 
-const schema = [
-  "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};",
-  'CREATE TABLE shop.t (bucket int, id int, PRIMARY KEY (bucket, id));',
-  ...['system_auth', 'system_distributed', 'system_traces'].map(
-    name => `ALTER KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};`,
-  ),
+const mapToLoopback = (text: string) => text.replaceAll('10.20.0.', '127.0.0.')
+const getJmxPort = (name: string) => 17310 + Number(name.at(-1))
+
+const speedOptions = [
+  skipGossipWaitOption,
+  skipVerificationOption,
+  // Flushing the system tables after each change takes much of a start. It only matters to a node that crashes.
+  '-Dcassandra.unsafesystem=true',
+  '-Dcassandra.test.flush_local_schema_changes=false',
+  '-Dcassandra.shutdown_announce_in_ms=500',
+  // A replacement at a new address waits this long for signs of life from the old one.
+  '-Dcassandra.broadcast_interval_ms=10000',
 ]
 
-/** Starts two nodes in dc1, each a replica of all data, and waits until they serve requests. */
-export async function startPlanCluster(version: string): Promise<PlanCluster> {
-  const names = ['db1', 'db2']
-  const nodeFiles = names.flatMap((name, index) => {
-    const node = {
-      name,
-      address: getWorkspaceAddress(name),
-      datacenter: 'dc1',
-      rack: `r${index + 1}`,
-      tokens: [BigInt(index) << 62n],
-    }
-    const texts = createNodeFiles(version, node, { seeds: [getWorkspaceAddress('db1')] })
-    return Object.entries(texts).map(([file, text]) => ({ path: `${name}/${file}`, text }))
-  })
-  const files = createClusterState([
-    ...nodeFiles,
-    { path: 'schema.cql', text: `${schema.join('\n')}\n` },
-    { path: 'foretell.yaml', text: `cassandra: "${version}"\n` },
-  ])
+/** Starts all nodes of a workspace at once, which requires that all are seeds. Then creates the schema. */
+export async function startPlanCluster(version: string, files: PlanClusterState): Promise<PlanCluster> {
   const home = `${process.cwd()}/.cache/lab/plans-${version}`
   rmSync(home, { recursive: true, force: true })
-  const cluster: PlanCluster = { version, home, running: new Map(), files, login: undefined, rowCount: 0 }
-  for (const name of names) await restartNode(cluster, name)
-  for (const cql of schema) await withClientConnection('db1', undefined, connection => executeCql(connection, cql))
-  await assertNodesServe(cluster)
+  const cluster: PlanCluster = {
+    version,
+    home,
+    nodes: new Map(),
+    files,
+    operatorLogin: { name: 'cassandra', password: 'cassandra' },
+    clientLogin: undefined,
+    clientDatacenters: files.cluster.datacenters.map(({ name }) => name),
+    rowCount: 0,
+  }
+  deployFiles(cluster, files)
+  await Promise.all(files.cluster.nodes.map(({ name }) => startPlanNode(cluster, name)))
+  await waitForRing(cluster)
+  for (const statement of files.snapshot.parsed.get(schemaPath)!.file.text.trim().split('\n'))
+    await executeAsOperator(cluster, statement)
+  await waitForRing(cluster)
+  await assertClientsSucceed(cluster)
   return cluster
 }
 
-/** Stops a node if it is running and starts it with the given files. Returns whether it starts. */
-export async function tryRestartNode(
-  { version, home, running }: PlanCluster,
-  name: string,
-  { snapshot }: PlanClusterState,
-): Promise<boolean> {
-  const oldProcess = running.get(name)
-  if (oldProcess) await stopNode(oldProcess)
-  const folder = join(home, name)
-  for (const [path, { file }] of snapshot.parsed)
-    if (path.startsWith(`${name}/`))
+/** Writes the files of every node into its folder, with the keystores that they name. */
+export function deployFiles(cluster: PlanCluster, files: PlanClusterState): void {
+  cluster.files = files
+  for (const { name } of files.cluster.nodes)
+    for (const [path, { file }] of files.snapshot.parsed) {
+      if (!path.startsWith(`${name}/`)) continue
+      const folder = join(cluster.home, name)
       writeFiles(folder, { [basename(path)]: mapToLoopback(file.text).replace(/\$\{\w+_PASSWORD\}/g, storePassword) })
-  const stores = snapshot.parsed.get(`${name}/cassandra.yaml`)!.file.text.matchAll(/store: (.*)/g)
-  for (const [, store] of stores) cpSync(ensureKeystore(), join(folder, store!))
-  const child = launchNode(version, folder, getLaunchOptions(name))
-  running.set(name, child)
+      for (const [, store] of file.text.matchAll(/store: (.*)/g)) cpSync(ensureKeystore(), join(folder, store!))
+    }
+}
+
+export function getNode({ nodes }: PlanCluster, name: string): PlanNode {
+  const node = nodes.get(name)
+  if (!node) throw new Error(`node ${name} has never been started`)
+  return node
+}
+
+export const listLiveNodes = ({ nodes }: PlanCluster): readonly PlanNode[] =>
+  [...nodes.values()].filter(({ status }) => status === 'UP')
+
+/** Starts a node with its deployed files, after stopping it if it is running. Returns whether it starts. */
+export async function tryStartPlanNode(
+  cluster: PlanCluster,
+  name: string,
+  javaOptions: readonly string[] = [],
+): Promise<boolean> {
+  const previous = cluster.nodes.get(name)
+  if (previous) await stopNode(previous.process)
+  const { addresses, location } = cluster.files.cluster.nodes.find(node => node.name === name)!
+  const folder = join(cluster.home, name)
+  const child = launchNode(cluster.version, folder, {
+    jmxPort: getJmxPort(name),
+    javaOptions: [...speedOptions, ...javaOptions.map(mapToLoopback)],
+  })
+  const address = mapToLoopback(knownValue(addresses.effectiveBroadcast)!)
+  const datacenter = knownValue(location.datacenter)!
+  cluster.nodes.set(name, { name, address, datacenter, folder, process: child, status: 'UP' })
   return waitForStartup(child, folder)
 }
 
-export async function restartNode(cluster: PlanCluster, name: string): Promise<void> {
-  if (!(await tryRestartNode(cluster, name, cluster.files)))
-    throw new Error(`${name} failed to start: see ${cluster.home}`)
+export async function startPlanNode(
+  cluster: PlanCluster,
+  name: string,
+  javaOptions?: readonly string[],
+): Promise<void> {
+  if (await tryStartPlanNode(cluster, name, javaOptions)) return
+  throw new Error(`node ${name} failed to start: ${readNodeOutput(getNode(cluster, name).folder).slice(-1500)}`)
 }
 
-export async function withClientConnection<T>(
-  name: string,
+export const runNodetoolOn = ({ version }: PlanCluster, name: string, args: readonly string[]): Promise<string> =>
+  runNodetool(version, { jmxPort: getJmxPort(name) }, args)
+
+export async function withConnection<T>(
+  { address }: PlanNode,
   login: Login | undefined,
   work: (connection: Connection) => Promise<T>,
 ): Promise<T> {
-  const connection = await openConnection(mapToLoopback(getWorkspaceAddress(name)), clientPort, 60_000, login)
+  const connection = await openConnection(address, clientPort, 60_000, login)
   try {
     return await work(connection)
   } finally {
@@ -118,56 +154,56 @@ export async function withClientConnection<T>(
   }
 }
 
-export const allRows = 'shop.t WHERE bucket = 0'
+/** Executes a statement on node db1. It is not retried, because a statement of a plan must work the first time. */
+export async function executeAsOperator(cluster: PlanCluster, statement: string): Promise<void> {
+  const connection = await waitUntil('the operator can log in', () =>
+    openConnection(getNode(cluster, 'db1').address, clientPort, 120_000, cluster.operatorLogin),
+  )
+  await executeCql(connection, statement).finally(() => connection.close())
+}
 
 /**
- * Asserts that each node can write at ALL, which shows that it reaches every replica, and reads all rows at
- * LOCAL_QUORUM.
+ * Waits until every live node sees the other nodes in their expected status, and all have the same schema. An operator
+ * would use `nodetool status` and `nodetool describecluster`, but each call of those starts a JVM.
  */
-export async function assertNodesServe(
-  cluster: PlanCluster,
-  names: Iterable<string> = cluster.running.keys(),
-): Promise<void> {
-  for (const name of names) {
-    const write = `INSERT INTO shop.t (bucket, id) VALUES (0, ${cluster.rowCount})`
-    const actualRows = await waitUntil(`${name} serves`, () =>
-      withClientConnection(name, cluster.login, async connection => {
-        await executeCql(connection, write, 'ALL')
-        return countRows(connection, allRows, 'LOCAL_QUORUM')
+export async function waitForRing(cluster: PlanCluster): Promise<void> {
+  await waitUntil('the nodes agree on the ring and the schema', async () => {
+    const schemaVersions = await Promise.all(
+      listLiveNodes(cluster).map(node =>
+        withConnection(node, cluster.operatorLogin, async connection => {
+          for (const peer of cluster.nodes.values()) if (peer !== node) await assertPeerStatus(node, connection, peer)
+          const reply = await executeCql(connection, 'SELECT schema_version FROM system.local')
+          return reply.subarray(-16).toString('hex')
+        }),
+      ),
+    )
+    return new Set(schemaVersions).size === 1
+  })
+}
+
+async function assertPeerStatus(node: PlanNode, connection: Connection, peer: PlanNode): Promise<void> {
+  const isInRing = (await countRows(connection, `system.peers WHERE peer = '${peer.address}'`, 'ONE', 'tokens')) > 0
+  const lastChange = [
+    ...readNodeOutput(node.folder).matchAll(/InetAddress \S*\/([\d.]+)\S* is now (UP|DOWN)/g),
+  ].findLast(([, address]) => address === peer.address)
+  const status = isInRing ? (lastChange?.[2] ?? 'DOWN') : 'LEFT'
+  if (status !== peer.status) throw new Error(`${node.name} sees ${peer.name} as ${status}, not as ${peer.status}`)
+}
+
+/**
+ * Asserts that each coordinator can write at ALL, which shows that it reaches every replica, and reads all earlier rows
+ * at LOCAL_QUORUM. Does nothing while a node is down.
+ */
+export async function assertClientsSucceed(cluster: PlanCluster, avoidedNode?: string): Promise<void> {
+  if ([...cluster.nodes.values()].some(({ status }) => status === 'DOWN')) return
+  for (const node of listLiveNodes(cluster)) {
+    if (node.name === avoidedNode || !cluster.clientDatacenters.includes(node.datacenter)) continue
+    const found = await waitUntil(`${node.name} serves clients`, () =>
+      withConnection(node, cluster.clientLogin, async connection => {
+        await executeCql(connection, `INSERT INTO shop.t (bucket, id) VALUES (0, ${cluster.rowCount})`, 'ALL')
+        return countRows(connection, clientRows, 'LOCAL_QUORUM')
       }),
     )
-    if (actualRows !== ++cluster.rowCount) throw new Error(`${name} finds ${actualRows} of ${cluster.rowCount} rows`)
+    if (found !== ++cluster.rowCount) throw new Error(`${node.name} finds ${found} of ${cluster.rowCount} rows`)
   }
-}
-
-/**
- * Executes a plan action and calls `afterBatch` after each restart batch. Instructions that are only prose are left to
- * the caller.
- */
-export async function executeAction(
-  cluster: PlanCluster,
-  action: PlanStepAction,
-  afterBatch: () => Promise<void>,
-): Promise<void> {
-  if (action.kind === 'cql')
-    await waitUntil(action.statement, () =>
-      withClientConnection('db1', cluster.login, connection => executeCql(connection, action.statement)),
-    )
-  if (action.kind === 'run')
-    for (const name of resolveTargetNodes(cluster, action.on))
-      await runNodetool(cluster.version, getLaunchOptions(name), action.command.split(' ').slice(1))
-  if (action.kind === 'restart')
-    for (const batch of action.batches) {
-      for (const name of batch) await restartNode(cluster, name)
-      await afterBatch()
-    }
-}
-
-/**
- * Resolves a target such as `each node of datacenter dc2` to the nodes of that datacenter, or to all nodes if it names
- * no datacenter.
- */
-function resolveTargetNodes({ files: { cluster } }: PlanCluster, target: string): readonly string[] {
-  const named = cluster.nodes.filter(({ location }) => target.includes(knownValue(location.datacenter)!))
-  return (named.length > 0 ? named : cluster.nodes).map(({ name }) => name)
 }

@@ -1,0 +1,33 @@
+/** Finds a reworded plan that the lab can no longer follow, without starting a node. */
+import { expect, test } from 'vitest'
+import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
+import { requirePlan } from '../plans/plan-fixtures.ts'
+import { parseAction } from './plan-actions.ts'
+import {
+  createGrowingWorkspace,
+  createShrinkingWorkspace,
+  growingPlans,
+  type LabPlan,
+  shrinkingPlans,
+} from './plan-workspaces.ts'
+
+test.each([
+  ['growing', createGrowingWorkspace, growingPlans],
+  ['shrinking', createShrinkingWorkspace, shrinkingPlans],
+])('the lab understands every action of the plans for the %s cluster', (_, createWorkspace, plans) => {
+  let state = createWorkspace('5.0.9')
+  for (const [procedure, request] of Object.values<LabPlan>(plans)) {
+    const { steps } = requirePlan(procedure, request, state)
+    for (const action of steps.flatMap(({ actions }) => actions)) expect(() => parseAction(action)).not.toThrow()
+    state = steps.at(-1)!.after
+  }
+})
+
+test.each<PlanStepAction>([
+  { kind: 'do', instruction: 'Take a backup.' },
+  { kind: 'run', on: 'the first seed', command: 'nodetool status' },
+  { kind: 'run', on: 'each node', command: 'wg show' },
+  { kind: 'restart', batches: [['db1']], method: [{ text: 'Install the new version.' }] },
+])('the lab rejects an action that it cannot carry out: %j', action => {
+  expect(() => parseAction(action)).toThrow('the lab does not understand')
+})
