@@ -49,7 +49,8 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   client: {
     file: 'dist/client.cjs',
-    forbiddenInputs: /server\/src\/core\/(?!format\/text-format\.ts|catalog\/versions\/version-series\.ts)/,
+    forbiddenInputs:
+      /server\/src\/core\/(?!format\/text-format\.ts|source\/(?:file-encoding|limits)\.ts|catalog\/versions\/version-series\.ts)/,
     allowedExternals: nodeBuiltinPattern,
     maxKilobytes: 483,
   },
@@ -61,7 +62,8 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   'web-client': {
     file: 'dist/web/client.cjs',
-    forbiddenInputs: /server\/src\/core\/(?!format\/text-format\.ts|catalog\/versions\/version-series\.ts)/,
+    forbiddenInputs:
+      /server\/src\/core\/(?!format\/text-format\.ts|source\/(?:file-encoding|limits)\.ts|catalog\/versions\/version-series\.ts)/,
     allowedExternals: /^vscode$/,
     maxKilobytes: 446,
   },

@@ -7,6 +7,7 @@ test('omitted options get their defaults', () => {
   expect(parseCliArguments('nodes', []).values).toStrictEqual({
     settings: [],
     verbose: false,
+    'require-complete': false,
     format: 'pretty',
     cassandra: undefined,
     config: undefined,

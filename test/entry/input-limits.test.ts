@@ -33,6 +33,8 @@ test.each([
   ['notes.txt', `Run ${statement}\n${'notes\n'.repeat(200_000)}${statement}`, inputLimits.schemaSearchLength],
 ])('%s is listed as partly read', async (name, text, limit) => {
   const folder = createTempFolder({ 'db1/cassandra.yaml': yaml, [name]: text })
-  const { coverage } = JSON.parse((await folder.foretell('nodes', '--format', 'json')).output)
+  const { status, output } = await folder.foretell('nodes', '--format', 'json')
+  const { coverage } = JSON.parse(output.slice(output.indexOf('{')))
   expect(coverage.notAnalyzed).toContainEqual({ file: name, reason: expect.stringContaining(limit.counted) })
+  expect(status).toBe(2)
 })

@@ -2,7 +2,9 @@
  * Tests the limits on inputs that expand exponentially or cause quadratic work. No duration is asserted: without the
  * limits, most of these inputs take minutes or exhaust memory.
  */
+
 import { expect, test } from 'vitest'
+import { inputLimits } from '../../server/src/core/source/limits.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
 
@@ -53,6 +55,13 @@ test.each<[string, Files]>([
       'hosts.yml': ansible['hosts.yml'] + createAliasChain('{}', alias => `{ children: { l: ${alias}, r: ${alias} } }`),
     },
   ],
+])('%s exceed a limit', (_, files) => {
+  const { findings, coverage } = analyze(files)
+  expect(findings.map(({ message }) => message).join()).toContain(inputLimits.yamlAliasExpansion.counted)
+  expect(coverage.complete).toBe(false)
+})
+
+test.each<[string, Files]>([
   [
     'aliases in a playbook',
     {
