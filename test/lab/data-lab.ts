@@ -33,28 +33,28 @@ async function writeRows(lab: DataLab, coordinator: string, keyspace: Keyspace, 
   lab.written[keyspace] += rowsPerWrite
 }
 
-const countOrders = ({ cluster }: DataLab, coordinator: string, keyspace: Keyspace, level: WireLevel) =>
+/** Reads at LOCAL_ONE, so that no other replica can hide missing rows or repair them. */
+const countOrders = ({ cluster }: DataLab, coordinator: string, keyspace: Keyspace) =>
   waitUntil(`${coordinator} answers reads`, () =>
     withConnection(getNode(cluster, coordinator), undefined, connection =>
-      countRows(connection, `${keyspace}.orders`, level),
+      countRows(connection, `${keyspace}.orders`, 'LOCAL_ONE'),
     ),
   )
 
-/** Checks that the outage worked. A read of one replica does not repair it. */
+/** Checks that the outage worked. */
 async function observeStale(lab: DataLab, node: string, keyspace: Keyspace): Promise<void> {
-  const missing = lab.written[keyspace] - (await countOrders(lab, node, keyspace, 'LOCAL_ONE'))
+  const missing = lab.written[keyspace] - (await countOrders(lab, node, keyspace))
   lab.observe(
     `before the plan, ${node} misses ${missing} rows of ${keyspace}`,
     missing >= rowsPerWrite ? undefined : 'the plan would not need to repair them',
   )
 }
 
-/** Reads as a client in dc1. The read involves no replica in dc2, so it cannot hide a missing repair. */
 async function observeComplete(lab: DataLab, keyspace: Keyspace): Promise<void> {
-  const found = await countOrders(lab, 'db1', keyspace, 'LOCAL_QUORUM')
+  const found = await Promise.all(['db1', 'db2'].map(node => countOrders(lab, node, keyspace)))
   lab.observe(
-    `clients in dc1 read all ${lab.written[keyspace]} rows of ${keyspace}`,
-    found === lab.written[keyspace] ? undefined : `they found ${found}`,
+    `db1 and db2 each return all ${lab.written[keyspace]} rows of ${keyspace}`,
+    found.every(count => count === lab.written[keyspace]) ? undefined : `they return ${found.join(' and ')}`,
   )
 }
 

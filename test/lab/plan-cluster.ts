@@ -59,7 +59,8 @@ const speedOptions = [
   // Flushing the system tables after each change takes much of a start. It only matters to a node that crashes.
   '-Dcassandra.unsafesystem=true',
   '-Dcassandra.test.flush_local_schema_changes=false',
-  '-Dcassandra.shutdown_announce_in_ms=500',
+  // A node that gossips after it has announced its shutdown can be marked up again, until the failure detector acts.
+  '-Dcassandra.shutdown_announce_in_ms=0',
   // A replacement at a new address waits this long for signs of life from the old one.
   '-Dcassandra.broadcast_interval_ms=10000',
 ]
