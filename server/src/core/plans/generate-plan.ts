@@ -19,7 +19,7 @@ import { listRestartPreconditions } from './rolling-restart.ts'
 import { checkNodesCanStart } from './step-startup.ts'
 import { describeClientTolerance, evaluateStepGuarantee, getClientResilienceRows } from './step-tolerance.ts'
 
-export type { Plan, PlannedStep }
+export type { Plan }
 
 export function generatePlan(procedure: Procedure, request: PlanRequest, initial: PlanClusterState): Result<Plan> {
   const start = enableOverrides(initial)
