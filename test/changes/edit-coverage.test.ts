@@ -137,6 +137,34 @@ test.each([
   expect(review(files, path, from, to)).toEqual({ reported: [], notAnalyzed: [] })
 })
 
+test('lists an edit of commitlog_archiving.properties', () => {
+  const { notAnalyzed } = review(
+    hostFiles,
+    'dc1/db1/commitlog_archiving.properties',
+    '',
+    'restore_directories=/backup\n',
+  )
+  expect(notAnalyzed).toMatchObject([{ file: 'dc1/db1/commitlog_archiving.properties', line: 1 }])
+})
+
+test("naming the image's own data folder is no loss of data", async () => {
+  const service =
+    'services:\n  db1:\n    image: cassandra:5.0\n    volumes: [data:/var/lib/cassandra, ./cassandra.yaml:/etc/cassandra/cassandra.yaml]\nvolumes: { data: }\n'
+  const yaml = healthyCluster(1, 1)
+    .get('dc1/db1/cassandra.yaml')!
+    .replace(/^data_file_directories:.*\n(?: +- .*\n)*/m, '')
+  const { output } = await runCommand(
+    ['diff', '--base', 'old', 'new', '--format', 'json'],
+    [
+      ['old/compose.yaml', service],
+      ['new/compose.yaml', service],
+      ['old/cassandra.yaml', yaml],
+      ['new/cassandra.yaml', `${yaml}data_file_directories: [/var/lib/cassandra/data]\n`],
+    ],
+  )
+  expect(JSON.parse(output).changes).toMatchObject([{ key: 'data_file_directories', takesEffect: 'restart' }])
+})
+
 test('never quotes the text of an edit', () => {
   const edits = [
     review(hostFiles, 'dc1/db1/cassandra-env.sh', /$/, 'hunter2 login\n'),

@@ -13,7 +13,7 @@ import {
   type SourceFile,
 } from '../core/source/source-file.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
-import { listDeploymentErrorFindings } from '../core/workspace/internal-error-findings.ts'
+import { listDeploymentErrorFindings, listLimitFindings } from '../core/workspace/internal-error-findings.ts'
 import { isLimitGap } from '../core/workspace/limit-gaps.ts'
 import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -110,11 +110,13 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
 
 /** Lists the input that exceeds a limit or crashed a reader. Either ends the run with status 2. */
 function listAnalysisErrors(
-  { deployments, coverage }: Snapshot,
+  { parsed, deployments, coverage }: Snapshot,
   formatPath: (path: string) => string,
 ): readonly string[] {
   return [
-    ...listDeploymentErrorFindings(deployments).map(({ message }) => message),
+    ...[...listDeploymentErrorFindings(deployments), ...[...parsed.values()].flatMap(listLimitFindings)].map(
+      ({ message }) => message,
+    ),
     ...coverage.notAnalyzed.filter(isLimitGap).map(({ file, reason }) => `${formatPath(file)}: ${reason}`),
   ]
 }

@@ -16,6 +16,7 @@ import { listChangedInterfaces } from './changed-interfaces.ts'
 import type { ChangedCluster, ModelComparison } from './comparison.ts'
 import { listContainerChanges, listImageChanges, listResourceChanges } from './deployment/list-deployment-changes.ts'
 import { listOverriddenNodes } from './deployment/operator-changes.ts'
+import { keepsStorage } from './deployment/storage-changes.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 import { listJvmOptionChanges, listWireGuardChanges } from './option-changes.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
@@ -96,7 +97,12 @@ function listNodeChanges(pair: BeforeAfter<Node>, cluster: Cluster | undefined):
   const conflicts = findSavedStateConflicts(pair)
   const settings = listSettingChanges(pair).map(change => {
     const conflict = conflicts.find(({ fact }) => fact === change.name)
-    return toSettingChange(pair.after, change, conflict)
+    const settingChange = toSettingChange(pair.after, change, conflict)
+    // In a container, a new path may lead to the same files.
+    const isDirectory = change.name === 'data_file_directories' || change.name === 'commitlog_directory'
+    return isDirectory && keepsStorage(pair, change.name)
+      ? { ...settingChange, takesEffect: 'restart' as const }
+      : settingChange
   })
   const locations = conflicts.flatMap(conflict =>
     conflict.fact === 'datacenter' || conflict.fact === 'rack' ? [toLocationChange(pair.after, conflict)] : [],

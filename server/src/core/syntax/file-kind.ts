@@ -60,9 +60,13 @@ export function shouldReadFile(path: string): boolean {
     hasSchemaCandidateExtension(path) ||
     detectFileKindByName(path) !== undefined ||
     mayDeclareNodes(path) ||
-    isUnreadFormCandidate(path)
+    isUnreadFormCandidate(path) ||
+    isArchivingConfig(path)
   )
 }
+
+/** No rule checks this file, but it can make a node replay old commit logs, so `diff` lists its edits. */
+export const isArchivingConfig = (path: string): boolean => baseName(path) === 'commitlog_archiving.properties'
 
 /** Returns whether a file is read only because it may contain a schema. Hosts discard it unless it mentions one. */
 export function isSchemaCandidate(path: string): boolean {

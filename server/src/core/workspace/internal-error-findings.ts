@@ -41,7 +41,8 @@ export function listParserErrorFindings(files: readonly ParsedFile[]): readonly 
   )
 }
 
-function listLimitFindings({ file, problems }: ParsedFile): readonly RawFinding[] {
+/** Creates the finding for a cassandra.yaml or foretell.yaml that exceeds a limit. */
+export function listLimitFindings({ file, problems }: ParsedFile): readonly RawFinding[] {
   for (const problem of problems) {
     if (problem.kind !== 'over-limit') continue
     const error = new LimitExceededError(problem.limit, problem.span)

@@ -10,7 +10,7 @@ import { parseCql } from '../../syntax/cql/parser.ts'
 import { mayBeSqlMigration } from '../../syntax/cql/schema-candidates.ts'
 import { hasOtherSqlDialect } from '../../syntax/cql/script-detection.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import { detectFileKindByName } from '../../syntax/file-kind.ts'
+import { detectFileKindByName, isArchivingConfig } from '../../syntax/file-kind.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { listConfigurationPaths, type Snapshot } from '../../workspace/snapshot.ts'
 import { outlineCql } from './cql-outline.ts'
@@ -34,7 +34,8 @@ export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
     )
     .flatMap(candidate => {
       if (isDataScript(candidate)) return parseCql(candidate.file)
-      return paths.has(candidate.file.path) || candidate.kind === 'image-script' ? candidate : []
+      const { file, kind } = candidate
+      return paths.has(file.path) || kind === 'image-script' || isArchivingConfig(file.path) ? candidate : []
     })
 }
 
