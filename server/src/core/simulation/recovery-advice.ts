@@ -246,7 +246,8 @@ function describeRebuild({ scenario: { cluster }, down }: Outage): string {
     : 'rebuild each keyspace from a datacenter that has it'
   return joinSentences(
     `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`,
-    `For the steps, run ${formatPlanCommand('remove-datacenter --dead --dc', down.datacenters[0])}, and then the \`add-datacenter\` plan.`,
+    `For the steps, run the \`remove-datacenter\` plan with \`--dead --dc ${toArgument(down.datacenters[0])}\`.`,
+    'Then run the `add-datacenter` plan.',
   )
 }
 
@@ -274,12 +275,10 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
       msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
     `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
-    `For the steps, run ${formatPlanCommand('replace-node --node', nodes[0]!.name)}.`,
+    `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
     'To continue with fewer nodes, use the `remove-node` plan instead.',
   )
 }
 
-/** Formats a command that can be pasted. A name that a shell could misread is left to the reader. */
-function formatPlanCommand(words: string, name = ''): string {
-  return `\`foretell plan ${words} ${/^\w[\w.-]*$/.test(name) ? name : 'NAME'}\``
-}
+/** Returns a name for a command that can be pasted. A name that a shell could misread is left to the reader. */
+const toArgument = (name = ''): string => (/^\w[\w.-]*$/.test(name) ? name : 'NAME')
