@@ -34,6 +34,13 @@ export async function changes({ editor, folder, step, picture, whatIf, status })
     await status('6 nodes in 2 datacenters')
   })
 
+  await step('the status bar counts a file that is not analyzed', async () => {
+    edit('amsterdam/ams3/cassandra.yaml', text => `${text}\thints_directory: x\n`)
+    await status('1 file not fully analyzed')
+    edit('amsterdam/ams3/cassandra.yaml', text => text.replace('\thints_directory: x\n', ''))
+    await status('6 nodes in 2 datacenters')
+  })
+
   await step('a hundred files that change at once, as by git checkout, are judged, and judged again', async () => {
     await runCommand('Problems: Focus on Problems View')
     const extra = Array.from({ length: 48 }, (_, i) => `frankfurt/extra${i}`)
