@@ -37,6 +37,7 @@ await build({
   format: 'esm',
   define: { 'import.meta.dirname': JSON.stringify(here) },
   logLevel: 'error',
+  banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
 })
 const { generateMutatedFiles, isRecognized, isRejected } = await import(pathToFileURL(outfile))
 
