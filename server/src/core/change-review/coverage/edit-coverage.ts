@@ -11,6 +11,7 @@ import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { type Coverage, createCoverage, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -82,13 +83,13 @@ function splitEdit({ format, path, before, after }: FileEdit): readonly FileEdit
 function listRemovedClusters({ aligned, comparison, added }: RevisionReview): readonly NotAnalyzed[] {
   const reportedFiles = new Set(
     added.flatMap(({ rule, occurrences }) =>
-      rule.startsWith('change/') ? occurrences.map(({ span }) => notAnalyzedAt(span, '').file) : [],
+      rule.startsWith('change/') ? occurrences.map(({ span }) => resolveOrigin(span).file.path) : [],
     ),
   )
   return aligned.before.clusters
     .filter(cluster => !comparison.clusters.some(({ before }) => before === cluster))
     .map(({ name, nodes }) => ({
-      file: notAnalyzedAt(nodes[0]!.span, '').file,
+      file: resolveOrigin(nodes[0]!.span).file.path,
       reason: `Cluster ${name} has no nodes after this edit. If the cluster is running, make sure that you mean to remove it.`,
     }))
     .filter(({ file }) => !reportedFiles.has(file))
