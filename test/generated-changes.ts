@@ -113,7 +113,7 @@ only migrations and no nodes. Reformatting a statement or moving it to another f
 Replication changes go through the same data-safety check as plans. A plain \`CREATE\` in a file without a number is read
 as a record of the intended schema, so its edits are listed with the \`ALTER\` statement that they need.
 
-To confirm a statement that is meant to delete data, put a comment above it:
+To confirm that a statement should delete data, put a comment above it:
 
 \`\`\`sql
 -- foretell: ignore change/data-dropped archived in January

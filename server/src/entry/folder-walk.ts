@@ -50,7 +50,7 @@ interface Walk extends WalkOptions {
 interface Folder {
   readonly path: string
   readonly ignoreFiles: readonly IgnoreFile[]
-  /** The real paths of the folders that hold the links on the way to this folder. */
+  /** The real paths of the folders that contain the links followed to reach this folder. */
   readonly linkParents: readonly string[]
 }
 

@@ -61,7 +61,7 @@ export function raisesSchemaError(kind: SchemaErrorKind, series: VersionSeries):
   return first === undefined || isSince(series, first)
 }
 
-/** Type names of other languages that are mistaken for CQL, each with the CQL type that is meant. */
+/** Type names of other languages that are mistaken for CQL, each with the equivalent CQL type. */
 export const cqlTypeByForeignName: ReadonlyMap<string, string> = new Map([
   ['string', 'text'],
   ['integer', 'int'],

@@ -16,7 +16,7 @@ import { describeStepEdits } from './step-edits.ts'
 export interface PlanLine {
   readonly label: 'Before' | 'Edit' | 'Do' | 'CQL' | 'Run' | 'Restart' | 'Verify' | 'Undo' | 'After' | 'Risk'
   /**
-   * `text` is prose, a `command` is meant to be copied verbatim, and a `change` is one line of an edit. The other kinds
+   * `text` is prose, a `command` is copied verbatim, and a `change` is one line of an edit. The other kinds
    * give the status of a check.
    */
   readonly kind: 'text' | 'command' | 'change' | 'to check' | 'holds' | 'fails'

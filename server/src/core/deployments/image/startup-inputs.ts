@@ -85,13 +85,13 @@ function listConfigFolders({ variables }: Container, { entryPoint }: CassandraIm
   return readFolder('CASSANDRA_CONF') ? [readFolder('CASSANDRA_CONF')] : ['/etc/cassandra', '/opt/cassandra/conf']
 }
 
-/** Bitnami's folder for mounted files is inside its data volume, and its entrypoint fills its own folder anew. */
+/** Bitnami's folder for mounted files is inside its data volume, and its entrypoint repopulates its own folder. */
 function mayConfigureBitnami({ target, content, isWrittenByInit }: ContainerMount): boolean {
   const isStorage = ['/bitnami', '/bitnami/cassandra', '/opt/bitnami/cassandra/conf'].includes(target)
   return content !== 'unknown' || !isStorage || isWrittenByInit === true
 }
 
-/** Returns the layers that a `cp` adds, or undefined if what it copies is not in the workspace. */
+/** Returns the layers that a `cp` adds, or undefined if its source is not in the workspace. */
 function resolveCopy(container: Container, { copy, span }: ConfigEdit): readonly ContainerMount[] | undefined {
   if (!copy) return undefined
   const layers = copy.sources.map((source): ContainerMount | undefined => {

@@ -25,7 +25,7 @@ export function findIniInventoryProblem(
     else if (type === 'vars') references.push({ group, span })
     else defined.add(group)
   }
-  // A file without hosts is meant to be combined with other sources.
+  // A file without hosts only supplements other inventory sources.
   const missing = hasHosts && references.find(({ group }) => !defined.has(group) && !mayBeDefinedElsewhere(group))
   return missing ? { kind: 'ini', error: 'undefined-group', span: missing.span } : undefined
 }

@@ -86,7 +86,7 @@ const describeScaleDown = (nodes: readonly Node[]): StepContent => ({
     buildApplyAction(
       nodes,
       'The operator decommissions the node, and then deletes its pod and volumes.',
-      'Wait until the datacenter is ready, and then raise the size again. The node will stream its data anew.',
+      'Wait until the datacenter is ready, and then raise the size again. The node will stream its data again.',
     ),
   ],
   outOfOrder: 'Do not run `nodetool decommission` yourself. The operator would try to start the node again.',

@@ -28,7 +28,7 @@ export default defineRule({
     'affect only new nodes. Cassandra 6.0 also keeps the datacenter, rack and number of tokens that the node ' +
     'registered with.',
   remedy:
-    'Keep the edit if it is meant for nodes that join later, or revert it. To change an existing node, decommission ' +
+    'Keep the edit if it is intended for future nodes, or revert it. To change an existing node, decommission ' +
     'it and add it again as a new node.',
   sources: [
     'Cassandra: StorageService (Using saved tokens)',

@@ -26,7 +26,7 @@ export function getChild(node: YamlNode | undefined, key: string): YamlNode | un
 export const getAtPath = (root: YamlNode | undefined, path: readonly string[]): YamlNode | undefined =>
   path.reduce(getChild, root)
 
-/** Sets the value at a path, and creates the mappings on the way. */
+/** Sets the value at a path, and creates any missing parent mappings. */
 export function setAtPath(node: YamlNode | undefined, path: readonly string[], value: YamlNode): YamlNode {
   const [name, ...rest] = path
   if (name === undefined) return value
