@@ -1,0 +1,122 @@
+/**
+ * The syntax tree of saved command output: what nodetool, cqlsh, Cassandra's log and `wg show` printed. One file may
+ * hold several outputs. The tree has no secrets, only their spans.
+ */
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
+
+export type ObservedState = 'up' | 'down' | 'unknown'
+export type ObservedMode = 'normal' | 'joining' | 'leaving' | 'moving'
+
+/** One node as one output describes it. A field is undefined if that output does not have it. */
+export interface NodeRecord {
+  /** The row or block. In `nodetool ring`, the node's first row. */
+  readonly span: Span
+  /** A normalized IP address, a host name, or a mask such as `10.x.x.x`, without the port. */
+  readonly address?: Located<string> | undefined
+  readonly hostName?: string | undefined
+  readonly port?: number | undefined
+  readonly hostId?: string | undefined
+  readonly datacenter?: Located<string> | undefined
+  readonly rack?: Located<string> | undefined
+  readonly state?: Located<ObservedState> | undefined
+  readonly mode?: ObservedMode | undefined
+  readonly tokenCount?: Located<number> | undefined
+  /** Set only if the output lists all tokens of the node. */
+  readonly tokens?: readonly bigint[] | undefined
+  readonly loadBytes?: number | undefined
+  /** The `Owns` column, from 0 to 1. */
+  readonly ownership?: Located<number> | undefined
+  readonly version?: Located<string> | undefined
+  readonly schemaVersion?: Located<string> | undefined
+  /** The address of the node that this one replaces. */
+  readonly replaces?: string | undefined
+  /** The record is about the node that printed it: `nodetool info`, `nodetool version` or `system.local`. */
+  readonly isLocal?: boolean
+  readonly isGossipActive?: Located<boolean> | undefined
+  readonly isNativeTransportActive?: Located<boolean> | undefined
+}
+
+export interface KeyspaceRecord {
+  readonly span: Span
+  readonly name: Located<string>
+  /** The simple class name, such as `NetworkTopologyStrategy`. */
+  readonly strategy: Located<string>
+  /** Datacenter names or `replication_factor`, with their values as printed. */
+  readonly options: readonly { readonly key: Located<string>; readonly value: Located<string> }[]
+  readonly durableWrites?: boolean | undefined
+}
+
+interface OutputBase {
+  readonly span: Span
+  /** The output is cut off or damaged, so it may lack nodes, tokens, keyspaces or settings. */
+  readonly isIncomplete: boolean
+  /** The host that printed the output, if a prompt or a command line such as `nodetool -h` names it. */
+  readonly host?: string | undefined
+}
+
+/** Output that describes nodes, keyspaces or the cluster as a whole. */
+export interface ClusterOutput extends OutputBase {
+  readonly kind:
+    | 'status'
+    | 'ring'
+    | 'describecluster'
+    | 'gossipinfo'
+    | 'info'
+    | 'version'
+    | 'cms-describe'
+    | 'system-local'
+    | 'system-peers'
+    | 'keyspaces'
+  readonly nodes: readonly NodeRecord[]
+  readonly keyspaces: readonly KeyspaceRecord[]
+  readonly clusterName?: Located<string> | undefined
+  /** A simple class name. */
+  readonly snitch?: Located<string> | undefined
+  /** A simple class name. */
+  readonly partitioner?: Located<string> | undefined
+  /** The column is `Owns (effective)`, which counts replicas, and not the share of tokens. */
+  readonly isOwnershipEffective?: boolean
+}
+
+/** The settings of one node: at its last start (the `Node configuration` log line) or now (`system_views.settings`). */
+export interface SettingsOutput extends OutputBase {
+  readonly kind: 'log-settings' | 'settings-table'
+  /** Names as printed. Secrets, nulls and values that are only the identity of a Java object are left out. */
+  readonly settings: readonly { readonly name: Located<string>; readonly value: Located<string> }[]
+}
+
+export interface WireGuardPeerRecord {
+  readonly span: Span
+  readonly publicKey: Located<string>
+  readonly hasPresharedKey: boolean
+  readonly endpoint?: Located<string> | undefined
+  readonly allowedIps: Located<readonly string[]>
+  /** Undefined if there was no handshake. In a dump, the age is relative to the newest handshake, so a lower bound. */
+  readonly handshakeAgeSeconds?: Located<number> | undefined
+  readonly receivedBytes: number
+  readonly sentBytes: number
+  readonly keepaliveSeconds?: Located<number> | undefined
+}
+
+/** One interface of `wg show` or its dump. */
+export interface WireGuardOutput extends OutputBase {
+  readonly kind: 'wg-show'
+  readonly interfaceName?: string | undefined
+  readonly publicKey?: Located<string> | undefined
+  readonly listenPort?: Located<number> | undefined
+  readonly peers: readonly WireGuardPeerRecord[]
+}
+
+export type SavedOutput = ClusterOutput | SettingsOutput | WireGuardOutput
+
+export interface ParsedSavedOutput {
+  readonly kind: 'saved-output'
+  readonly file: SourceFile
+  /** In the order of the file. */
+  readonly outputs: readonly SavedOutput[]
+  readonly secrets: readonly { readonly span: Span; readonly kind: 'private-key' | 'preshared-key' | 'password' }[]
+  /** Text that looks like such output but could not be read, or was cut off. The reason is a full sentence. */
+  readonly skipped: readonly { readonly span: Span; readonly reason: string }[]
+  readonly problems: readonly never[]
+}
