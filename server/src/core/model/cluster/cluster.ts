@@ -9,6 +9,7 @@ import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
+import type { ObservedCluster } from '../observed/observed.ts'
 import type { DatacenterProjectConfig, ProjectConfig } from '../project-config/project-config.ts'
 
 export interface Cluster {
@@ -35,6 +36,8 @@ export interface Cluster {
   readonly mesh: Mesh | undefined
   readonly version: CassandraVersion
   readonly config: ProjectConfig
+  /** What saved output says about the running cluster. Undefined if no output belongs to it. */
+  readonly observed?: ObservedCluster | undefined
 }
 
 /** Checks whether every node of the cluster is known, so that node and rack counts are exact. */
@@ -94,6 +97,8 @@ export interface Keyspace {
   /** The scripts that run against the keyspace's cluster, in execution order. */
   readonly scripts: readonly ParsedCql[]
   readonly isSystem: boolean
+  /** The replication comes from saved output, so there is no statement to edit. */
+  readonly isObserved?: true
   /** The statements that use a feature that cassandra.yaml has to enable, in order. */
   readonly features: readonly GatedFeatureUse[]
   /** Every CREATE and ALTER KEYSPACE statement for this keyspace in execution order, including rejected ones. */

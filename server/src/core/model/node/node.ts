@@ -15,6 +15,7 @@ import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
+import type { ObservedNode } from '../observed/observed.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeDraft } from './node-draft.ts'
 import type { NodeConfigRole } from './node-role.ts'
@@ -100,6 +101,8 @@ export interface Node {
    * its first file.
    */
   readonly span: Span
+  /** What saved output says about the node. Undefined if no output can be matched to it. */
+  readonly observed?: ObservedNode | undefined
   /** The gathered files and declarations that the node was built from. */
   readonly draft: NodeDraft
 }
