@@ -7,6 +7,7 @@ import { findClosestName } from '../core/strings/closest-name.ts'
 import type { CliOptionSpec, CliOptionValues, CliValueOptionSpec, CommandSpec } from './command-spec.ts'
 import { type CliCommandName, commandTable } from './command-table.ts'
 import { formatUsage } from './help.ts'
+import { stdinPath } from './piped-input.ts'
 import { UsageError } from './usage.ts'
 
 export type CliCommandOptions<Name extends CliCommandName> = CliOptionValues<(typeof commandTable)[Name]['options']>
@@ -31,8 +32,10 @@ export function parseCliArguments<Name extends CliCommandName>(
 }
 
 export function rejectExtraPositionals(command: CliCommandName, positionals: readonly string[], max: number): void {
-  if (positionals.length > max)
-    throw new UsageError(`Unexpected argument "${positionals[max]}". ${formatUsage(command)}`)
+  // Standard input can be added to the paths of any command.
+  const takesPaths = commandTable[command].synopsis.includes('PATH')
+  const counted = positionals.filter(argument => !takesPaths || argument !== stdinPath)
+  if (counted.length > max) throw new UsageError(`Unexpected argument "${counted[max]}". ${formatUsage(command)}`)
 }
 
 interface OptionToken {

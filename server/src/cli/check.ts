@@ -19,6 +19,7 @@ import { getCoverageStatus } from './coverage.ts'
 import { applySafeFixes, type FixResult, summarizeFixes } from './fix-files.ts'
 import type { CliHost } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
+import { stdinPath } from './piped-input.ts'
 import { printFixesAsUnifiedDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
 import { listInputFileIds, requireSafeOutput, writeReport } from './write-report.ts'
@@ -124,7 +125,8 @@ function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean
 function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
   if (listConfigurationPaths(snapshot).some(workspace.isRequested)) return undefined
-  const location = request.paths.length === 0 ? 'the working directory' : request.paths.slice(0, 5).join(', ')
+  const paths = request.paths.slice(0, 5).map(path => (path === stdinPath ? 'standard input' : path))
+  const location = paths.length === 0 ? 'the working directory' : paths.join(', ')
   const problem = snapshot.coverage.complete
     ? 'No Cassandra or WireGuard configuration was found'
     : 'No configuration could be analyzed'

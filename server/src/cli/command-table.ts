@@ -99,7 +99,8 @@ export const commandTable = {
       'Reports configuration problems, their effects, and how to fix them.\n\n' +
       'Foretell reads the whole workspace, but shows only the findings in the given paths. ' +
       'The workspace is the nearest parent directory with a foretell.yaml. ' +
-      'If there is none, it is the working directory.',
+      'If there is none, it is the working directory.\n\n' +
+      'The path "-" is standard input. With it, only the given paths are read.',
     maxPositionals: Number.POSITIVE_INFINITY,
     options: {
       format: format('pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'),
@@ -123,6 +124,7 @@ export const commandTable = {
     examples: [
       'foretell check',
       'foretell check hosts/db1 schema.cql --fail-on warning',
+      'helm template shop ./chart | foretell check - schema.cql',
       'foretell check --format sarif --output-file foretell.sarif',
       'foretell check --select security,wireguard --format concise',
     ],

@@ -27,6 +27,14 @@ export interface ReadPathsResult {
   readonly explicitFiles: ReadonlySet<string>
 }
 
+/** The text that the path `-` stands for. */
+export interface PipedInput {
+  /** Its path is relative to the working directory. */
+  readonly file: SourceFile
+  /** The files and folders in the working directory that the text mounts into containers or builds images from. */
+  readonly referencedPaths: readonly string[]
+}
+
 export interface CliHost {
   readonly version: string
   write(text: string): void
@@ -36,6 +44,8 @@ export interface CliHost {
   /** Returns the date in the user's time zone, as `YYYY-MM-DD`. */
   today(): string
   readStdin(): Promise<Omit<SourceFile, 'path'>>
+  /** Set if `-` is among the paths of the command. */
+  readonly pipedInput?: PipedInput
   /**
    * Reads the files in and below directories whose names may be relevant, and every file that is named directly.
    *

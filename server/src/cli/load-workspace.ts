@@ -21,6 +21,7 @@ import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/w
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { parseCassandraVersionOption } from './arguments.ts'
 import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
+import { stdinPath } from './piped-input.ts'
 import { readReferencedFile } from './referenced-files.ts'
 import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
@@ -58,18 +59,28 @@ export interface LoadedWorkspace {
 
 /** Reads and analyzes a workspace. Throws a UsageError if the requested paths cannot be opened. */
 export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspace {
+  if (!host.pipedInput) return loadFiles(request, host)
+  // The rest of the working directory is left out. It usually has the sources that the piped text was rendered from.
+  const { file, referencedPaths } = host.pipedInput
+  const paths = [...request.paths.filter(path => path !== stdinPath), ...referencedPaths]
+  return loadFiles({ ...request, paths, overlay: file, includeWorkspace: false }, host)
+}
+
+function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspace {
   const version: CassandraVersion | undefined = parseCassandraVersionOption(request.cassandra)
   const isolated = request.isolated === true
   const requestedPaths = request.paths.length === 0 ? [request.overlay?.path ?? '.'] : request.paths
-  const paths = isolated && request.overlay ? request.paths : listPathsToRead(requestedPaths, request, host)
-  const resolved = resolveConfig(request, paths, host)
+  const pipedPaths = host.pipedInput ? [host.pipedInput.file.path] : []
+  const readsOnlyGivenPaths = request.overlay && (isolated || host.pipedInput)
+  const paths = readsOnlyGivenPaths ? request.paths : listPathsToRead(requestedPaths, request, host)
+  const resolved = resolveConfig(request, [...paths, ...pipedPaths], host)
   const { root, config } = resolved
   const readResult = host.readPaths(
     root,
     paths,
     path => config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory),
   )
-  const scope = requestedPaths.map(path => host.toRootRelativePath(root, path))
+  const scope = [...requestedPaths, ...pipedPaths].map(path => host.toRootRelativePath(root, path))
   const isInScope = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
   // The findings of a shared file are reported at the symbolic links to it.
   const requestedLinks = new Set(
@@ -78,7 +89,9 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
   const isRequested = (path: string) => isInScope(path) || requestedLinks.has(path)
   const incomplete = reportReadErrors(readResult, request, isRequested, host)
   const foundFiles = collectFiles(readResult, resolved, request, host)
-  const files = isolated ? foundFiles : [...foundFiles, ...readNamedFiles(foundFiles, paths, root, host)]
+  const files = isolated
+    ? foundFiles
+    : [...foundFiles, ...readNamedFiles(foundFiles, [...paths, ...pipedPaths], root, host)]
   const options: WorkspaceOptions = {
     today: host.today(),
     isolated,

@@ -3,7 +3,7 @@ import { escapeCiCommands } from '../core/format/escape.ts'
 import { parseCliArguments } from './arguments.ts'
 import { runCalculateCommand } from './calculate.ts'
 import { runCheckCommand } from './check.ts'
-import { type CliCommandName, cliCommands, isCliCommandName } from './command-table.ts'
+import { type CliCommandName, cliCommands, commandTable, isCliCommandName } from './command-table.ts'
 import { runCompletionCommand } from './completion.ts'
 import { runDiffCommand } from './diff.ts'
 import { runExplainCommand } from './explain.ts'
@@ -11,6 +11,7 @@ import { formatCliHelpOverview, formatCommandHelp } from './help.ts'
 import type { CliHost } from './host.ts'
 import { runInitCommand } from './init.ts'
 import { runNodesCommand } from './nodes.ts'
+import { attachPipedInput, stdinPath } from './piped-input.ts'
 import { runPlanCommand } from './plan.ts'
 import { runReplicasCommand } from './replicas.ts'
 import { runReportCommand } from './report.ts'
@@ -84,10 +85,27 @@ export async function runCommandLine(argv: readonly string[], baseHost: CliHost)
     }
     // Only `check` and `diff` emit workflow commands for a CI runner, and they escape their own output.
     const write = (text: string) => baseHost.write(escapeCiCommands(text))
-    return await commandHandlers[first](rest, first === 'check' || first === 'diff' ? host : { ...host, write })
+    const commandHost = first === 'check' || first === 'diff' ? host : { ...host, write }
+    return await commandHandlers[first](
+      rest,
+      hasStdinPath(first, rest) ? await attachPipedInput(commandHost) : commandHost,
+    )
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     host.writeStderr(`foretell: ${error.message}\n`)
     return 2
   }
+}
+
+/** Returns whether `-` is among a command's paths. Throws a UsageError if the command needs files on disk. */
+function hasStdinPath(command: CliCommandName, argv: readonly string[]): boolean {
+  if (!argv.includes(stdinPath) || !commandTable[command].synopsis.includes('PATH')) return false
+  const { values, positionals } = parseCliArguments(command, argv)
+  if (!positionals.includes(stdinPath)) return false
+  const options: Readonly<Record<string, unknown>> = values
+  if (options.stdin) throw new UsageError('Option --stdin cannot be used with the path "-". Use only one of them.')
+  const conflict = ['fix', 'base', 'write'].find(option => options[option])
+  if (conflict)
+    throw new UsageError(`Option --${conflict} needs files on disk, so it cannot be used with standard input ("-").`)
+  return true
 }
