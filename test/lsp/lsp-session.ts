@@ -15,6 +15,7 @@ import {
   type ProtocolConnection,
   StreamMessageReader,
   StreamMessageWriter,
+  SymbolKind,
 } from 'vscode-languageserver/node'
 import { fileNotFoundError } from '../../server/src/core/source/source-file.ts'
 import { shouldReadFile } from '../../server/src/core/syntax/file-kind.ts'
@@ -55,6 +56,8 @@ export interface LspSession {
 export interface LspSessionOptions {
   readonly folders?: readonly string[]
   readonly capabilities?: ClientCapabilities
+  /** Leaves out the capabilities that all current editors have, which are otherwise added. */
+  readonly isLegacyClient?: boolean
   readonly initializationOptions?: object
   /** Returns the settings of a folder, or the global settings if no folder is given. */
   readonly settings?: (folder?: string) => unknown
@@ -72,6 +75,14 @@ export interface LspSessionOptions {
 }
 
 const rootUri = 'file:///workspace'
+
+const withCurrentForms = (given: ClientCapabilities['textDocument']): ClientCapabilities['textDocument'] => ({
+  documentSymbol: { hierarchicalDocumentSymbolSupport: true, symbolKind: { valueSet: Object.values(SymbolKind) } },
+  rename: { prepareSupport: true },
+  signatureHelp: { signatureInformation: { parameterInformation: { labelOffsetSupport: true } } },
+  ...given,
+  codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: [] } }, ...given?.codeAction },
+})
 
 /** Starts and initializes a server for the given files, and waits for its first analysis pass. */
 export async function startLspSession(
@@ -171,7 +182,12 @@ export async function startLspSession(
     processId: null,
     rootUri: options.rootUri ?? null,
     workspaceFolders: options.rootUri === undefined ? folders : null,
-    capabilities: options.capabilities ?? {},
+    capabilities: {
+      ...options.capabilities,
+      textDocument: options.isLegacyClient
+        ? options.capabilities?.textDocument
+        : withCurrentForms(options.capabilities?.textDocument),
+    },
     initializationOptions: options.initializationOptions ?? { clientCommands: true, rulePageScheme: 'foretell-rule' },
   })
   await runAndWait(() => client.sendNotification('initialized', {}))

@@ -35,7 +35,7 @@ export function toCompletionList(
     .sort(compareByRank)
     .slice(0, maxItems)
     .map((item, index) => ({
-      ...toCompletionItem(item, support?.completionItem?.snippetSupport === true),
+      ...toCompletionItem(item, support?.completionItem),
       sortText: String(index).padStart(3, '0'),
     }))
   const range = items[0]?.textEdit && 'range' in items[0].textEdit ? items[0].textEdit.range : undefined

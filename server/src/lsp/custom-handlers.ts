@@ -1,8 +1,11 @@
 /** Registers the handlers for Foretell's custom requests and commands, each of which calls a feature of the core. */
+
 import type { CancellationToken, Connection, ExecuteCommandParams } from 'vscode-languageserver'
+import { WorkspaceEdit } from 'vscode-languageserver'
 import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { findSmallestFailure } from '../core/reports/smallest-failure.ts'
+import { applyEditCommand } from './client-fallbacks.ts'
 import { buildClusterTree } from './cluster-tree-handler.ts'
 import { compareWithBaseRevision, emptyCompareResponse, loadBaseRevision } from './compare-handler.ts'
 import {
@@ -134,6 +137,8 @@ async function runCommand(connection: Connection, runner: LspRequestRunner, para
   const firstArgument: unknown = params.arguments?.[0]
   if (params.command === 'foretell.migrateToRelease')
     return applyMigration(connection, runner, typeof firstArgument === 'string' ? firstArgument : '')
+  if (params.command === applyEditCommand)
+    return WorkspaceEdit.is(firstArgument) ? connection.workspace.applyEdit(firstArgument) : null
   return (await runLspPageCommand(connection, runner, params)) ?? null
 }
 

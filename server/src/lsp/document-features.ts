@@ -2,6 +2,7 @@
  * Request handlers for whole-document features: code lenses, inlay hints, symbols, folding, selection ranges, links,
  * linked editing, semantic tokens and formatting.
  */
+
 import type { CodeLens, Connection, InlayHint, SelectionRange } from 'vscode-languageserver'
 import { getCodeLenses } from '../core/editor/code-lens.ts'
 import { getDocumentLinks } from '../core/editor/document-links.ts'
@@ -13,6 +14,7 @@ import { getLinkedEditingRanges } from '../core/editor/linked-editing.ts'
 import { getSelectionRanges } from '../core/editor/selection-ranges.ts'
 import { getSemanticTokens } from '../core/editor/semantic-tokens.ts'
 import type { Span } from '../core/source/span.ts'
+import { toSupportedDocumentSymbols } from './client-fallbacks.ts'
 import type { DocumentParams, LspDocumentContext, LspRequestRunner } from './request-runner.ts'
 import { createLspResolveCache } from './resolve-cache.ts'
 import { createSemanticTokensCache } from './semantic-tokens-cache.ts'
@@ -61,10 +63,14 @@ function registerAnnotationHandlers(connection: Connection, runner: LspRequestRu
 }
 
 /** Registers the handlers for a document's structure. */
-function registerStructureHandlers(connection: Connection, { withDocument }: LspRequestRunner): void {
+function registerStructureHandlers(connection: Connection, { withDocument, getCapabilities }: LspRequestRunner): void {
   connection.onDocumentSymbol(params =>
     withDocument('document symbols', params, [], ({ snapshot, path }) =>
-      getDocumentSymbols(snapshot, path).map(toDocumentSymbol),
+      toSupportedDocumentSymbols(
+        getDocumentSymbols(snapshot, path).map(toDocumentSymbol),
+        params.textDocument.uri,
+        getCapabilities(),
+      ),
     ),
   )
   connection.onFoldingRanges(params =>

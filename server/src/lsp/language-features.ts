@@ -1,4 +1,5 @@
 /** Registers the handlers for the standard LSP language features, each of which calls a feature of the core. */
+
 import type {
   CodeAction,
   CompletionItem,
@@ -14,6 +15,12 @@ import { getDocumentHighlights } from '../core/editor/highlights.ts'
 import { getHover } from '../core/editor/hover.ts'
 import { getSignatureHelp } from '../core/editor/signature-help.ts'
 import { getWorkspaceSymbols } from '../core/editor/workspace-symbols.ts'
+import {
+  supportsCodeActionLiterals,
+  toCodeActionCommands,
+  toSupportedSignatureHelp,
+  toSupportedSymbolKind,
+} from './client-fallbacks.ts'
 import { getCodeActions } from './code-actions.ts'
 import { toCompletionList } from './completion-list.ts'
 import { registerDocumentHandlers } from './document-features.ts'
@@ -40,7 +47,7 @@ function registerCursorHandlers(
   connection.onHover(params =>
     withDocument('hover', params, null, ({ snapshot, path, offset }) => {
       const hover = getHover(snapshot, path, offset)
-      return hover ? toLspHover(hover) : null
+      return hover ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat) : null
     }),
   )
   connection.onCompletion(params => {
@@ -55,7 +62,7 @@ function registerCursorHandlers(
   connection.onSignatureHelp(params =>
     withDocument('signature help', params, null, ({ snapshot, path, offset }) => {
       const help = getSignatureHelp(snapshot, path, offset)
-      return help ? toSignatureHelp(help) : null
+      return help ? toSupportedSignatureHelp(toSignatureHelp(help), getCapabilities()) : null
     }),
   )
 }
@@ -86,12 +93,13 @@ function registerNavigationHandlers(
   )
   const symbols = createLspResolveCache<WorkspaceSymbol>()
   connection.onWorkspaceSymbol(({ query }, _, __, partialResults) => {
+    const support = getCapabilities()?.workspace?.symbol
     const matches = withSession('workspace symbols', [], session =>
-      getWorkspaceSymbols(getCurrentSnapshot(session), query).flatMap(
-        symbol => toWorkspaceSymbol(symbol, session.main.toUri) ?? [],
-      ),
+      getWorkspaceSymbols(getCurrentSnapshot(session), query)
+        .flatMap(symbol => toWorkspaceSymbol(symbol, session.main.toUri) ?? [])
+        .map(symbol => ({ ...symbol, kind: toSupportedSymbolKind(symbol.kind, support?.symbolKind?.valueSet) })),
     )
-    const resolvable = getCapabilities()?.workspace?.symbol?.resolveSupport?.properties
+    const resolvable = support?.resolveSupport?.properties
     if (!resolvable?.includes('location.range')) return sendPartialResults(matches, partialResults)
     return symbols
       .defer(matches, ['location'])
@@ -138,6 +146,7 @@ function registerCodeActionHandlers(
       for (const rule of context.snapshot.failedFixes) logError(connection, `the fixes of ${rule}`, undefined)
       return codeActions
     })
+    if (!supportsCodeActionLiterals(getCapabilities())) return toCodeActionCommands(items)
     const resolvable = getCapabilities()?.textDocument?.codeAction?.resolveSupport?.properties
     return actions.defer(items, resolvable?.includes('edit') ? ['edit'] : [])
   })

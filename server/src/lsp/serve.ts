@@ -135,7 +135,11 @@ function registerLifecycleHandlers(server: Server): void {
     })
     return {
       serverInfo: { name: 'foretell', ...(version ? { version } : {}) },
-      capabilities: buildServerCapabilities({ ...server, hasCommands: server.client.clientCommands === true }),
+      capabilities: buildServerCapabilities({
+        ...server,
+        capabilities,
+        hasCommands: server.client.clientCommands === true,
+      }),
     }
   })
   connection.onInitialized(() => runInBackground(server, 'starting', () => start(server)))

@@ -1,11 +1,18 @@
 /** The capabilities that the server announces to a client. */
-import { CodeActionKind, type ServerCapabilities, TextDocumentSyncKind } from 'vscode-languageserver'
+import {
+  type ClientCapabilities,
+  CodeActionKind,
+  type ServerCapabilities,
+  TextDocumentSyncKind,
+} from 'vscode-languageserver'
 import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
+import { applyEditCommand, supportsCodeActionLiterals } from './client-fallbacks.ts'
 import { reportPageCommands } from './editor-commands.ts'
 import type { PositionEncoding } from './position-encoding.ts'
 
 export interface LspClientProfile {
+  readonly capabilities: ClientCapabilities
   /** The client has the Foretell extension and its commands. Other clients ask the server to execute them. */
   readonly hasCommands: boolean
   readonly encoding: PositionEncoding
@@ -17,6 +24,7 @@ export interface LspClientProfile {
 const allFiles = { filters: [{ pattern: { glob: '**/*' } }] }
 
 export function buildServerCapabilities({
+  capabilities,
   hasCommands,
   encoding,
   usesPullDiagnostics,
@@ -27,10 +35,12 @@ export function buildServerCapabilities({
     hoverProvider: true,
     completionProvider: { triggerCharacters: [':', ' ', '=', "'", ',', '/'], resolveProvider: true },
     codeLensProvider: { resolveProvider: true },
-    codeActionProvider: {
-      codeActionKinds: [CodeActionKind.QuickFix, CodeActionKind.RefactorRewrite, CodeActionKind.SourceFixAll],
-      resolveProvider: true,
-    },
+    codeActionProvider: supportsCodeActionLiterals(capabilities)
+      ? {
+          codeActionKinds: [CodeActionKind.QuickFix, CodeActionKind.RefactorRewrite, CodeActionKind.SourceFixAll],
+          resolveProvider: true,
+        }
+      : true,
     documentSymbolProvider: { label: 'Foretell' },
     documentLinkProvider: {},
     declarationProvider: true,
@@ -38,7 +48,7 @@ export function buildServerCapabilities({
     referencesProvider: true,
     documentHighlightProvider: true,
     linkedEditingRangeProvider: true,
-    renameProvider: { prepareProvider: true },
+    renameProvider: capabilities.textDocument?.rename?.prepareSupport ? { prepareProvider: true } : true,
     inlayHintProvider: { resolveProvider: true },
     foldingRangeProvider: true,
     selectionRangeProvider: true,
@@ -59,7 +69,7 @@ export function buildServerCapabilities({
       ? {}
       : {
           executeCommandProvider: {
-            commands: [...reportPageCommands, 'foretell.migrateToRelease'],
+            commands: [...reportPageCommands, 'foretell.migrateToRelease', applyEditCommand],
           },
         }),
     workspace: {

@@ -1,5 +1,7 @@
 /** All conversions from core types to LSP types. */
+
 import {
+  type ClientCompletionItemOptions,
   type CodeAction,
   CodeActionKind,
   type CodeLens,
@@ -33,6 +35,7 @@ import { getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import type { TextEdit } from '../core/source/text-edit.ts'
+import { toSupportedMarkup } from './client-fallbacks.ts'
 import { type PositionEncoding, toClientColumn } from './position-encoding.ts'
 
 /** Returns the URI of a workspace file, or undefined if the client cannot open it. */
@@ -115,8 +118,8 @@ function getDiagnosticTags({ rule, effect }: Finding): DiagnosticTag[] {
   return []
 }
 
-export function toLspHover(hover: editor.Hover): Hover {
-  return { contents: { kind: MarkupKind.Markdown, value: hover.markdown }, range: toLspRange(hover.span) }
+export function toLspHover(hover: editor.Hover, formats: readonly MarkupKind[] | undefined): Hover {
+  return { contents: toSupportedMarkup(hover.markdown, formats), range: toLspRange(hover.span) }
 }
 
 const completionKinds: { readonly [K in editor.CompletionKind]: CompletionItemKind } = {
@@ -128,7 +131,11 @@ const completionKinds: { readonly [K in editor.CompletionKind]: CompletionItemKi
   snippet: CompletionItemKind.Snippet,
 }
 
-export function toCompletionItem(item: editor.CompletionItem, supportsSnippets: boolean): CompletionItem {
+export function toCompletionItem(
+  item: editor.CompletionItem,
+  support: ClientCompletionItemOptions | undefined,
+): CompletionItem {
+  const supportsSnippets = support?.snippetSupport === true
   const isSnippet = item.snippet === true && supportsSnippets
   const newText = item.snippet === true && !supportsSnippets ? stripTabStops(item.insertText) : item.insertText
   return {
@@ -139,7 +146,7 @@ export function toCompletionItem(item: editor.CompletionItem, supportsSnippets: 
     ...(item.detail === undefined ? {} : { detail: item.detail }),
     ...(item.documentation === undefined
       ? {}
-      : { documentation: { kind: MarkupKind.Markdown, value: item.documentation } }),
+      : { documentation: toSupportedMarkup(item.documentation, support?.documentationFormat) }),
     ...(item.deprecated ? { tags: [CompletionItemTag.Deprecated] } : {}),
   }
 }
