@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Client } from '@modelcontextprotocol/sdk/client/index.js'
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -52,6 +52,15 @@ describe('MCP tools on a sample', () => {
   test("returns the CLI's JSON when the format is json", async () => {
     const { text } = await callTool(client, 'nodes', { format: 'json' })
     expect(JSON.parse(text)).toMatchObject({ version: 1, clusters: [{ nodes: { length: 6 } }] })
+  })
+
+  test('JSON that is too long is an error, and is never truncated', async () => {
+    const largerClient = await connect(join(root, 'samples/two-datacenters'))
+    onTestFinished(() => largerClient.close())
+    const { text, isError } = await callTool(largerClient, 'resilience', { format: 'json' })
+    expect({ text, isError }).toEqual({ isError: true, text: expect.stringContaining('Narrow the request') })
+    const narrowed = await callTool(largerClient, 'resilience', { format: 'json', level: 'QUORUM' })
+    expect(JSON.parse(narrowed.text).clusters).toHaveLength(1)
   })
 
   test('an unknown name is an error with a suggestion', async () => {

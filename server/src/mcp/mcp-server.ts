@@ -1,9 +1,12 @@
 /** Model Context Protocol (MCP) server, which lets a client list and call the tools. */
+
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
+import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js'
 import { mcpTools } from './tools.ts'
 
 /** The maximum number of characters in a response. Clients truncate or reject longer ones. */
 const maxResponseLength = 60_000
+const narrowingAdvice = 'Narrow the request with path, cluster, keyspace, level, operation or select.'
 
 const instructions = [
   'Foretell analyzes the configuration files of Apache Cassandra clusters and WireGuard meshes.',
@@ -36,15 +39,29 @@ export function createMcpServer(
         annotations: { readOnlyHint: true, idempotentHint: true, openWorldHint: false },
       },
       async (args: Readonly<Record<string, unknown>>) => {
-        const { status, output, errorOutput } = await runCommand(toArgv(args))
-        const text = [errorOutput.trimEnd(), output.trimEnd()].filter(part => part !== '').join('\n')
-        return {
-          isError: status === 2 && output === '',
-          content: [{ type: 'text' as const, text: truncateResponse(text) }],
-        }
+        const result = await runCommand(toArgv(args))
+        return args.format === 'json' && result.output !== '' ? toJsonResponse(result) : toTextResponse(result)
       },
     )
   return server
+}
+
+function createResponse(isError: boolean, texts: readonly string[]): CallToolResult {
+  return { isError, content: texts.map(text => ({ type: 'text', text })) }
+}
+
+function toTextResponse({ status, output, errorOutput }: CliCommandResult): CallToolResult {
+  const text = [errorOutput.trimEnd(), output.trimEnd()].filter(part => part !== '').join('\n')
+  return createResponse(status === 2 && output === '', [truncateResponse(text)])
+}
+
+/** The first item is always a whole JSON document, or else the response is an error. Warnings follow separately. */
+function toJsonResponse({ output, errorOutput }: CliCommandResult): CallToolResult {
+  const json = JSON.stringify(JSON.parse(output))
+  const problem = `The JSON result has ${json.length} characters, but the limit is ${maxResponseLength}.`
+  if (json.length > maxResponseLength)
+    return createResponse(true, [`${problem} ${narrowingAdvice} Or use format text.`])
+  return createResponse(false, errorOutput === '' ? [json] : [json, truncateResponse(errorOutput.trimEnd())])
 }
 
 function truncateResponse(text: string): string {
@@ -52,6 +69,5 @@ function truncateResponse(text: string): string {
   const end = text.lastIndexOf('\n', maxResponseLength)
   const kept = text.slice(0, end > 0 ? end : maxResponseLength)
   const omittedCount = text.length - kept.length
-  const advice = 'Narrow the request with path, cluster, keyspace or select.'
-  return `${kept}\n\n… ${omittedCount} more characters were omitted. ${advice}`
+  return `${kept}\n\n… ${omittedCount} more characters were omitted. ${narrowingAdvice}`
 }
