@@ -100,7 +100,7 @@ describe('CI formats', () => {
       'a b#/foretell.yaml',
       '# foretell: ignore syntax/foretell-unreadable later\nx: 1\n',
     )
-    const log = JSON.parse((await runCommand(['check', '--format', 'sarif'], files)).output)
+    const log = JSON.parse((await runCommand(['check', '--format', 'sarif', '--include-suppressed'], files)).output)
     validate(log)
     expect(validate.errors).toBeNull()
     const [run] = log.runs
@@ -117,6 +117,20 @@ describe('CI formats', () => {
     expect(suppressed).toHaveLength(1)
     expect(suppressed[0].suppressions).toEqual([{ kind: 'inSource', justification: 'later' }])
     expect(suppressed[0].locations[0].physicalLocation.artifactLocation.uri).toBe('a%20b%23/foretell.yaml')
+    const [defaultRun] = JSON.parse((await runCommand(['check', '--format', 'sarif'], files)).output).runs
+    expect(defaultRun.results).toHaveLength(run.results.length - 1)
+    expect(JSON.stringify(defaultRun.results)).not.toContain('"suppressions":')
+  })
+  test('sarif lists at most 100 locations of a finding', async () => {
+    const yaml = (index: number) => `cluster_name: shop\nlisten_address: 10.0.0.${index + 1}\nconcurrent_reeds: 32\n`
+    const files = new Map(Array.from({ length: 120 }, (_, index) => [`db${index}/cassandra.yaml`, yaml(index)]))
+    const { output } = await runCommand(['check', '--format', 'sarif', '--select', 'settings/unknown-key'], files)
+    expect(JSON.parse(output).runs[0].results).toMatchObject([{ locations: { length: 100 } }])
+  })
+  test('junit gives each finding of one rule in one file its own name', async () => {
+    const files = new Map([['cassandra.yaml', 'cluster_name: shop\nconcurrent_reeds: 32\nconcurrent_rites: 32\n']])
+    const { output } = await runCommand(['check', '--format', 'junit', '--select', 'settings/unknown-key'], files)
+    expect(new Set(output.match(/<testcase name="settings\/unknown-key [^>]+>/g)).size).toBe(2)
   })
 })
 

@@ -21,6 +21,7 @@ export interface CheckRequest {
   readonly isolated: boolean
   readonly baseline: string | undefined
   readonly updateBaseline: boolean
+  readonly includeSuppressed: boolean
   /** Rule ids and groups. An empty list selects all rules. */
   readonly select: readonly string[]
   readonly ignore: readonly string[]
@@ -38,6 +39,8 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
     throw new UsageError('Option --stdin requires --stdin-filename NAME, which determines the type of the file.')
   if (!stdin && stdinFilename !== undefined) throw new UsageError('Option --stdin-filename requires --stdin.')
   if (stdin && fix) throw new UsageError('Option --fix cannot be used with --stdin.')
+  if (values['include-suppressed'] && values.format !== 'sarif')
+    throw new UsageError('Option --include-suppressed requires --format sarif.')
   if (diff && !fix) throw new UsageError('Option --diff requires --fix.')
   if (isolated && values.cluster !== undefined)
     throw new UsageError('Option --cluster cannot be used with --isolated, because an isolated file has no cluster.')
@@ -53,6 +56,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
     stdinFilename,
     isolated,
     baseline: values.baseline,
+    includeSuppressed: values['include-suppressed'],
     updateBaseline: values['update-baseline'],
     select: parseRuleSelectors(values.select),
     ignore: parseRuleSelectors(values.ignore),

@@ -113,6 +113,7 @@ export const commandTable = {
       fix: flag('Apply safe fixes, then report the remaining findings'),
       diff: flag('With --fix, print a patch instead of changing files'),
       baseline: value('FILE', 'Hide the known findings that --update-baseline saved in this file'),
+      'include-suppressed': flag('With --format sarif, also list suppressed findings'),
       'update-baseline': flag(`Save all current findings in the --baseline file (default: ${defaultBaselinePath})`),
       ...workspaceOptions,
       stdin: flag('Read one file from standard input'),

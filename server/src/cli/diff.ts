@@ -58,7 +58,7 @@ export function compareDirectoryWithBase(
   return {
     base,
     report: buildChangeReport(before.snapshot, after.snapshot, host.today()),
-    formatPath: (path: string) => hosts.after.formatPath(after.root, path),
+    formatPath: (path: string) => host.formatPath(directory ?? '.', hosts.after.formatPath(after.root, path)),
     missing: hosts.missing,
     listInputIds: () => [...listInputFileIds(before, hosts.before), ...listInputFileIds(after, hosts.after)],
     incomplete: before.incomplete || after.incomplete,

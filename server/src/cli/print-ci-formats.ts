@@ -4,8 +4,7 @@ import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
-import type { CheckRequest } from './check-request.ts'
-import { severityThresholds } from './command-table.ts'
+import { type CheckRequest, meetsSeverityThreshold } from './check-request.ts'
 import { replaceControlCharacters } from './terminal-text.ts'
 
 type PathFormatter = (path: string) => string
@@ -54,18 +53,18 @@ export function printGitlab(findings: readonly Finding[], formatPath: PathFormat
 
 /**
  * Prints a JUnit report. A finding at or above `failOn` is a failed test, and any other is a passed test with output.
+ * Tests are named by finding id, because GitLab shows only one of several tests with the same name.
  */
 export function printJunit(
   findings: readonly Finding[],
   failOn: CheckRequest['failOn'],
   formatPath: PathFormatter,
 ): string {
-  const isFailure = ({ severity }: Finding) =>
-    failOn !== 'never' && severityThresholds.indexOf(severity) <= severityThresholds.indexOf(failOn)
+  const isFailure = ({ severity }: Finding) => meetsSeverityThreshold(severity, failOn)
   const tests = findings.map(finding => {
-    const { rule, message, severity } = finding
+    const { id, message, severity } = finding
     const text = escapeXml(`${formatLocation(finding, formatPath)}${formatMoreLocations(finding)}\n${message}`)
-    const openingTag = `<testcase name="${rule}" classname="${escapeXml(formatPath(finding.span.file.path))}">`
+    const openingTag = `<testcase name="${escapeXml(id)}" classname="${escapeXml(formatPath(finding.span.file.path))}">`
     const body = isFailure(finding)
       ? `<failure type="${severity}" message="${escapeXml(message)}">${text}</failure>`
       : `<system-out>${text}</system-out>`

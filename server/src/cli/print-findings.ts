@@ -32,7 +32,10 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
     case 'sarif':
       return printSarif({
         findings,
-        suppressed: snapshot.suppressed.filter(({ finding }) => workspace.isRequested(finding.span.file.path)),
+        // GitHub code scanning ignores SARIF's suppressions, and would open an alert for each.
+        suppressed: request.includeSuppressed
+          ? snapshot.suppressed.filter(({ finding }) => workspace.isRequested(finding.span.file.path))
+          : [],
         version: host.version,
         isComplete: !workspace.incomplete && snapshot.failedRules.length === 0,
         coverage: snapshot.coverage,

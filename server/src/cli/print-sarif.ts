@@ -11,6 +11,7 @@ import type { AnyRule, Fix, Severity } from '../core/rules/rule.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { Span } from '../core/source/span.ts'
+import { severityThresholds } from './command-table.ts'
 import { listPrintableFixes } from './print-json.ts'
 
 const sarifLevels: { readonly [S in Severity]: 'error' | 'warning' | 'note' } = {
@@ -19,6 +20,11 @@ const sarifLevels: { readonly [S in Severity]: 'error' | 'warning' | 'note' } = 
   info: 'note',
   hint: 'note',
 }
+
+/** GitHub rejects a file with more results in a run. */
+const maxResults = 25_000
+/** GitHub shows this many locations of a result, and rejects a file with more than 1,000. */
+const maxLocations = 100
 
 export interface SarifReport {
   readonly findings: readonly Finding[]
@@ -31,7 +37,9 @@ export interface SarifReport {
 }
 
 export function printSarif(report: SarifReport): string {
-  const { findings, suppressed, version, isComplete } = report
+  const { version, isComplete } = report
+  const findings = keepMostSevere(report.findings)
+  const suppressed = report.suppressed.slice(0, maxResults - findings.length)
   const ruleIds = [
     ...new Set([...findings, ...suppressed.map(({ finding }) => finding)].map(({ rule }) => rule)),
   ].sort()
@@ -71,8 +79,16 @@ export function printSarif(report: SarifReport): string {
   return `${stringifyCiSafeJson(log)}\n`
 }
 
-function toSarifNotifications({ coverage, formatPath }: SarifReport): Notification[] {
-  return coverage.notAnalyzed.map(({ file, line, reason }) => ({
+function keepMostSevere(findings: readonly Finding[]): readonly Finding[] {
+  if (findings.length <= maxResults) return findings
+  return severityThresholds.flatMap(level => findings.filter(({ severity }) => severity === level)).slice(0, maxResults)
+}
+
+function toSarifNotifications({ findings, coverage, formatPath }: SarifReport): Notification[] {
+  const omittedText = `Only the ${maxResults} most severe of ${findings.length} findings are listed.`
+  const omitted: Notification[] =
+    findings.length > maxResults ? [{ level: 'warning', message: { text: omittedText } }] : []
+  const notAnalyzed: Notification[] = coverage.notAnalyzed.map(({ file, line, reason }) => ({
     level: 'warning',
     message: { text: `${notAnalyzedHeading}: ${reason}` },
     locations: [
@@ -84,6 +100,7 @@ function toSarifNotifications({ coverage, formatPath }: SarifReport): Notificati
       },
     ],
   }))
+  return [...omitted, ...notAnalyzed]
 }
 
 function toSarifRule(id: string): ReportingDescriptor {
@@ -113,7 +130,7 @@ function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
   const toLocation = (span: Span) => ({
     physicalLocation: { artifactLocation: { uri: toUri(span.file.path) }, region: toSarifRegion(span) },
   })
-  const related = finding.related.map(({ span, message }, id) => ({
+  const related = finding.related.slice(0, maxLocations).map(({ span, message }, id) => ({
     id,
     ...toLocation(span),
     message: { text: message },
@@ -123,7 +140,7 @@ function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
     ruleId: finding.rule,
     level: sarifLevels[finding.severity],
     message: { text: finding.message },
-    locations: finding.occurrences.map(({ span }) => toLocation(span)),
+    locations: finding.occurrences.slice(0, maxLocations).map(({ span }) => toLocation(span)),
     partialFingerprints: { 'foretellId/v1': finding.id },
     ...(related.length > 0 ? { relatedLocations: related } : {}),
     ...(fixes.length > 0 ? { fixes: fixes.map(fix => toSarifFix(fix, toUri)) } : {}),
