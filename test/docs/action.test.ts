@@ -1,6 +1,6 @@
 /** Tests the GitHub Action by running its steps as a runner would, with a fake `gh` and `npm` that log calls. */
 import { spawnSync } from 'node:child_process'
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -54,14 +54,16 @@ beforeEach(() => {
   chmodSync(toPath('bin/npm'), 0o755)
   write(
     'bin/gh',
-    `#!/bin/sh\nprintf '%s\\n' "$@" >> "${toPath('gh-log')}"\ncat "${toPath('comments')}" 2>/dev/null || true\n`,
+    `#!/bin/sh\nprintf '%s\\n' "$@" >> "${toPath('gh-log')}"\n` +
+      `case "$*" in *POST*) test ! -e "${toPath('read-only')}" || exit 1;; esac\n` +
+      `cat "${toPath('comments')}" 2>/dev/null || true\n`,
   )
   chmodSync(toPath('bin/gh'), 0o755)
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Runs the named `run` steps. Every `${{ }}` expression in their environment must have a known value. */
-function runSteps(names: readonly string[], inputs: Readonly<Record<string, string>> = {}) {
+function runSteps(names: readonly string[], inputs: Readonly<Record<string, string>> = {}, GITHUB_SHA = '') {
   const expressions = new Map<string, string>([
     ...Object.entries(action.inputs).map(
       ([name, input]) => [`inputs.${name}`, inputs[name] ?? input.default ?? ''] as const,
@@ -89,7 +91,14 @@ function runSteps(names: readonly string[], inputs: Readonly<Record<string, stri
     const { status, stdout } = spawnSync('bash', ['--noprofile', '--norc', '-eo', 'pipefail', '-c', step.run!], {
       cwd: toPath('repository'),
       encoding: 'utf8',
-      env: { ...process.env, ...files, ...Object.fromEntries(stepEnv), RUNNER_TEMP: toPath('temp'), PATH: path },
+      env: {
+        ...process.env,
+        ...files,
+        ...Object.fromEntries(stepEnv),
+        GITHUB_SHA,
+        RUNNER_TEMP: toPath('temp'),
+        PATH: path,
+      },
     })
     results.set(step.name, { status, stdout })
     if (existsSync(toPath('path'))) path = [...readFileSync(toPath('path'), 'utf8').trim().split('\n'), path].join(':')
@@ -123,10 +132,13 @@ test('reports a typo first and fails the job in the last step', () => {
 
 const commentSteps = ['Build', 'Comment on the pull request']
 
-test('posts the changes of a pull request as one comment and updates it after each push', () => {
-  const [path] = [...healthyCluster(1, 3).keys()].filter(filePath => filePath.endsWith('cassandra.yaml'))
-  const file = `repository/${path}`
+function renameCluster() {
+  const file = 'repository/dc1/db1/cassandra.yaml'
   write(file, readFileSync(toPath(file), 'utf8').replace(/^cluster_name: .*$/m, 'cluster_name: another'))
+}
+
+test('posts the changes of a pull request as one comment and updates it after each push', () => {
+  renameCluster()
   expect(runSteps(commentSteps).get(commentSteps[1]!)).toMatchObject({ status: 0 })
   const ghLog = readFileSync(toPath('gh-log'), 'utf8')
   expect(ghLog).toContain('POST\nrepos/shop/configuration/issues/7/comments')
@@ -139,4 +151,33 @@ test('posts the changes of a pull request as one comment and updates it after ea
 test('posts no comment if a pull request does not change the cluster', () => {
   expect(runSteps(commentSteps).get(commentSteps[1]!)).toMatchObject({ status: 0 })
   expect(readFileSync(toPath('gh-log'), 'utf8')).not.toContain('POST')
+})
+
+test('fetches the base of a shallow checkout, and names files from the root of the repository', () => {
+  git('checkout', '--quiet', '-b', 'rename')
+  renameCluster()
+  git('commit', '--quiet', '--all', '--message', 'rename')
+  git('checkout', '--quiet', '-')
+  git('merge', '--quiet', '--no-ff', '--message', 'merge', 'rename')
+  git('clone', '--quiet', '--bare', '.', toPath('origin'))
+  git('clone', '--quiet', '--depth', '1', `file://${toPath('origin')}`, toPath('shallow'))
+  rmSync(toPath('repository'), { recursive: true })
+  renameSync(toPath('shallow'), toPath('repository'))
+  const result = runSteps(commentSteps, { path: 'dc1' }, git('rev-parse', 'HEAD')).get(commentSteps[1]!)
+  expect(result).toEqual({ status: 0, stdout: '' })
+  expect(readFileSync(toPath('gh-log'), 'utf8')).toMatch(/POST[\s\S]*dc1\/db1\/cassandra\.yaml/)
+})
+
+test('writes the review to the job summary and passes if the token cannot comment', () => {
+  renameCluster()
+  write('read-only', '')
+  const result = runSteps(commentSteps).get(commentSteps[1]!)
+  expect(result).toEqual({ status: 0, stdout: expect.stringContaining('::warning::Foretell could not comment') })
+  expect(readFileSync(toPath('summary'), 'utf8')).toContain('another')
+})
+
+test('replaces an earlier review with a notice if the comparison fails', () => {
+  write('comments', '42\n43\n')
+  expect(runSteps(commentSteps, { path: 'missing' }).get(commentSteps[1]!)).toMatchObject({ status: 0 })
+  expect(readFileSync(toPath('gh-log'), 'utf8')).toMatch(/issues\/comments\/42\n[\s\S]*could not review/)
 })
