@@ -7,6 +7,8 @@ RUN npm ci --no-audit --no-fund && npm pack --silent && mkdir /package && tar -x
 FROM node:22-alpine
 LABEL org.opencontainers.image.title="Foretell" org.opencontainers.image.licenses="Apache-2.0"
 COPY --from=build /package /opt/foretell
+# A mounted repository belongs to another user. Trusting it is safe, because `diff` lets it run no program (SECURITY.md).
+RUN apk add --no-cache git && git config --system safe.directory '*'
 RUN ln -s /opt/foretell/dist/cli.cjs /usr/local/bin/foretell
 USER node
 WORKDIR /work
