@@ -36,18 +36,18 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-const run = (command: string, ...extraArgs: readonly string[]) => {
+const run = (command: string) => {
   const [program, ...args] = command.split(' ')
   const environment = { ...process.env, PATH: `${dirname(process.execPath)}:${process.env.PATH}` }
-  return spawnSync(program!, [...args, ...extraArgs], { cwd: folder, encoding: 'utf8', env: environment })
+  return spawnSync(program!, args, { cwd: folder, encoding: 'utf8', env: environment })
 }
 
-test('the pre-commit hook matches every cluster file and fails only for the file with a typo', () => {
-  const [hook] = parseExample('.pre-commit-config.yaml').repos[0].hooks
-  const matchedPaths = [...files.keys()].filter(path => new RegExp(hook.files).test(path))
-  expect(matchedPaths).toEqual([...files.keys()])
-  expect(run(hook.entry, invalidPath)).toMatchObject({ status: 1, stdout: expect.stringContaining('concurrent_reeds') })
-  expect(run(hook.entry, ...matchedPaths.filter(path => path !== invalidPath))).toMatchObject({ status: 0, stderr: '' })
+test('the pre-commit example names every hook, and the check fails for a typo in any file', () => {
+  const hooks: { id: string; entry: string }[] = parse(readFileSync(join(root, '.pre-commit-hooks.yaml'), 'utf8'))
+  expect(parseExample('.pre-commit-config.yaml').repos[0].hooks).toEqual(hooks.map(({ id }) => ({ id })))
+  expect(hooks[0]).toMatchObject({ always_run: true, pass_filenames: false })
+  const command = hooks[0]!.entry.replace('foretell', 'node tools/foretell.cjs')
+  expect(run(command)).toMatchObject({ status: 1, stdout: expect.stringContaining('concurrent_reeds') })
 })
 
 test('the GitHub job writes the report that it uploads', () => {

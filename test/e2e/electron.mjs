@@ -5,8 +5,8 @@
  */
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import { runTests } from '@vscode/test-electron'
 import { installTools } from './install-tools.mjs'
 
 const here = import.meta.dirname
@@ -15,8 +15,7 @@ const cache = join(root, '.cache/electron')
 const folder = join(cache, 'shop')
 const userData = join(cache, 'user-data')
 
-const { modules } = installTools(join(root, '.cache/e2e'))
-const { runTests } = createRequire(join(modules, 'any.js'))('@vscode/test-electron')
+installTools(join(root, '.cache/e2e'))
 if (!process.argv.includes('--no-build')) {
   const built = spawnSync(process.execPath, ['tasks/build.mjs'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] })
   if (built.status !== 0) process.exit(1)

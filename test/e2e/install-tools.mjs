@@ -4,15 +4,10 @@
  * may install it. Answers with their paths. Safe to call again: what is there is kept.
  */
 import { spawnSync } from 'node:child_process'
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { accessSync, constants, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
-const versions = {
-  node: '24.21.0',
-  'code-server': '4.139.1',
-  'axe-core': '4.14.1',
-  '@vscode/test-electron': '2.5.2',
-}
+const lockedTools = join(import.meta.dirname, 'tools')
 /** Modules of VS Code that it does not start without, and that are compiled on the machine they run on. */
 const compiled = ['@vscode/spdlog', '@vscode/native-watchdog']
 const minutes = 60_000
@@ -33,11 +28,11 @@ export function installTools(cache) {
     modules,
   }
   const done = join(tools, 'installed.json')
-  const wanted = JSON.stringify(versions)
+  const wanted = readFileSync(join(lockedTools, 'package-lock.json'), 'utf8')
   if (existsSync(done) && readFileSync(done, 'utf8') === wanted && existsSync(found.codeServer)) return found
 
   rmSync(done, { force: true })
-  writeFileSync(join(tools, 'package.json'), JSON.stringify({ private: true }))
+  cpSync(lockedTools, tools, { recursive: true })
   const step = (what, folder, args, limit) => {
     console.log(`  ${what}`)
     run('npm', [...args, '--no-audit', '--no-fund', '--loglevel=error'], {
@@ -46,10 +41,8 @@ export function installTools(cache) {
       env: withNode(tools),
     })
   }
-  const { node, ...others } = versions
-  step(`Node ${node}, which this VS Code needs`, tools, ['install', '--save-exact', `node@${node}`], 3 * minutes)
-  const packages = Object.entries(others).map(([name, version]) => `${name}@${version}`)
-  step(packages.join(', '), tools, ['install', '--save-exact', '--ignore-scripts', ...packages], 4 * minutes)
+  step('the packages of test/e2e/tools', tools, ['ci', '--ignore-scripts'], 4 * minutes)
+  step('the Node.js that this VS Code needs', tools, ['rebuild', 'node'], 3 * minutes)
   step('the modules of VS Code', vscode, ['install', '--omit=dev', '--ignore-scripts'], 4 * minutes)
   step(`of them compiled here: ${compiled.join(', ')}`, vscode, ['rebuild', ...compiled], 5 * minutes)
   writeFileSync(done, wanted)
