@@ -9,16 +9,16 @@ import { dirname, relative, sep } from 'node:path'
 import { describeLimit, inputLimits } from '../core/source/limits.ts'
 import { compareStrings } from '../core/strings/compare-strings.ts'
 import {
+  isContentCandidate,
   isLikelyConfigFolder,
   isLikelyConfigPath,
-  isSchemaCandidate,
   isWellKnownConfigName,
   shouldReadFile,
 } from '../core/syntax/file-kind.ts'
+import { hasRelevantContent } from './content-scan.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
-import { fileMentionsCqlSchema } from './schema-scan.ts'
 import { findRepositoryRoot, getEntryKind, isBelow, resolveLink, toForwardSlashes } from './workspace-boundary.ts'
 
 export const skippedFolderNames: ReadonlySet<string> = new Set(['.git', 'node_modules'])
@@ -122,7 +122,7 @@ function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkRe
 function inspectEntry(dirent: Dirent, path: string): Entry | undefined {
   const { name } = dirent
   if (dirent.isDirectory()) return skippedFolderNames.has(name) ? undefined : { name, path, isFolder: true }
-  return dirent.isFile() && isWorthReading(name, path) ? { name, path, isFolder: false } : undefined
+  return dirent.isFile() && isWorthReading(path) ? { name, path, isFolder: false } : undefined
 }
 
 /** Returns undefined for an irrelevant link. Only its name can make a link relevant that must not be followed. */
@@ -131,7 +131,7 @@ function inspectLink({ name }: Dirent, path: string, siblings: readonly Dirent[]
   const target = resolveLink(walk.workspace, path)
   if (target.ok) {
     const kind = getEntryKind(target.value)
-    const isRelevant = kind === 'folder' || (kind === 'file' && isWorthReading(name, path))
+    const isRelevant = kind === 'folder' || (kind === 'file' && isWorthReading(path))
     return isRelevant ? { name, path, isFolder: kind === 'folder', target: target.value } : undefined
   }
   const workspacePath = toForwardSlashes(relative(walk.workspace, path))
@@ -154,10 +154,11 @@ function isNamedLikeNodeFolder(name: string, parent: string, siblings: readonly 
 
 /**
  * Source files are searched before .gitignore is applied. Searching is the cheaper test, and an ignored file is then
- * reported only if it mentions a schema.
+ * reported only if it mentions a schema or saved output.
  */
-function isWorthReading(name: string, path: string): boolean {
-  return isSchemaCandidate(name) ? fileMentionsCqlSchema(path) : shouldReadFile(toForwardSlashes(path))
+function isWorthReading(path: string): boolean {
+  const slashedPath = toForwardSlashes(path)
+  return isContentCandidate(slashedPath) ? hasRelevantContent(slashedPath) : shouldReadFile(slashedPath)
 }
 
 /** Like `join`, for a resolved folder and a single name, which need no normalization. */

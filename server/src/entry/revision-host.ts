@@ -9,8 +9,9 @@ import { join, resolve } from 'node:path'
 import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { fileNotFoundError, getLinkTarget, isInFolder, type SourceFile } from '../core/source/source-file.ts'
-import { isIrrelevantFile, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
+import { isContentCandidate, isIrrelevantFile, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
+import { hasRelevantContent } from './content-scan.ts'
 import {
   createIgnoreMatcher,
   isSkippedByWalk,
@@ -20,7 +21,6 @@ import {
   relativePath,
 } from './disk-files.ts'
 import { type GitRevision, openGitRevision, unavailableReason } from './git-revision.ts'
-import { fileMentionsCqlSchema } from './schema-scan.ts'
 import { resolveWorkspaceRoot, validateProjectConfigPath } from './workspace-boundary.ts'
 
 type FileResult = Result<SourceFile, FileAccessError>
@@ -44,12 +44,12 @@ function loadRevision(name: string, folder: string): Result<RevisionContents> {
   )
   const texts = [
     ...revision
-      .read(paths.filter(path => !isSchemaCandidate(path)))
+      .read(paths.filter(path => !isContentCandidate(path)))
       .filter(result => result.ok || mayMatter(revision, result.error.path)),
     ...revision.unavailable
       .filter(path => mayHaveConfiguration(revision, path))
       .map(path => err({ path, reason: unavailableReason })),
-    ...readSchemaCandidates(revision, paths.filter(isSchemaCandidate)),
+    ...readContentCandidates(revision, paths.filter(isContentCandidate)),
   ]
   const ignored = readIgnoredFiles(folder, revision, findIgnoredPart)
   const files = [...texts.flatMap(result => (result.ok ? [result.value] : [])), ...ignored.values()]
@@ -94,11 +94,11 @@ function readNamedFile(
 const candidatesPerBatch = 2000
 
 /** Reads in batches, so that the source code of a large repository is never in memory all at once. */
-function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]): Generator<FileResult> {
+function* readContentCandidates(revision: GitRevision, paths: readonly string[]): Generator<FileResult> {
   for (let start = 0; start < paths.length; start += candidatesPerBatch)
     for (const result of revision.read(paths.slice(start, start + candidatesPerBatch))) {
       // A file that a partial clone lacks matters only if it has a schema now.
-      if (result.ok ? !isIrrelevantFile(result.value) : fileMentionsCqlSchema(join(revision.root, result.error.path)))
+      if (result.ok ? !isIrrelevantFile(result.value) : hasRelevantContent(join(revision.root, result.error.path)))
         yield result
     }
 }

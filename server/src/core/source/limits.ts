@@ -17,6 +17,7 @@ export const inputLimits = {
   scriptLength: { max: 1_000_000, counted: 'characters in one shell script or Dockerfile' },
   cqlTokens: { max: 1_000_000, counted: 'tokens in one CQL statement' },
   schemaSearchLength: { max: 2 ** 20, counted: 'characters to search for a schema in a source, .sql or .txt file' },
+  outputSearchLength: { max: 2 ** 16, counted: 'characters to search for the start of saved command output' },
   embeddedStatements: { max: 1000, counted: 'keyspace statements in one source file or text file' },
   editorSourceFiles: { max: 1000, counted: 'source files to search for schemas in a browser or virtual workspace' },
   editorConfigFiles: { max: 20_000, counted: 'configuration files in a browser or virtual workspace' },

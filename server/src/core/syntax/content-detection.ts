@@ -4,6 +4,7 @@
  */
 import { looksLikeCql } from './cql/detection.ts'
 import { hasComposeStructure } from './deployment-candidates.ts'
+import { parseFile } from './file-kind.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
 
@@ -17,10 +18,17 @@ const isManifest = (text: string): boolean =>
 
 const isRackdc = (text: string): boolean => /^dc[ \t]*=/m.test(text) && /^rack[ \t]*=/m.test(text)
 
+/** A configuration file can quote output in a comment, and a CQL script in any form. */
+function isSavedOutput(text: string): boolean {
+  const isConfiguration = /^(?:cluster_name:|seed_provider:|\[Interface\])/m.test(text)
+  return !isConfiguration && parseFile({ path: `${stdinName}.txt`, text }).kind === 'saved-output'
+}
+
 /** Formats that can embed others come first: a manifest may contain a cassandra.yaml, and either may contain CQL. */
 const detectors: readonly (readonly [path: string, matches: (text: string) => boolean])[] = [
   [`${stdinName}.yaml`, isManifest],
   [stdinComposePath, hasComposeStructure],
+  [`${stdinName}.txt`, isSavedOutput],
   [`${stdinName}/cassandra.yaml`, text => looksLikeCassandraYaml({ path: stdinName, text })],
   [`${stdinName}/wg0.conf`, text => looksLikeWireGuard(`${stdinName}.conf`, text)],
   [`${stdinName}/cassandra-rackdc.properties`, isRackdc],
@@ -28,7 +36,8 @@ const detectors: readonly (readonly [path: string, matches: (text: string) => bo
 ]
 
 export const detectableFormats =
-  'Kubernetes manifests, a Compose file, cassandra.yaml, cassandra-rackdc.properties, CQL or a WireGuard configuration'
+  'Kubernetes manifests, a Compose file, cassandra.yaml, cassandra-rackdc.properties, CQL, a WireGuard configuration, ' +
+  'or the output of nodetool, cqlsh or `wg show`'
 
 /** Returns the path to analyze a text under, or undefined if its format is not recognized. */
 export function detectPathByContent(text: string): string | undefined {

@@ -22,6 +22,8 @@ import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseSnitchProperties } from './properties/properties.ts'
+import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } from './saved-output/detection.ts'
+import { isFullSchemaDump, recognizeSavedOutput } from './saved-output/recognize.ts'
 import { isVendored } from './source-code/source-role.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
@@ -31,7 +33,7 @@ import { parseCassandraYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
 import { parseForetellYaml } from './yaml/foretell-yaml.ts'
 
-export { maxSchemaSearchLength, mentionsCqlSchema }
+export { getOutputSearchLength, isSavedOutputCandidate, maxSchemaSearchLength, mentionsCqlSchema, mentionsSavedOutput }
 
 export type FileKind = ParsedFile['kind']
 
@@ -56,8 +58,11 @@ export function detectFileKindByName(path: string): FileKind | undefined {
 
 /** Returns whether a host must read a file, based on its path. */
 export function shouldReadFile(path: string): boolean {
+  return hasSchemaCandidateExtension(path) || isConfigCandidate(path) || isSavedOutputCandidate(path)
+}
+
+function isConfigCandidate(path: string): boolean {
   return (
-    hasSchemaCandidateExtension(path) ||
     detectFileKindByName(path) !== undefined ||
     mayDeclareNodes(path) ||
     isUnreadFormCandidate(path) ||
@@ -74,11 +79,27 @@ export function isSchemaCandidate(path: string): boolean {
   return hasSchemaCandidateExtension(path) && !mayBeImageScript(baseName(path))
 }
 
+/**
+ * Returns whether a file is read only because it may contain a schema or saved output. Hosts search such a file first,
+ * and discard it if it mentions neither.
+ */
+export function isContentCandidate(path: string): boolean {
+  return isSchemaCandidate(path) || (isSavedOutputCandidate(path) && !isConfigCandidate(path))
+}
+
+/** Returns whether saved output in a file counts without the user naming the file. */
+export function mayHoldSavedOutput(path: string): boolean {
+  return isSavedOutputCandidate(path) || isSqlOrCql(path)
+}
+
+const isSqlOrCql = (path: string) => detectFileKindByName(path) === 'cql' || path.endsWith('.sql')
+
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
   if (file.readError !== undefined) return false
-  if (isSchemaCandidate(path)) return !mentionsCqlSchema(path, file.text)
+  if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
+  if (isContentCandidate(path)) return !isSchemaCandidate(path) || !mentionsCqlSchema(path, file.text)
   if (detectUnreadForm(file)) return false
   if (isUnreadFormCandidate(path)) return true
   const kind = detectFileKindByName(path)
@@ -173,6 +194,12 @@ function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileE
 }
 
 function parsePlainText(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
+  const parsed = parseByName(file, blockCache)
+  const isUnclaimed = parsed.kind === 'unrecognised' || (parsed.kind === 'cql' && isFullSchemaDump(file.text))
+  return (isUnclaimed && recognizeSavedOutput(file)) || parsed
+}
+
+function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
   switch (detectFileKindByName(file.path)) {
     case 'foretell-yaml':
       return parseForetellYaml(file)

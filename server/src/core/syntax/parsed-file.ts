@@ -9,6 +9,7 @@ import type { ParsedImageScript } from './image-script.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from './jvm/jvm-options.ts'
 import type { MergeConflict } from './merge-conflict.ts'
 import type { ParsedSnitchProperties } from './properties/properties.ts'
+import type { ParsedSavedOutput } from './saved-output/saved-output.ts'
 import type { ParsedWireGuard } from './wireguard/syntax-tree.ts'
 import type { YamlProblem } from './yaml/yaml-problem.ts'
 import type { YamlMapping } from './yaml/yaml-tree.ts'
@@ -64,6 +65,7 @@ export type ParsedFile = (
   | ParsedEnvironmentScript
   | ParsedForetellYaml
   | ParsedImageScript
+  | ParsedSavedOutput
   | UnrecognizedFile
 ) & {
   /** Set if the text is encrypted. The file's kind then comes from its name, and all of its content is unknown. */

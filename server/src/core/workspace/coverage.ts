@@ -18,6 +18,7 @@ import { detectUnreadForm } from '../syntax/unread-forms.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { validateCqlSyntax } from '../validation/cql/grammar/validate-syntax.ts'
 import { listLimitGaps } from './limit-gaps.ts'
+import { listReferencedPaths } from './project-config-file.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 export function computeCoverage(model: Model, files: readonly ParsedFile[], options: WorkspaceOptions): Coverage {
@@ -26,11 +27,14 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
       config.files.flatMap(({ purpose, path }) => (purpose === 'baseline' ? path : [])),
     ),
   )
+  // The rules for token files report what is wrong with those.
+  const tokenFiles = new Set(model.configs.all.flatMap(listReferencedPaths))
+  const isTokenFile = ({ kind, file }: ParsedFile) => kind === 'saved-output' && tokenFiles.has(file.path)
   const isDeployable = ({ file: { path } }: ParsedFile) =>
     !isVendored(path) && !isTestResource(path, dirName(model.configs.getConfig(path).file?.path ?? ''))
   return createCoverage([
     ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
-    ...files.filter(({ file }) => !baselines.has(file.path)).flatMap(listFileGaps),
+    ...files.filter(parsed => !baselines.has(parsed.file.path) && !isTokenFile(parsed)).flatMap(listFileGaps),
     // A statement in source code is often only a fragment, which the program completes.
     ...model.renderedFiles.filter(({ file }) => !getEmbedding(file)).flatMap(listFileGaps),
     ...files.filter(isDeployable).flatMap(listUnreadForms),
@@ -57,6 +61,7 @@ function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
     const reason = problem.kind === 'merge-conflict' ? 'It has an unresolved merge conflict.' : 'It has a syntax error.'
     return [notAnalyzedAt(problem.span, reason)]
   }
+  if (parsed.kind === 'saved-output') return parsed.skipped.map(({ span, reason }) => notAnalyzedAt(span, reason))
   if (parsed.kind === 'cql')
     return listInvalidStatements(parsed).map(span => notAnalyzedAt(span, 'The statement has a syntax error.'))
   const product = parsed.kind === 'cassandra-yaml' ? detectOtherProduct(parsed) : undefined
@@ -74,7 +79,8 @@ function listInvalidStatements({ statements }: ParsedCql): readonly Span[] {
 }
 
 function listUnreadForms({ file, kind }: ParsedFile): readonly NotAnalyzed[] {
-  const form = kind === 'unrecognised' || kind === 'image-script' ? detectUnreadForm(file) : undefined
+  const form =
+    kind === 'unrecognised' || kind === 'image-script' || kind === 'saved-output' ? detectUnreadForm(file) : undefined
   return form ? [notAnalyzedAt(createSpan(file, form.offset, form.offset), form.reason)] : []
 }
 

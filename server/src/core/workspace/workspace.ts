@@ -25,7 +25,7 @@ import {
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
-import { isIrrelevantFile, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
+import { isContentCandidate, isIrrelevantFile, isSavedOutputCandidate, parseFile } from '../syntax/file-kind.ts'
 import { collectNamedFiles } from '../syntax/named-files.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
@@ -38,6 +38,7 @@ import { checkIncrementally, type FullCheckResult } from './incremental-check.ts
 import { findLinkedDuplicates } from './linked-duplicates.ts'
 import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
+import { ignoreQuotedOutput } from './quoted-output.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
@@ -115,13 +116,13 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
   }
 }
 
-/** Checks whether a file is source code, SQL or text that mentions no schema. A host need not keep such a file. */
+/** Checks whether a file was searched for a schema or saved output and has neither. A host need not keep it. */
 export function isNonSchemaCandidate(file: SourceFile): boolean {
-  return isSchemaCandidate(file.path) && isIrrelevantFile(file)
+  return isContentCandidate(file.path) && isIrrelevantFile(file)
 }
 
-/** foretell.yaml can reference a `.txt` file. Hosts drop the unreferenced ones that contain no schema. */
-const mayBeTokenFile = ({ path }: SourceFile): boolean => path.toLowerCase().endsWith('.txt')
+/** foretell.yaml can reference a text or JSON file. Hosts drop the unreferenced ones that are irrelevant. */
+const mayBeTokenFile = ({ path }: SourceFile): boolean => isContentCandidate(path) && isSavedOutputCandidate(path)
 
 /** Tracks the last full pass and the edits made since then. */
 function createEditTracker() {
@@ -193,7 +194,8 @@ function takeSnapshot(
   const parsed = sorted.map(caches.parse)
   const config = options.configFile && parseForetellYaml(options.configFile)
   const configs = buildConfigIndex(parsed, config, options)
-  const included = dropExcludedFiles(parsed, configs, options)
+  const recognized = ignoreQuotedOutput(parsed, configs, options)
+  const included = dropExcludedFiles(recognized, configs, options)
   const duplicates = findLinkedDuplicates(options.isolated ? [] : included.map(({ file }) => file))
   const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
   const workspaceFiles = options.isolated ? included : applyFileContext(subtract(included, duplicateFiles))
@@ -217,7 +219,7 @@ function takeSnapshot(
   // Findings are computed lazily: rules take most of the time, and a caller that only simulates a failure never reads
   // them.
   const getChecked = () => checked ?? runToCompletion(check())
-  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(parsed, included), duplicates))
+  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(recognized, included), duplicates))
   const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   return {

@@ -1,12 +1,20 @@
-/** Keyspace statements in source code and notes. Each becomes a rendered CQL file of its own. */
+/** Keyspace statements in source code, notes and saved output. Each becomes a rendered CQL file of its own. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { findMappedSpan, toRenderedFile } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  findMappedSpan,
+  mapVerbatimText,
+  toRenderedFile,
+} from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import { isCqlScript, isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
-import { isSchemaCandidate } from '../../syntax/file-kind.ts'
+import { detectFileKindByName, isSchemaCandidate, mayHoldSavedOutput } from '../../syntax/file-kind.ts'
+import { isFullSchemaDump, recognizeSavedOutput } from '../../syntax/saved-output/recognize.ts'
+import type { ParsedSavedOutput } from '../../syntax/saved-output/saved-output.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
@@ -18,16 +26,35 @@ import { findCqlInSourceCode } from './cql-in-source.ts'
  * parsed whole.
  */
 export const extractEmbeddedCql = memoize((file: SourceFile): readonly RenderedFile[] => {
-  const { path } = file
-  if (!isSchemaCandidate(path) || !mentionsKeyspaceStatement(file.text)) return []
-  if (isSqlOrText(path) && isCqlScript(file.text)) return []
+  const { path, text } = file
+  if (!(isSchemaCandidate(path) || mayHoldSavedOutput(path)) || !mentionsKeyspaceStatement(text)) return []
   const language = detectProgrammingLanguage(path)
-  const statements = language ? findCqlInSourceCode(file, language) : findCqlInNotes(file)
-  return statements.map((statement, index) => ({
-    ...toRenderedFile(statement, `${path}/statement-${index + 1}.cql`, findMappedSpan(statement)!),
-    embedding: language && !isNonCassandraKeyspaceCql(statement.text) ? 'program' : 'notes',
-  }))
+  const isScript = isSqlOrText(path) ? isCqlScript(text) : detectFileKindByName(path) === 'cql'
+  if (isScript && !isFullSchemaDump(text)) return []
+  const saved = language ? undefined : recognizeSavedOutput(file)
+  const findStatements = () => (language ? findCqlInSourceCode(file, language) : findCqlInNotes(file))
+  const statements = (isSchemaCandidate(path) ? findStatements() : []).filter(statement => {
+    const { start } = findMappedSpan(statement)!
+    return !saved?.outputs.some(({ span }) => span.start <= start && start < span.end)
+  })
+  return [
+    ...(saved ? renderDescribedSchema(saved) : []),
+    ...statements.map(
+      (statement, index): RenderedFile => ({
+        ...toRenderedFile(statement, `${path}/statement-${index + 1}.cql`, findMappedSpan(statement)!),
+        embedding: language && !isNonCassandraKeyspaceCql(statement.text) ? 'program' : 'notes',
+      }),
+    ),
+  ]
 })
+
+/** Joins what DESCRIBE printed for the users' keyspaces into a script, so that their tables are checked. */
+function renderDescribedSchema({ file, schemaStatements, otherProduct }: ParsedSavedOutput): readonly RenderedFile[] {
+  const [first] = schemaStatements
+  if (!first || otherProduct) return []
+  const parts = schemaStatements.flatMap(span => [mapVerbatimText(span), createComputedMappedText('\n', span)])
+  return [toRenderedFile(concatMappedText(parts), `${file.path}/schema.cql`, first)]
+}
 
 export function findEmbeddedSchemas({ byPath }: DeploymentSources): readonly Deployment[] {
   const base = dirName([...byPath.keys()].find(path => baseName(path) === 'foretell.yaml') ?? '')

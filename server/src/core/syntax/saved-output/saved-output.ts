@@ -51,6 +51,11 @@ interface OutputBase {
   readonly span: Span
   /** The output is cut off or damaged, so it may lack nodes, tokens, keyspaces or settings. */
   readonly isIncomplete: boolean
+  /**
+   * Nothing shows damage, but the output may list only some nodes or keyspaces: it lacks the closing lines that
+   * nodetool prints, or it is a selection such as `DESCRIBE KEYSPACE`. What it lists is reliable, what it lacks is not.
+   */
+  readonly mayBeIncomplete?: boolean
   /** The host that printed the output, if a prompt or a command line such as `nodetool -h` names it. */
   readonly host?: string | undefined
 }
@@ -77,13 +82,22 @@ export interface ClusterOutput extends OutputBase {
   readonly partitioner?: Located<string> | undefined
   /** The column is `Owns (effective)`, which counts replicas, and not the share of tokens. */
   readonly isOwnershipEffective?: boolean
+  /** The node counts that `nodetool describecluster` prints from Cassandra 4.0. */
+  readonly datacenters?: readonly { readonly name: Located<string>; readonly nodes: number; readonly down: number }[]
+}
+
+export interface SettingRecord {
+  readonly name: Located<string>
+  readonly value: Located<string>
 }
 
 /** The settings of one node: at its last start (the `Node configuration` log line) or now (`system_views.settings`). */
 export interface SettingsOutput extends OutputBase {
   readonly kind: 'log-settings' | 'settings-table'
   /** Names as printed. Secrets, nulls and values that are only the identity of a Java object are left out. */
-  readonly settings: readonly { readonly name: Located<string>; readonly value: Located<string> }[]
+  readonly settings: readonly SettingRecord[]
+  /** The Cassandra version that the log states after the settings. */
+  readonly version?: Located<string> | undefined
 }
 
 export interface WireGuardPeerRecord {
@@ -110,13 +124,28 @@ export interface WireGuardOutput extends OutputBase {
 
 export type SavedOutput = ClusterOutput | SettingsOutput | WireGuardOutput
 
+export interface SavedSecret {
+  readonly span: Span
+  readonly kind: 'private-key' | 'preshared-key' | 'password'
+}
+
+export interface SkippedOutput {
+  readonly span: Span
+  /** One or two full sentences. */
+  readonly reason: string
+}
+
 export interface ParsedSavedOutput {
   readonly kind: 'saved-output'
   readonly file: SourceFile
   /** In the order of the file. */
   readonly outputs: readonly SavedOutput[]
-  readonly secrets: readonly { readonly span: Span; readonly kind: 'private-key' | 'preshared-key' | 'password' }[]
-  /** Text that looks like such output but could not be read, or was cut off. The reason is a full sentence. */
-  readonly skipped: readonly { readonly span: Span; readonly reason: string }[]
+  /** Set if the output is not from Apache Cassandra. `skipped` then says so, and the nodes have no version. */
+  readonly otherProduct?: 'ScyllaDB' | 'DataStax Enterprise' | undefined
+  /** The statements that DESCRIBE printed for the keyspaces of users. */
+  readonly schemaStatements: readonly Span[]
+  readonly secrets: readonly SavedSecret[]
+  /** Text that looks like such output but could not be read, or was cut off. */
+  readonly skipped: readonly SkippedOutput[]
   readonly problems: readonly never[]
 }

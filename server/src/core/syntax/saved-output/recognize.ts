@@ -1,0 +1,26 @@
+/** Decides whether a file that contains command output is a record of that output, or something else that quotes it. */
+import type { SourceFile } from '../../source/source-file.ts'
+import { hasSchemaCandidateExtension } from '../cql/schema-candidates.ts'
+import { mayDeclareNodes } from '../deployment-candidates.ts'
+import { mentionsSavedOutput } from './detection.ts'
+import { parseSavedOutput } from './parser.ts'
+import type { ParsedSavedOutput } from './saved-output.ts'
+
+/** Only `DESCRIBE FULL SCHEMA` prints the local keyspaces. Cassandra would reject these statements. */
+export function isFullSchemaDump(text: string): boolean {
+  return text.includes("CREATE KEYSPACE system WITH replication = {'class': 'LocalStrategy'}")
+}
+
+const deploymentKeyPattern = /^(?:services|apiVersion|- (?:hosts|name)):/m
+
+/** Parses a file that no other parser has claimed. Returns undefined if it is not saved output. */
+export function recognizeSavedOutput(file: SourceFile): ParsedSavedOutput | undefined {
+  const { path, text } = file
+  if (!mentionsSavedOutput(text) || (mayDeclareNodes(path) && deploymentKeyPattern.test(text))) return undefined
+  const parsed = parseSavedOutput(file)
+  if (!parsed || isFullSchemaDump(text)) return parsed
+  // In notes and source code, statements alone declare a schema, even if someone copied them from DESCRIBE.
+  const hasOnlyStatements = parsed.outputs.every(({ span }) => text.startsWith('CREATE KEYSPACE ', span.start))
+  const mayDeclareSchema = hasSchemaCandidateExtension(path) || mayDeclareNodes(path) || path.endsWith('.sh')
+  return parsed.outputs.length > 0 && hasOnlyStatements && mayDeclareSchema ? undefined : parsed
+}

@@ -1,0 +1,42 @@
+/** Finds the secrets in a file of saved output, including those in output that is too damaged to be read. */
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import { splitWords, type Text } from './line-reader.ts'
+import type { SavedSecret } from './saved-output.ts'
+import { unquote } from './values.ts'
+import { matchDumpInterface } from './wg-show.ts'
+
+/** In each pattern, the secret is the group at the end of the match. */
+const secretPatterns: readonly (readonly [SavedSecret['kind'], RegExp])[] = [
+  ['private-key', /(?:private key|PrivateKey)[^\n:=]{0,9}[:=] {0,9}([A-Za-z0-9+/]{43}=)/g],
+  ['preshared-key', /(?:preshared key|PresharedKey)[^\n:=]{0,9}[:=] {0,9}([A-Za-z0-9+/]{43}=)/g],
+  // `nodetool -pw x`, also as a JSON list of arguments.
+  ['password', /-(?:pw|-password)(?:", | {1,9}|=)("[^"\n]{1,200}"|'[^'\n]{1,200}'|[^\s"']{1,200})/g],
+  ['password', /cqlsh\b[^\n|;&]{0,200}? -p {0,9}("[^"\n]{1,200}"|'[^'\n]{1,200}'|[^\s"']{1,200})/g],
+  // A row of the settings table, and a setting or JVM option in a log.
+  ['password', /_password {1,200}\| {1,2000}(\S[^\r\n]{0,200})/g],
+  ['password', /[a-z_.][Pp]assword=("[^"\n]{1,200}"|'[^'\n]{1,200}'|[^\s"',;}\]]{1,200})/g],
+]
+
+/** Nulls, variables, options and what people write in place of a secret. */
+const nonSecretPattern = /^(?:null$|true$|false$|[$<%{(-]|[*x•.#]{3,200}$|\[?(?:redacted|hidden|masked|removed))/i
+
+export function findSecrets(file: SourceFile): readonly SavedSecret[] {
+  const secrets = new Map<number, SavedSecret>()
+  const add = (kind: SavedSecret['kind'], { text, start }: Text) =>
+    secrets.set(start, { kind, span: createSpan(file, start, start + text.length) })
+  for (const [kind, pattern] of secretPatterns)
+    for (const { 0: match, 1: value = '', index } of file.text.matchAll(pattern)) {
+      const secret = unquote({ text: value.trimEnd(), start: index + match.length - value.length })
+      if (secret.text !== '' && !nonSecretPattern.test(secret.text)) add(kind, secret)
+    }
+  // In a dump, an interface starts with its private and public key, and a peer with its public and preshared key.
+  for (const { index } of file.text.matchAll(/=[\t ]{1,12}[A-Za-z0-9+/]{43}=/g)) {
+    const start = Math.max(0, index - 43)
+    const words = splitWords({ text: file.text.slice(start, start + 140).split('\n', 1)[0]!, start })
+    if (words[0]?.text.length !== 44 || !words[1]) continue
+    if (matchDumpInterface(words.slice(0, 4))) add('private-key', words[0])
+    else add('preshared-key', words[1])
+  }
+  return [...secrets.values()].sort((a, b) => a.span.start - b.span.start)
+}
