@@ -24,15 +24,19 @@ export function mayDeclareNodes(path: string): boolean {
 
 /** A file that declares nodes contains at least one of these keywords. */
 const keywordPattern =
-  /cassandra|scylla|datastax|k8ssandra|elassandra|cqlsh|wireguard|\[interface\]|ansible_|\bcreate[ \t]+keyspace\b/i
+  /cassandra|scylla|datastax|k8ssandra|elassandra|cqlsh|wireguard|\[interface\]|ansible_|seedCount|endpointSnitch|\bcreate[ \t]+keyspace\b/i
 const hostsKeyPattern = /^[ \t-]*(?:hosts|(?:ansible\.builtin\.)?import_playbook)[ \t]*:/im
 /** Kubernetes objects that pods are built from or controlled by, even if they contain none of the keywords. */
 const podResourcePattern =
-  /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|List|HorizontalPodAutoscaler|ScaledObject|NetworkPolicy|PodDisruptionBudget)\b/m
+  /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|List|HorizontalPodAutoscaler|ScaledObject|NetworkPolicy|PodDisruptionBudget|Application|HelmRelease|HelmRepository|OCIRepository)\b/m
 /** The names of small files that supply values to other files. */
 const variableFilePattern =
   /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg)$/i
 const maxSupportFileLength = 1_000_000
+
+/** Returns whether a file is named like a chart's metadata or like Helm values. An overlay need not mention Cassandra. */
+export const isHelmFileName = (path: string): boolean =>
+  /^(?:Chart|requirements)\.yaml$/.test(baseName(path)) || (/\.ya?ml$/.test(path) && baseName(path).includes('values'))
 
 /** Returns whether a YAML text has a top-level key of a Compose file. An override need not mention Cassandra. */
 export const hasComposeStructure = (text: string): boolean => /^["']?(?:services|include)["']?[ \t]*:/m.test(text)
@@ -49,6 +53,7 @@ export function mayConcernClusterOrMesh(path: string, text: string): boolean {
     /(?:^|\/)(?:tasks|defaults|meta)\/[^/]+\.ya?ml$/.test(path) ||
     variableFilePattern.test(name) ||
     name.includes('rackdc') ||
+    isHelmFileName(path) ||
     isOtherJvmServerConfig(path)
   const isVariableFile = text.length <= maxSupportFileLength && hasKnownPath
   return (

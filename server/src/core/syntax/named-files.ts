@@ -44,6 +44,7 @@ function listNames(file: SourceFile): readonly string[] {
   if (/dockerfile|containerfile/i.test(name)) return listCopiedNames(file.text)
   // A workspace can have thousands of cassandra.yaml files, and they name no others.
   if (!/\.ya?ml$/i.test(name) || name === 'cassandra.yaml') return []
+  if (/^kind: (?:Application|HelmRelease)\b/m.test(file.text)) return listHelmValuesNames(file)
   return hasComposeStructure(file.text) ? listComposeNames(file.text) : listAnsibleNames(file)
 }
 
@@ -109,6 +110,16 @@ function listComposeNames(text: string): readonly string[] {
     return lines.slice(Math.max(0, i - 2), i + 3).flatMap(near => (near.includes('source:') ? splitValues(near) : []))
   })
   return [...mountSources, ...listValues(removeSection(text, 'secrets'), composeKeyPattern)]
+}
+
+/** Argo CD and Flux name values files from the root of a repository, which may be any folder above, or from a chart. */
+function listHelmValuesNames({ path, text }: SourceFile): readonly string[] {
+  const names = listValues(text, /\bvalues?Files:/).filter(name => /\.\w{1,5}$/.test(name))
+  const chartFolders = names.length === 0 ? [] : listValues(text, /\bpath:/).slice(0, 10)
+  const fromRoot = names.flatMap(name =>
+    /^[$/]/.test(name) ? name.slice(name.indexOf('/') + 1) : [name, ...chartFolders.map(folder => `${folder}/${name}`)],
+  )
+  return path.split('/').flatMap((_, depth) => fromRoot.map(name => '../'.repeat(depth) + name))
 }
 
 /** Lists the configuration files and scripts that a Dockerfile of Cassandra copies from its folder. */

@@ -6,8 +6,9 @@
  */
 import { memoize } from '../cache/memoize.ts'
 import { findMappedSpan, mapWholeFile } from '../source/mapped-text.ts'
-import { baseName, type SourceFile } from '../source/source-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from './shell/shell-commands.ts'
+import { splitYamlDocuments } from './yaml/tool-yaml.ts'
 
 export interface UnreadForm {
   /** What the file declares, in a sentence. */
@@ -29,7 +30,7 @@ const search =
 
 const doesNotRead = (form: string, subject = 'Cassandra') =>
   `It sets up ${subject} with ${form}, which Foretell does not read.`
-const helmReason = `${doesNotRead('Helm')} Save the output of \`helm template\` in a file and check that.`
+export const helmAdvice = 'To check it, run `helm template … | foretell check -`.'
 
 const databasePattern = /cassandra|scylla|k8ssandra/i
 const yamlPath = /\.ya?ml$/i
@@ -81,10 +82,8 @@ const foreignDetectors: readonly FormDetector[] = [
 
 /** Forms with file names that the readers use too. */
 const sharedDetectors: readonly FormDetector[] = [
-  { path: yamlPath, reason: helmReason, find: findHelmWorkload },
-  { path: /(?:^|\/)(?:Chart|requirements)\.yaml$/, reason: helmReason, find: findChartDependency },
-  { path: yamlPath, reason: helmReason, find: findHelmRelease },
-  { path: yamlPath, reason: helmReason, find: findChartValues },
+  { path: yamlPath, reason: `${doesNotRead('a Helm template')} ${helmAdvice}`, find: findHelmWorkload },
+  { path: yamlPath, reason: `${doesNotRead('a tool for Helm')} ${helmAdvice}`, find: findHelmRelease },
   {
     path: yamlPath,
     reason: doesNotRead('Puppet'),
@@ -153,24 +152,18 @@ function findHelmWorkload({ path, text }: SourceFile): number {
   return isServer ? text.search(/^kind:[ \t]*(?:StatefulSet|Deployment|DaemonSet)/m) : -1
 }
 
-function findChartDependency({ text }: SourceFile): number {
-  return /^dependencies:/m.test(text) ? text.search(/ name: ["']?(?:cassandra|k8ssandra|scylla)(?![\w-])/) : -1
-}
+/** Returns the offset of a `chart` key that names a database, or -1. */
+export const findDatabaseChart = (text: string): number =>
+  text.search(/^[ \t-]{1,40}chart:[ \t]*["']?(?:[\w.:/-]{1,200}\/)?(?:cassandra|k8ssandra|scylla)["']?[ \t\r]*$/m)
 
-/** Finds the chart of a Flux HelmRelease, an Argo CD Application or a helmfile. */
+/** Finds a chart in a helmfile, an ApplicationSet or the like. Applications and HelmReleases have a reader. */
 function findHelmRelease({ text }: SourceFile): number {
-  return text.search(
-    /^[ \t-]{1,40}chart:[ \t]*["']?(?:[\w.:/-]{1,200}\/)?(?:cassandra|k8ssandra|scylla)["']?[ \t\r]*$/m,
-  )
-}
-
-/** Finds the keys that only the values of the Bitnami and K8ssandra charts have. */
-function findChartValues({ path, text }: SourceFile): number {
-  if (/^(?:kind|services):/m.test(text) || !/values|helm/i.test(path)) return -1
-  const bitnamiKey = text.search(/^[ \t]{0,8}(?:dbUser|seedCount):/m)
-  if (bitnamiKey >= 0) return bitnamiKey
-  if (/^cassandra:/m.test(text) && /^[ \t]{1,8}datacenters:/m.test(text)) return text.search(/^cassandra:/m)
-  return databasePattern.test(baseName(path)) && /^cluster:/m.test(text) ? text.search(/^replicaCount:/m) : -1
+  for (const { start, end } of splitYamlDocuments(text)) {
+    const document = text.slice(start, end)
+    const offset = /^kind:[ \t]*["']?(?:Application|HelmRelease)\b/m.test(document) ? -1 : findDatabaseChart(document)
+    if (offset >= 0) return start + offset
+  }
+  return -1
 }
 
 const serverImagePattern = /^(?:[\w.:-]{1,99}\/){0,3}(?:cassandra|scylla|dse-server)(?:[:@]\S{1,200})?$/

@@ -10,6 +10,7 @@ import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
 import { createSkippedDeployments } from '../skipped-input.ts'
 import { readCasskopDeployment } from './casskop.ts'
+import { addHelmOutput, buildHelmReleases } from './helm/helm-releases.ts'
 import { readInstaclustrDeployment } from './instaclustr.ts'
 import { buildKustomizations } from './kustomize/kustomizations.ts'
 import { readManifestDeployments } from './manifest-clusters.ts'
@@ -46,7 +47,9 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     const scan = scanManifestFile(file)
     if (scan) scans.push(scan)
   }
-  const kustomized = buildKustomizations(sources)
+  const overlays = buildKustomizations(sources)
+  const helm = buildHelmReleases(sources, overlays)
+  const kustomized = { ...overlays, objects: [...overlays.objects, ...helm.objects] }
   const mayDeclareNodes = (kind: string) => kubernetesWorkloadKinds.has(kind) || databaseKindPattern.test(kind)
   const plainObjects = scans
     .flatMap(scan => scan.manifests)
@@ -65,7 +68,7 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     ...readDeploymentsWithinNodeLimit(instaclustr, readInstaclustrDeployment),
     ...readDeploymentsWithinNodeLimit(casskop, readCasskopDeployment),
     ...resources.filter(resource => !isSupportedResource(resource)).flatMap(readUnsupportedResource),
-    ...readManifestDeployments(workloads, kustomized, sources),
+    ...addHelmOutput(readManifestDeployments(workloads, kustomized, sources), helm),
     ...createSkippedDeployments('kubernetes', kustomized.skipped),
     ...scans.flatMap(({ schemas }) => (schemas.length > 0 ? [createSchemaDeployment(schemas)] : [])),
   ]

@@ -21,13 +21,15 @@ const statementPattern = /\b(?:create|alter|drop)\s+(?:keyspace|table|columnfami
  */
 export function extractCqlFromManifests(manifests: readonly KubernetesManifest[]): readonly RenderedFile[] {
   const candidates = manifests.filter(({ file, part }) => statementPattern.test(file.text.slice(part.start, part.end)))
-  return findKubernetesObjectsByKind(candidates, kindsWithSchemas).flatMap(object => {
-    const texts = object.kind === 'ConfigMap' ? findCqlInData(object) : findCqlInCommands(object)
-    return texts.flatMap((text, index) => {
-      const span = findMappedSpan(text)
-      const path = `${object.file.path}/${object.name.value}/${index + 1}.cql`
-      return span ? [toRenderedFile(text, path, span)] : []
-    })
+  return findKubernetesObjectsByKind(candidates, kindsWithSchemas).flatMap(extractCqlFromObject)
+}
+
+export function extractCqlFromObject(object: KubernetesObject): readonly RenderedFile[] {
+  const texts = object.kind === 'ConfigMap' ? findCqlInData(object) : findCqlInCommands(object)
+  return texts.flatMap((text, index) => {
+    const span = findMappedSpan(text)
+    const path = `${object.file.path}/${object.name.value}/${index + 1}.cql`
+    return span ? [toRenderedFile(text, path, span)] : []
   })
 }
 

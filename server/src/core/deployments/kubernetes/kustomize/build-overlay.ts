@@ -81,7 +81,9 @@ function listFieldConfigurations(context: KustomizeContext): readonly SkippedInp
 }
 
 function listDatabaseCharts(root: Kustomization['root']): readonly SkippedInput[] {
-  const reason = 'It sets up Cassandra with a Helm chart, which Foretell does not render.'
+  const reason =
+    'It sets up Cassandra with a Helm chart, which Foretell does not render. ' +
+    'To check it, run `kubectl kustomize --enable-helm … | foretell check -`.'
   return readKubernetesListField(root, 'helmCharts')
     .flatMap(chart => readManifestString(chart, 'name') ?? [])
     .filter(({ value }) => databasePattern.test(value) && !infrastructurePattern.test(value))

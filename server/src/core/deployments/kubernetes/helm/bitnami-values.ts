@@ -1,0 +1,72 @@
+/** The values of Bitnami's Cassandra chart, versions 7 to 12. Any other key is listed as not analyzed. */
+import type { YamlMapping } from '../../../syntax/yaml/yaml-tree.ts'
+import { defineKeyTable, type SkippedInput, skipUnknownKeys } from '../../skipped-input.ts'
+import { findManifestField } from '../resource-fields.ts'
+import { findTruthyValue } from './values.ts'
+
+const topLevelKeys = defineKeyTable({
+  modeled: `args cluster clusterDomain command containerPorts diagnosticMode dynamicSeedDiscovery existingConfiguration
+    extraDeploy extraEnvVars extraEnvVarsCM extraEnvVarsSecret extraVolumeMounts extraVolumes fullnameOverride
+    hostAliases hostNetwork hostPorts image initContainers initDB initDBSecret jvm lifecycleHooks nameOverride
+    namespaceOverride persistence podManagementPolicy replicaCount resources resourcesPreset service tls`,
+  inert: `affinity automountServiceAccountToken common commonAnnotations commonLabels containerSecurityContext dbUser
+    enabled global initDBConfigMap kubeVersion metrics networkPolicy nodeSelector pdb podAnnotations podLabels
+    podSecurityContext priorityClassName rollingUpdatePartition schedulerName serviceAccount sidecars
+    terminationGracePeriodSeconds tlsEncryptionSecretName tolerations topologySpreadConstraints updateStrategy
+    usePasswordFiles volumePermissions`,
+  inertPattern: /(?:Probe|AffinityPreset)$/,
+})
+
+const sectionKeys = {
+  cluster: defineKeyTable({
+    modeled: `clientEncryption datacenter enableUDF endpointSnitch extraSeeds internodeEncryption name numTokens rack
+      seedCount`,
+    inert: '',
+  }),
+  jvm: defineKeyTable({ modeled: 'extraOpts maxHeapSize newHeapSize', inert: '' }),
+  persistence: defineKeyTable({
+    modeled: 'commitLogMountPath commitLogsize commitStorageClass enabled existingClaim mountPath size storageClass',
+    inert: 'accessModes annotations',
+  }),
+}
+
+/** Values that are not applied, with what they may do. */
+const unmodeledValues = {
+  'diagnosticMode.enabled': 'It changes how the pods start.',
+  extraDeploy: 'Its objects may configure the nodes.',
+  initDBSecret: 'The Secret may contain a schema.',
+}
+
+export function listSkippedBitnamiValues(values: YamlMapping | undefined): readonly SkippedInput[] {
+  return [
+    ...skipUnknownKeys(values, topLevelKeys, 'the Bitnami chart'),
+    ...Object.entries(sectionKeys).flatMap(([name, keys]) =>
+      skipUnknownKeys(findManifestField(values, name), keys, `\`${name}\` in the Bitnami chart`),
+    ),
+    ...Object.entries(unmodeledValues).flatMap(([path, effect]) => {
+      const span = findTruthyValue(values, path)?.span
+      return span ? [{ span, reason: `Foretell does not apply \`${path}\`. ${effect}` }] : []
+    }),
+  ]
+}
+
+/** The Cassandra version of the default image, by the chart's major version. */
+export const cassandraVersionsByChart: ReadonlyMap<number, string> = new Map([
+  [7, '3.11'],
+  [8, '4.0'],
+  [9, '4.0'],
+  [10, '4.1'],
+  [11, '4.1'],
+  [12, '5.0'],
+])
+
+/** The memory request and limit of each `resourcesPreset`, in MiB. */
+export const presetMemory: ReadonlyMap<string, readonly [request: number, limit: number]> = new Map([
+  ['nano', [128, 192]],
+  ['micro', [256, 384]],
+  ['small', [512, 768]],
+  ['medium', [1024, 1536]],
+  ['large', [2048, 3072]],
+  ['xlarge', [3072, 6144]],
+  ['2xlarge', [3072, 12288]],
+])

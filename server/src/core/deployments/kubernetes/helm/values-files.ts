@@ -1,0 +1,133 @@
+/**
+ * Finds the releases that no Application or HelmRelease declares: charts with a database among their dependencies, and
+ * values files on their own. The command line of `helm install` is unknown, so the names of the files have to tell
+ * which of them belong together.
+ */
+import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
+import { createSpan } from '../../../source/span.ts'
+import { helmAdvice } from '../../../syntax/unread-forms.ts'
+import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
+import { findManifestField, findManifestMapping, readManifestBoolean, readManifestString } from '../resource-fields.ts'
+import { hasBitnamiKeys, hasK8ssandraKeys } from './known-charts.ts'
+import { expandLocalChart } from './local-charts.ts'
+import type { HelmContext, HelmInstallation, HelmRelease } from './release.ts'
+import { mergeValues, parseValues } from './values.ts'
+
+const stripExtension = (path: string): string => path.replace(/\.ya?ml$/i, '')
+
+/** Returns `prod` for `values-prod.yaml` or `prod-values.yaml` next to `values.yaml`. */
+function findOverlayName(path: string, basePath: string): string | undefined {
+  const [name, stem] = [path, basePath].map(candidate => stripExtension(baseName(candidate))) as [string, string]
+  if (dirName(path) !== dirName(basePath) || name.length <= stem.length + 1) return undefined
+  if (name.startsWith(stem) && '-._'.includes(name[stem.length]!)) return name.slice(stem.length + 1)
+  return name.endsWith(stem) && '-._'.includes(name.at(-stem.length - 1)!) ? name.slice(0, -stem.length - 1) : undefined
+}
+
+function createInstallation(name: string, files: readonly [SourceFile, ...SourceFile[]]): HelmInstallation {
+  const skipped: SkippedInput[] = []
+  const layers = files.map(file => parseValues(file, skipped))
+  const file = files.at(-1)!
+  const top = layers.at(-1)
+  const span = (findYamlEntry(top, 'replicaCount') ?? top?.entries[0])?.key.span ?? createSpan(file, 0, 0)
+  return { name, span, file, values: mergeValues(layers), skipped }
+}
+
+/**
+ * Returns one release for each overlay that changes the database's values. The chart's own values count as a release
+ * only if an environment may run with them unchanged.
+ */
+export function readChartReleases(
+  chartFile: SourceFile,
+  files: readonly SourceFile[],
+  context: HelmContext,
+): readonly HelmRelease[] {
+  const basePath = joinPath(dirName(chartFile.path), 'values.yaml')
+  const name = readManifestString(parseKubernetesYaml(chartFile).root, 'name')?.value ?? 'release'
+  const defaults = {
+    ...createInstallation(name, [context.byPath.get(basePath) ?? chartFile]),
+    values: undefined,
+    skipped: [],
+  }
+  const base = expandLocalChart(chartFile, defaults, context)
+  const overlays = files.filter(
+    ({ path }) => findOverlayName(path, basePath) !== undefined && !context.usedPaths.has(path),
+  )
+  for (const { path } of overlays) context.usedPaths.add(path)
+  const releases = overlays.flatMap(file => expandLocalChart(chartFile, createInstallation(name, [file]), context))
+  const isUnchanged = (release: HelmRelease) =>
+    release.skipped.length === 0 &&
+    base.some(({ values, chart }) => values === release.values && chart.name.span === release.chart.name.span)
+  const changed = releases.filter(release => !isUnchanged(release))
+  return [...(releases.length === 0 || changed.length < releases.length ? base : []), ...changed]
+}
+
+const environmentPattern = /^(?:dev|development|local|test|qa|uat|stage|staging|preprod|prod|production)\b/
+
+/** Reads the values files outside charts that have the keys of a known chart, with their overlays. */
+export function readStandaloneReleases(files: readonly SourceFile[], context: HelmContext): readonly HelmRelease[] {
+  const unused = files.filter(
+    ({ path }) => !context.usedPaths.has(path) && !context.byPath.get(joinPath(dirName(path), 'Chart.yaml')),
+  )
+  const charts = new Map(
+    unused.flatMap(file => {
+      const chart = identifyValuesFile(file)
+      return chart ? [[file, chart] as const] : []
+    }),
+  )
+  const bases = [...charts].sort(([a], [b]) => a.path.length - b.path.length)
+  return bases.flatMap(([base, chart]) => {
+    if (context.usedPaths.has(base.path)) return []
+    // `values-kafka.yaml` is not an overlay of `values.yaml`.
+    const overlays = unused.filter(file => {
+      const name = findOverlayName(file.path, base.path)
+      return name !== undefined && (charts.get(file) === chart || environmentPattern.test(name))
+    })
+    for (const { path } of [base, ...overlays]) context.usedPaths.add(path)
+    const installations =
+      overlays.length === 0
+        ? [createInstallation(chart, [base])]
+        : overlays.map(file => createInstallation(chart, [base, file]))
+    return installations.map(installation => ({
+      ...installation,
+      chart: { name: { value: chart, span: installation.span }, repository: 'bitnami' },
+    }))
+  })
+}
+
+/** A quick test before a file is parsed. */
+export const mayBeDatabaseValues = ({ text }: SourceFile): boolean =>
+  /^[ \t]{0,12}(?:dbUser|seedCount|endpointSnitch|datacenters|replicaCount):|bitnami\w{0,9}\/cassandra/m.test(text) &&
+  !/^(?:apiVersion|kind|services):/m.test(text)
+
+function parseCandidate(file: SourceFile): YamlMapping | undefined {
+  return mayBeDatabaseValues(file) ? findManifestMapping(parseKubernetesYaml(file).root) : undefined
+}
+
+/** Returns the name of the chart that a file has the values of. */
+function identifyValuesFile(file: SourceFile): string | undefined {
+  const values = parseCandidate(file)
+  if (hasK8ssandraKeys(values)) return /values|helm|k8ssandra/i.test(file.path + file.text) ? 'k8ssandra' : undefined
+  const isNamedForChart = /(?:^|\/)(?:values[-._]cassandra\.|cassandra[-._/]values)[^/]{0,40}$/i.test(file.path)
+  const hasWeakKeys =
+    findManifestMapping(values, 'dbUser') ??
+    (findManifestField(values, 'replicaCount') && findManifestMapping(values, 'cluster'))
+  if (!hasBitnamiKeys(values) && !(isNamedForChart && hasWeakKeys)) return undefined
+  const image = readManifestString(values, 'image', 'repository')?.value
+  if (/scylla/i.test(image ?? file.path)) return 'scylladb'
+  return image === undefined || /cassandra/i.test(image) ? 'cassandra' : undefined
+}
+
+/** Lists values for a subchart whose parent is not in the workspace. The parent's own values are unknown. */
+export function skipOrphanedValues(file: SourceFile): readonly SkippedInput[] {
+  const isDeployed = (values: YamlNode | undefined) =>
+    readManifestBoolean(values, 'enabled') !== false &&
+    (hasK8ssandraKeys(values) ||
+      (hasBitnamiKeys(values) && findManifestField(values, 'replicaCount')) ||
+      findManifestField(values, 'cluster', 'seedCount'))
+  const reason = `It has Helm values for Cassandra as a subchart, but the parent chart was not found. ${helmAdvice}`
+  return (parseCandidate(file)?.entries ?? [])
+    .filter(({ value }) => isDeployed(value))
+    .map(({ key }) => ({ span: key.span, reason }))
+}
