@@ -163,7 +163,10 @@ shop: { cassandra: { replicaCount: 2 } }
   })
 })
 
-const application = (helm: string, source = 'repoURL: registry-1.docker.io/bitnamicharts, chart: cassandra') => `#- apps/db.yaml
+const application = (
+  helm: string,
+  source = 'repoURL: registry-1.docker.io/bitnamicharts, chart: cassandra',
+) => `#- apps/db.yaml
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: { name: db }
@@ -287,7 +290,11 @@ cassandra:
       ],
       listed: [],
     })
-    expect(listNodes(fixture)[0]!.jvmOptions!.map(({ text }) => text).join()).toContain('-Xmx2G')
+    expect(
+      listNodes(fixture)[0]!
+        .jvmOptions!.map(({ text }) => text)
+        .join(),
+    ).toContain('-Xmx2G')
   })
 
   test('deploy only their first datacenter', () => {

@@ -163,6 +163,9 @@ function listVariables(chart: Chart): readonly ChartFields[] {
     CASSANDRA_INTERNODE_ENCRYPTION: internodePath && get(internodePath),
     CASSANDRA_CLIENT_ENCRYPTION: clientEncryption && deriveText('true', clientEncryption),
     ...buildHeapVariables(chart),
+    CASSANDRA_ENABLE_RPC: isSince(8, 0)
+      ? undefined
+      : (findManifestField(chart.release.values, 'cluster', 'enableRPC') ?? 'true'),
     JVM_EXTRA_OPTS: get('jvm.extraOpts'),
     CASSANDRA_ENABLE_USER_DEFINED_FUNCTIONS: get('cluster.enableUDF'),
     CASSANDRA_TRANSPORT_PORT_NUMBER: get('containerPorts.intra'),
@@ -222,10 +225,11 @@ interface Storage {
   readonly claims: readonly ChartData[]
 }
 
-function buildStorage({ release, get, getText }: Chart): Storage {
+function buildStorage({ release, get, getText, isSince }: Chart): Storage {
   const enabled = findManifestField(release.values, 'persistence', 'enabled')
   const disabled = get('persistence.enabled') ? undefined : enabled
-  const [existingClaim, commitLog] = [get('persistence.existingClaim'), get('persistence.commitLogMountPath')]
+  const existingClaim = isSince(10, 4) ? get('persistence.existingClaim') : undefined
+  const commitLog = get('persistence.commitLogMountPath')
   const configuration = get('existingConfiguration')
   const defaultPath = '/bitnami/cassandra'
   const configurationPath = deriveText(`${getText('persistence.mountPath') ?? defaultPath}/conf`, configuration)

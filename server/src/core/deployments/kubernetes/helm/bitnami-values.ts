@@ -19,8 +19,8 @@ const topLevelKeys = defineKeyTable({
 
 const sectionKeys = {
   cluster: defineKeyTable({
-    modeled: `clientEncryption datacenter enableUDF endpointSnitch extraSeeds internodeEncryption name numTokens rack
-      seedCount`,
+    modeled: `clientEncryption datacenter enableRPC enableUDF endpointSnitch extraSeeds internodeEncryption name
+      numTokens rack seedCount`,
     inert: '',
   }),
   jvm: defineKeyTable({ modeled: 'extraOpts maxHeapSize newHeapSize', inert: '' }),
