@@ -30,7 +30,7 @@ test('accepts such a value for the Bitnami image, which quotes it', () => {
 })
 
 test('reports a read-only mount that the entry point has to write to', () => {
-  const yaml = '#- cassandra.yaml\ncluster_name: a\n#- rackdc\ndc=a\n'
+  const yaml = '#- cassandra.yaml\ncluster_name: a\n#- rackdc\ndc=a\nrack=r\n'
   const mount = 'volumes:\n  - ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro\n'
   const rackdc = 'volumes:\n  - ./rackdc:/etc/cassandra/cassandra-rackdc.properties:ro\n'
   expect(listFaults('cassandra:4.1', mount, yaml)).toEqual([

@@ -9,7 +9,7 @@ import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
-import type { ContainerFacts, OperatorFacts } from './runtime-facts.ts'
+import type { ContainerFacts, OperatorFacts, PodFacts, StartupFacts } from './runtime-facts.ts'
 import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
 
 export type DeploymentKind =
@@ -80,6 +80,11 @@ export interface DeployedNode {
   readonly faults?: readonly DeploymentFault[]
   /** Set for a Compose service or a pod of a plain manifest. */
   readonly container?: ContainerFacts
+  readonly startup?: StartupFacts
+  /** Set for a pod of a plain manifest. */
+  readonly pod?: PodFacts
+  /** The memory limit of the container, in bytes. */
+  readonly memoryLimit?: Located<number> | undefined
   /** Set for a pod of cass-operator or K8ssandra. */
   readonly operator?: OperatorFacts
 }
@@ -104,13 +109,25 @@ export type DeploymentFault =
       /** The source cannot be mounted as writable. */
       readonly isAlwaysReadOnly: boolean
     }
-  /** The image does not read this variable. `alternative` is the image's equivalent variable. */
+  /** The image does not read this variable. `alternative` is the variable that was probably meant. */
   | {
       readonly kind: 'variable-without-effect'
       readonly span: Span
       readonly variable: string
       readonly alternative: string | undefined
     }
+  /** The entrypoint reads this variable, but does not write it to the mounted file. */
+  | {
+      readonly kind: 'variable-not-written'
+      readonly span: Span
+      readonly variable: string
+      /** The workspace path of the file. */
+      readonly path: string
+      /** The start of the line that the entrypoint looks for. Undefined if it never edits a mounted file. */
+      readonly missingLine: string | undefined
+    }
+  /** The operator writes this option for a Java version that the pods do not run. */
+  | { readonly kind: 'java-option-ignored'; readonly span: Span; readonly option: string }
   /**
    * The command bypasses the entrypoint, so no variable has an effect. `missingPath` is set if the command calls a path
    * that does not exist.

@@ -12,7 +12,77 @@ export interface ContainerFacts {
   /** The folder in which the image keeps `data`, `commitlog` and `hints`, unless cassandra.yaml names other folders. */
   readonly storageFolder: string
   readonly volumes: readonly MountedVolume[]
+  /** The container may have more volumes than `volumes`, such as those of `volumes_from`. */
+  readonly mayHaveMoreVolumes?: boolean
   readonly statefulSet?: StatefulSetFacts
+  readonly composeService?: ComposeServiceFacts
+}
+
+/** What follows from a container's image, variables and start command. */
+export interface StartupFacts {
+  /** Nothing sets the heap size, so cassandra-env.sh calculates it. */
+  readonly hasDefaultHeap: boolean
+  /** The image or a script may keep the data somewhere other than `storageFolder`. */
+  readonly hasUnknownStorage: boolean
+  /** A script may wait for other nodes before it starts Cassandra. */
+  readonly mayWait: boolean
+  /** Set for the Bitnami image, if its variables are known. */
+  readonly login: LoginFacts | undefined
+}
+
+export interface LoginFacts {
+  /** The container creates the user, or sets its password, on its first start. */
+  readonly isPasswordSeeder: boolean
+  /** The names of the variables that ask for a login other than the default. */
+  readonly variables: readonly Located<string>[]
+}
+
+export interface ComposeServiceFacts {
+  readonly name: string
+  /** The value of `network_mode: host`. */
+  readonly hostNetworkSpan: Span | undefined
+  /** The service's networks, if all of them are bridges that only its project uses. */
+  readonly bridgeNetworks: readonly string[] | undefined
+  /** The container may resolve names that neither Docker nor the host knows. */
+  readonly hasCustomDns: boolean
+  /** The container ports under `ports`. */
+  readonly publishedPorts: readonly number[]
+  /** The service has a profile or runs in a swarm, so it may start at another time or on another host. */
+  readonly mayStartSeparately: boolean
+  readonly restartsOnFailure: boolean
+  readonly dependencies: readonly ServiceDependency[]
+  /** The value of `depends_on`. */
+  readonly dependenciesSpan: Span | undefined
+}
+
+export interface ServiceDependency {
+  readonly service: string
+  /** Otherwise, Compose only waits until the container has been started. */
+  readonly waitsUntilReady: boolean
+}
+
+/** How a pod of a plain manifest is named and started. */
+export interface PodFacts {
+  readonly workloadKind: string
+  readonly workloadName: string
+  readonly namespace: string | undefined
+  /** The Service under which each pod has its own DNS name. */
+  readonly governingService: string | undefined
+  /** The Services in the pod's namespace that may refer to it. */
+  readonly services: readonly ServiceFacts[]
+  /** The entry `hostNetwork: true`, if it makes the pod use the DNS server of its host. */
+  readonly hostDnsSpan: Span | undefined
+  /** The pod may resolve names that the cluster's DNS does not know. */
+  readonly hasCustomDns: boolean
+  /** Why the pods of the workload start together. Undefined if each may wait for the one before it. */
+  readonly startOrder: Located<'parallel' | 'unordered' | 'without-probe'> | undefined
+}
+
+export interface ServiceFacts {
+  readonly name: Located<string>
+  readonly isHeadless: boolean
+  /** Undefined for a Service without a selector, whose endpoints are maintained separately. */
+  readonly selectsPod: boolean | undefined
 }
 
 export interface MountedVolume {

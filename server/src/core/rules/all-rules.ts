@@ -64,13 +64,20 @@ import cqlRiskyTableOption from './cql/risky-table-option.ts'
 import cqlSchemaRejected from './cql/schema-rejected.ts'
 import cqlTtlOverflow from './cql/ttl-overflow.ts'
 import cqlUnknownMemtable from './cql/unknown-memtable.ts'
+import deployBroadcastAddressMissing from './deploy/broadcast-address-missing.ts'
+import deployConcurrentBootstrap from './deploy/concurrent-bootstrap.ts'
+import deployDataNotPersistent from './deploy/data-not-persistent.ts'
 import deployEntryPointBypassed from './deploy/entry-point-bypassed.ts'
 import deployFewerNodesThanRacks from './deploy/fewer-nodes-than-racks.ts'
+import deployHostNetworkShared from './deploy/host-network-shared.ts'
+import deployJavaOptionIgnored from './deploy/java-option-ignored.ts'
 import deployNameRefused from './deploy/name-refused.ts'
 import deployNamesCollide from './deploy/names-collide.ts'
 import deployOverrideIgnored from './deploy/override-ignored.ts'
+import deployPasswordNotSeeded from './deploy/password-not-seeded.ts'
 import deployReadOnlyMount from './deploy/read-only-mount.ts'
 import deploySectionRefused from './deploy/section-refused.ts'
+import deploySeedUnresolvable from './deploy/seed-unresolvable.ts'
 import deploySettingOverwritten from './deploy/setting-overwritten.ts'
 import deployValueMangled from './deploy/value-mangled.ts'
 import deployVariableWithoutEffect from './deploy/variable-without-effect.ts'
@@ -336,13 +343,20 @@ export const allRules: readonly AnyRule[] = [
   cqlSchemaRejected,
   cqlTtlOverflow,
   cqlUnknownMemtable,
+  deployBroadcastAddressMissing,
+  deployConcurrentBootstrap,
+  deployDataNotPersistent,
   deployEntryPointBypassed,
   deployFewerNodesThanRacks,
+  deployHostNetworkShared,
+  deployJavaOptionIgnored,
   deployNameRefused,
   deployNamesCollide,
   deployOverrideIgnored,
+  deployPasswordNotSeeded,
   deployReadOnlyMount,
   deploySectionRefused,
+  deploySeedUnresolvable,
   deploySettingOverwritten,
   deployValueMangled,
   deployVariableWithoutEffect,

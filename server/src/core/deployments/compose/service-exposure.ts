@@ -31,7 +31,7 @@ export function getComposeServiceExposure({
  * Checks whether Docker Swarm may place the service's tasks on several hosts, whose containers share an overlay
  * network.
  */
-function mayRunOnSeveralHosts(service: ComposeService, files: readonly ComposeFile[]): boolean {
+export function mayRunOnSeveralHosts(service: ComposeService, files: readonly ComposeFile[]): boolean {
   if (getComposeLayerValues(service, 'deploy', 'placement').length > 0) return true
   if (getServiceScalar(service, 'deploy', 'mode')?.text === 'global') return true
   return files.some(({ root, environment }) =>
@@ -59,9 +59,10 @@ function getClientScope(service: ComposeService): DeployedNode['clientScope'] {
 const shortPortPattern = /^(?:(?:(\[[^\]]*\]|[^:]*):)?[^:]*:)?([^:/]+)(?:\/\w+)?$/
 
 /** The container ports under `ports` and `expose`. A range counts as its first port. */
-export function listContainerPorts(service: ComposeService): readonly number[] {
-  return [...getComposeLayerValues(service, 'ports'), ...getComposeLayerValues(service, 'expose')].flatMap(
-    ({ node, composeFile }) =>
+export function listContainerPorts(service: ComposeService, keys = ['ports', 'expose']): readonly number[] {
+  return keys
+    .flatMap(key => getComposeLayerValues(service, key))
+    .flatMap(({ node, composeFile }) =>
       getYamlSequenceItems(node).flatMap(item => {
         const text =
           readComposeScalar(
@@ -71,7 +72,7 @@ export function listContainerPorts(service: ComposeService): readonly number[] {
         const port = Number.parseInt(text.slice(text.lastIndexOf(':') + 1), 10)
         return Number.isNaN(port) ? [] : [port]
       }),
-  )
+    )
 }
 
 /** Returns where one `ports` item publishes the client port, or `none` if the item is for another port. */

@@ -20,15 +20,19 @@ interface NetworkAttachment {
   readonly addresses: readonly MappedText[]
 }
 
-/** Merges the layers by network name. */
-function readAttachments(service: ComposeService): readonly NetworkAttachment[] {
+export function listNetworkNames(service: ComposeService): readonly string[] {
   const names = getComposeLayerValues(service, 'networks').flatMap(({ node, composeFile }) => {
     const listed = getYamlSequenceItems(node).map(item => readComposeScalar(item, composeFile.environment)?.text ?? '')
     return node.kind === 'mapping'
       ? node.entries.filter(({ value }) => value?.tag !== '!reset').map(({ key }) => key.text)
       : listed
   })
-  return [...new Set(names)].map(name => ({
+  return [...new Set(names)]
+}
+
+/** Merges the layers by network name. */
+function readAttachments(service: ComposeService): readonly NetworkAttachment[] {
+  return listNetworkNames(service).map(name => ({
     aliases: readServiceList(service, 'networks', name, 'aliases'),
     addresses: ['ipv4_address', 'ipv6_address'].flatMap(
       field => getServiceScalar(service, 'networks', name, field) ?? [],

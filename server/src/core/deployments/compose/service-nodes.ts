@@ -20,6 +20,7 @@ import { resolveServiceImage, type ServiceImage } from './service-image.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 import { readServiceMounts } from './service-mounts.ts'
 import { readServiceNetworks } from './service-networks.ts'
+import { readComposeServiceFacts, readServiceMemoryLimit } from './service-runtime.ts'
 import { readServiceVolumes } from './service-storage.ts'
 import { readServiceVariables } from './service-variables.ts'
 import { listHostAliases, listOpaqueServiceInput, listUnknownNetworkMode } from './skipped-service-input.ts'
@@ -97,7 +98,12 @@ function createNode(
     ...files,
     addresses,
     hostNames: [...new Set([...names, uniqueName, ...containerNames.map(name => name.toLowerCase())])],
-    container: createContainerFacts(image, readServiceVolumes(projectService)),
+    container: {
+      ...createContainerFacts(image, readServiceVolumes(projectService)),
+      mayHaveMoreVolumes: getComposeLayerValues(projectService.service, 'volumes_from').length > 0,
+      composeService: readComposeServiceFacts(projectService),
+    },
+    memoryLimit: readServiceMemoryLimit(projectService.service),
     ...getComposeServiceExposure(projectService),
     ...(index === 1 ? { faults } : {}),
   }

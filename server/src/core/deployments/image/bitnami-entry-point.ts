@@ -147,7 +147,7 @@ function listSettings(container: Container): readonly Setting[] {
     unquotedSetting('native_transport_port', 'CASSANDRA_CQL_PORT_NUMBER', '9042'),
     unquotedSetting('storage_port', 'CASSANDRA_TRANSPORT_PORT_NUMBER', '7000'),
     { name: 'data_file_directories', value: imageDefault(`[${dataFolder}/data]`), isUnquoted: true },
-    { name: 'commitlog_directory', value: imageDefault(`${dataFolder}/commitlog`) },
+    setting('commitlog_directory', 'CASSANDRA_COMMITLOG_DIR', `${dataFolder}/commitlog`),
     { name: 'hints_directory', value: imageDefault(`${dataFolder}/hints`) },
     { name: 'cdc_raw_directory', value: imageDefault(`${dataFolder}/cdc_raw`) },
     { name: 'saved_caches_directory', value: imageDefault(`${dataFolder}/saved_caches`) },

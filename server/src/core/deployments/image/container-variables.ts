@@ -1,6 +1,6 @@
 /** Reads the variables of a container as its entrypoint sees them. */
 import { createComputedMappedText, type MappedText } from '../../source/mapped-text.ts'
-import type { Container } from './container.ts'
+import { type Container, containerAddressPlaceholder } from './container.ts'
 
 /** Returns the value of a variable, a placeholder if an unreadable source may set it, or undefined if it is not set. */
 export function findContainerVariable(container: Container, name: string): MappedText | undefined {
@@ -16,7 +16,7 @@ export function findNonEmptyVariable(container: Container, name: string): Mapped
 }
 
 export function getContainerAddress({ address, declaration }: Container): MappedText {
-  return address ?? createComputedMappedText('${address of the container}', declaration)
+  return address ?? createComputedMappedText(containerAddressPlaceholder, declaration)
 }
 
 /** Returns the seed entry for a node that is its own seed. */

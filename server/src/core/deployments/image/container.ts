@@ -8,10 +8,14 @@ import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { DeploymentFault, SettingInsertionTarget } from '../deployment.ts'
+import type { StartupFacts } from '../runtime-facts.ts'
 import type { SkippedInput } from '../skipped-input.ts'
 
 /** The placeholder for a value that the platform supplies when the container starts, such as the pod's address. */
 export const runTimeValue = '${value of the machine}'
+
+/** The placeholder for the address that the container gets when it starts. */
+export const containerAddressPlaceholder = '${address of the container}'
 
 export interface ContainerVariable {
   /** Unknown parts appear as placeholders: `${NAME}`. */
@@ -88,6 +92,7 @@ export interface CassandraContainer {
   readonly jvmOptions: readonly SourceFile[]
   readonly environmentScript?: RenderedFile
   readonly faults: readonly DeploymentFault[]
+  readonly startup: StartupFacts
   /** The paths of the workspace files that the node is built from. */
   readonly usedPaths: readonly string[]
   readonly skipped: readonly SkippedInput[]

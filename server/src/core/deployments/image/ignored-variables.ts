@@ -1,10 +1,13 @@
 /**
- * Finds environment variables that an image ignores, because it uses another name for the same purpose or has no
- * equivalent.
+ * Finds environment variables that an image ignores, because they are misspelled, or because the image uses another
+ * name for the same purpose or has no equivalent.
  */
+import { memoizeByText } from '../../cache/lru-cache.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import type { Container } from './container.ts'
 import type { CassandraImage } from './image-name.ts'
+import { listImageVariables } from './image-variables.ts'
 
 type Alternatives = { readonly [variable: string]: string | undefined }
 
@@ -45,13 +48,42 @@ export function findIgnoredImageVariables(
   entryPoint: CassandraImage['entryPoint'],
   shellCode: string,
 ): readonly DeploymentFault[] {
-  if (entryPoint !== 'official' && entryPoint !== 'bitnami') return []
   const { variables, command = [], entryPoint: entryPointArgv = [] } = container
   const commandLine = [...[...entryPointArgv, ...command].map(({ text }) => text), shellCode].join(' ')
-  return Object.entries(alternativesByImage[entryPoint]).flatMap(([variable, alternative]) => {
-    const definition = variables.get(variable)
-    if (!definition || definition.value.text === '' || commandLine.includes(variable)) return []
-    if (alternative !== undefined && variables.has(alternative)) return []
-    return [{ kind: 'variable-without-effect', span: definition.name, variable, alternative }]
+  return [...variables].flatMap(([variable, { name: span, value }]): DeploymentFault[] => {
+    const fault = { kind: 'variable-without-effect', span, variable } as const
+    if (/^\w+ +$/.test(variable)) return [{ ...fault, alternative: variable.trimEnd() }]
+    if (entryPoint !== 'official' && entryPoint !== 'bitnami') return []
+    if (value.text === '' || commandLine.includes(variable)) return []
+    const alternatives = alternativesByImage[entryPoint]
+    const isListed = Object.hasOwn(alternatives, variable)
+    const alternative = isListed ? alternatives[variable] : findIntendedVariable(`${entryPoint} ${variable}`)
+    if (alternative === undefined) return isListed ? [{ ...fault, alternative }] : []
+    return variables.has(alternative) ? [] : [{ ...fault, alternative }]
   })
+}
+
+/** Finds the variable of an image that a name is a misspelling of. The key is the image and the name. */
+const findIntendedVariable = memoizeByText(10_000, (key): string | undefined => {
+  const [entryPoint, name = ''] = key.split(' ')
+  const isBitnami = entryPoint === 'bitnami'
+  const candidates = [
+    ...listImageVariables(isBitnami ? 'bitnami' : 'official').map(variable => variable.name),
+    ...(isBitnami ? ['CASSANDRA_PASSWORD_SEEDER'] : []),
+  ]
+  return candidates.includes(name) ? undefined : candidates.find(candidate => isMisspelling(name, candidate))
+})
+
+/** A short name must match exactly after its prefix, because CASSANDRA_DB is not a misspelling of CASSANDRA_DC. */
+function isMisspelling(name: string, candidate: string): boolean {
+  const [written, intended] = [name, candidate].map(text => text.toUpperCase().replace(/[-_.]/g, '')) as [
+    string,
+    string,
+  ]
+  const suffix = intended.replace(/^CASSANDRA/, '')
+  // The variables of cassandra-env.sh have no prefix.
+  if (written === `CASSANDRA${intended}`) return true
+  if (suffix.length < 5 && !written.endsWith(suffix)) return false
+  const maxDistance = suffix.length < 12 ? 1 : 2
+  return computeEditDistance(written, intended, maxDistance + 1) <= maxDistance
 }

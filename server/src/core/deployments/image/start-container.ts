@@ -37,7 +37,9 @@ import { listEditedSettings, markSettingsUnknown } from './rewritten-settings.ts
 import { mayRunCassandraInUnknownImage, runsNonCassandraApplication } from './server-evidence.ts'
 import { listSkippedStartupInput, listUnreadScripts } from './skipped-startup.ts'
 import { analyzeStartCommand, type ContainerStartCommand } from './start-command.ts'
+import { readStartupFacts } from './startup-facts.ts'
 import { hasUnknownEntryPoint, resolveStartup, type Startup, type StartupFile } from './startup-inputs.ts'
+import { findUnwrittenVariables } from './unwritten-variables.ts'
 
 const officialEntryPointPattern = /^docker-entrypoint(?:\.sh)?$/
 
@@ -92,7 +94,7 @@ function renderNodeFiles(startup: Startup): CassandraContainer {
   const yaml: EntrypointEditedFile = { text: initialYaml, faults: startup.yaml.isRedirected ? [] : faults }
   const rackdc: EntrypointEditedFile = { text: initialRackdc, faults }
   if (command.kind !== 'bypassed') runEntryPoint(startup, yaml, rackdc)
-  faults.push(...findStartupFaults(startup))
+  faults.push(...findStartupFaults(startup), ...findUnwrittenVariables(startup, joinShellCode(command)))
   const yamlText = startup.yaml.isRedirected ? initialYaml : yaml.text
   const rackdcText = startup.rackdc.isRedirected ? initialRackdc : rackdc.text
   const script = renderEnvironmentScript(startup)
@@ -109,6 +111,7 @@ function renderNodeFiles(startup: Startup): CassandraContainer {
     ...(script ? { environmentScript: toRenderedFile(script, `${path}/cassandra-env.sh`, declaration) } : {}),
     jvmOptions: startup.jvmOptions.flatMap(file => getUneditedFile(file) ?? []),
     faults,
+    startup: readStartupFacts(startup, joinShellCode(command)),
     usedPaths: [...files.flatMap(({ lookup }) => getMountedFile(lookup) ?? []), ...command.scripts].map(
       file => file.path,
     ),

@@ -6,6 +6,7 @@ import type { Located, Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import { type SkippedInput, skipNodes, skipUnknownKeys } from '../skipped-input.ts'
+import { findIgnoredCassOperatorOptions } from './ignored-java-options.ts'
 import { parseImplicitSettingsYaml } from './implicit-settings.ts'
 import { cassOperatorKeys, configSectionKeys } from './kubernetes-keys.ts'
 import { mergeYamlMappings } from './merge-mappings.ts'
@@ -77,7 +78,7 @@ export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDa
     hasAdditionalSeeds: readKubernetesListField(spec, 'additionalSeeds').length > 0,
     isExposed: usesHostNetworkOrNodePort(spec),
     computedTokenPods: 0,
-    faults: rejected,
+    faults: [...rejected, ...(hasSecret ? [] : findIgnoredCassOperatorOptions(spec))],
     skipped,
     hasUnknownDefaults: unknownDefaults.length > 0,
   }

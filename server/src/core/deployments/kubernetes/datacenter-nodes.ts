@@ -6,6 +6,7 @@ import { joinPath } from '../../source/source-file.ts'
 import type { DeployedNode, DeploymentFault } from '../deployment.ts'
 import { findDatacenterSizeFaults } from './cass-operator.ts'
 import { isOverwrittenByConfigBuilder, renderOperatorCassandraYaml, startsFromImageConfig } from './datacenter-files.ts'
+import { readOperatorMemoryLimit } from './memory-limits.ts'
 import {
   getAllPodsServiceName,
   getSeedServices,
@@ -31,7 +32,10 @@ export function buildOperatorDatacenterNodes(
   const options = renderJvmOptionFiles(datacenter.options, span)
   const versionField = serverVersion && parseCassandraVersion(serverVersion.value) ? { version: serverVersion } : {}
   const faults = [...datacenter.faults, ...findDatacenterSizeFaults(datacenter), ...findOverwrittenSettings(datacenter)]
-  const operatorField = datacenter.resource && { operator: readOperatorFacts(datacenter, datacenter.resource) }
+  const operatorField = datacenter.resource && {
+    operator: readOperatorFacts(datacenter, datacenter.resource),
+    memoryLimit: readOperatorMemoryLimit(datacenter.resource.spec),
+  }
   return listOperatorPods(datacenter).map((pod, index) => {
     const inPod = (rendered: RenderedFile): RenderedFile => ({
       ...rendered,

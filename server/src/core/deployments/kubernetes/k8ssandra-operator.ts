@@ -15,6 +15,7 @@ import {
   readOperatorRackNames,
   usesHostNetworkOrNodePort,
 } from './cass-operator.ts'
+import { findIgnoredK8ssandraOptions } from './ignored-java-options.ts'
 import { parseImplicitSettingsYaml } from './implicit-settings.ts'
 import { readK8ssandraJvmOptions } from './k8ssandra-options.ts'
 import { k8ssandraConfigKeys, k8ssandraDatacenterKeys, k8ssandraSpecKeys } from './kubernetes-keys.ts'
@@ -63,7 +64,12 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
   const { overrides, unknownDefaults } = reviewDatacenter(root, merged)
   const jvmOptions = findManifestMapping(merged, 'config', 'jvmOptions')
   const options = readK8ssandraJvmOptions(jvmOptions, series)
-  skipped.push(...overrides, ...unknownDefaults, ...listUntranslatedOptions(jvmOptions, options))
+  const ignoredOptions = findIgnoredK8ssandraOptions(merged)
+  skipped.push(
+    ...overrides,
+    ...unknownDefaults,
+    ...listUntranslatedOptions(jvmOptions, [...options, ...ignoredOptions]),
+  )
   skipped.push(...listJvmVariables(merged), ...listVariableFields(merged))
   const settings = addOperatorDefaults(
     addEncryptionStores(findManifestMapping(merged, 'config', 'cassandraYaml'), root),
@@ -92,6 +98,7 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
     isExposed: usesHostNetworkOrNodePort(merged),
     computedTokenPods: 0,
     faults: [
+      ...ignoredOptions,
       ...(isDnsLabel(objectName.value) ? [] : [createRejectedName(objectName)]),
       ...findIgnoredOverrides(
         findManifestMapping(cluster, 'config', 'cassandraYaml'),

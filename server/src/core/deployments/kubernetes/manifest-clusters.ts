@@ -22,6 +22,7 @@ import {
   listManifests,
 } from './objects.ts'
 import { createPodNameResolver, isInternalPod, isSameNamespace } from './pod-host-names.ts'
+import { readPodFacts } from './pod-runtime.ts'
 import { findManifestMapping } from './resource-fields.ts'
 import { type KubernetesWorkloadNode, type KubernetesWorkloadPods, readWorkloadPods } from './workloads.ts'
 
@@ -80,7 +81,7 @@ export function readManifestDeployments(
       hostNames: getHostNames(pod),
       ...(isInternalPod(pod, services) ? { clientScope: 'network' } : {}),
     }
-    const node = addExposure(pod, exposure, sources)
+    const node = addExposure(pod, exposure, services, sources)
     namespaces.set(node, namespace)
     return node
   }
@@ -137,13 +138,15 @@ function selectCountedWorkloads(workloads: readonly KubernetesWorkloadPods[]): r
 type Exposure = Pick<DeployedNode, 'name' | 'hostNames' | 'clientScope'>
 
 function addExposure(
-  { node, object }: KubernetesWorkloadNode,
+  pod: KubernetesWorkloadNode,
   exposure: Exposure,
+  services: readonly KubernetesObject[],
   { cache }: DeploymentSources,
 ): DeployedNode {
+  const { node, object } = pod
   const key = `pod:${object.file.path}:${object.namespace ?? ''}:${node.name}`
-  const inputs = [node, exposure.name, exposure.hostNames?.join(), exposure.clientScope]
-  return cache.getOrCompute(key, inputs, () => ({ ...node, ...exposure }))
+  const inputs = [node, exposure.name, exposure.hostNames?.join(), exposure.clientScope, ...services]
+  return cache.getOrCompute(key, inputs, () => ({ ...node, ...exposure, pod: readPodFacts(pod, services) }))
 }
 
 /**

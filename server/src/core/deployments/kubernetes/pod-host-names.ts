@@ -75,11 +75,11 @@ export function isSameNamespace(a: string | undefined, b: string | undefined): b
 }
 
 /** Checks whether two objects are deployed together: in one namespace, and not by two different overlays. */
-function isBeside(a: KubernetesObject, b: KubernetesObject): boolean {
+export function isBeside(a: KubernetesObject, b: KubernetesObject): boolean {
   return isSameNamespace(a.namespace, b.namespace) && (!a.overlays || !b.overlays || a.file === b.file)
 }
 
-function selects(service: KubernetesObject, template: YamlNode): boolean {
+export function selects(service: KubernetesObject, template: YamlNode): boolean {
   const selector = findManifestMapping(service.root, 'spec', 'selector')
   const labels = findManifestField(template, 'metadata', 'labels')
   const requiredLabels = selector?.entries ?? []

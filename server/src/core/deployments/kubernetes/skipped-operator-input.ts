@@ -77,14 +77,18 @@ export function listJvmVariables(podSpec: YamlNode | undefined): readonly Skippe
 /** Lists the options of a section that produced no line, except for logging, debugging and K8ssandra's default GC. */
 export function listUntranslatedOptions(
   section: YamlNode | undefined,
-  lines: readonly JvmOptionLine[],
+  lines: readonly Pick<JvmOptionLine, 'span'>[],
 ): SkippedInput[] {
   const translated = new Set(lines.map(({ span }) => span))
   const isInert = (name: string, text: string) =>
     /print|debug|log|dump/.test(name) || (name === 'gc' && text === 'G1GC')
   const keys = (section?.kind === 'mapping' ? section.entries : [])
     .filter(
-      ({ key, value }) => value?.kind === 'scalar' && !translated.has(value.span) && !isInert(key.text, value.text),
+      ({ key, value }) =>
+        value?.kind === 'scalar' &&
+        !translated.has(value.span) &&
+        !translated.has(key.span) &&
+        !isInert(key.text, value.text),
     )
     .map(({ key }) => key)
   const names = keys.map(({ text }) => `\`${text}\``).join(', ')

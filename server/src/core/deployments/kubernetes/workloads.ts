@@ -17,6 +17,7 @@ import { hasHiddenNodes, type SkippedInput, skipNodes, skipUnknownKeys } from '.
 import type { ConfigMaps } from './config-maps.ts'
 import { containerKeys, podSpecKeys, workloadSpecKeys } from './kubernetes-keys.ts'
 import { isKustomization } from './kustomize/kustomization-file.ts'
+import { readMemoryLimit } from './memory-limits.ts'
 import { type KubernetesObject, listManifests } from './objects.ts'
 import { readPodMounts } from './pod-mounts.ts'
 import { readPodContainerFacts } from './pod-storage.ts'
@@ -85,7 +86,11 @@ export function readWorkloadPods(object: KubernetesObject, configMaps: ConfigMap
       Array.from({ length: count.value }, (_, index) => {
         const { pod, container, image, result } = index === 0 ? first : start(first.container, index)
         const { kind: _kind, usedPaths: _usedPaths, skipped: _skipped, ...files } = result as CassandraContainer
-        const node = { name: pod.name, span, ...files, container: readPodContainerFacts(pod, container, image) }
+        const facts = {
+          container: readPodContainerFacts(pod, container, image),
+          memoryLimit: readMemoryLimit(container),
+        }
+        const node = { name: pod.name, span, ...files, ...facts }
         return { node, object, service: findGoverningService(pod), template }
       }),
     )

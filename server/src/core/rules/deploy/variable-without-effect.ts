@@ -1,22 +1,32 @@
-/** Reports an environment variable that belongs to another image and that this image does not read. */
-import { joinSentences, msg } from '../../format/message-template.ts'
-import { defineRule } from '../rule.ts'
+/** Reports an environment variable that the image does not read, or does not write to a mounted file. */
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import { defineRule, type Fix } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
 export default defineRule({
   id: 'deploy/variable-without-effect',
   scope: 'node',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'environment variable that the image does not read',
-  description: 'Reports an environment variable that belongs to another Cassandra image and has no effect in this one.',
+  title: 'environment variable without effect',
+  description: joinSentences(
+    'Reports an environment variable that is misspelled, has a space before `=`, or belongs to another Cassandra image.',
+    'Also reports a variable that the entrypoint does not write to a mounted file, unless the file has the same value.',
+  ),
   rationale: joinSentences(
     'The official image and the Bitnami image use different variable names,',
     'such as CASSANDRA_DC and CASSANDRA_DATACENTER.',
     'An image ignores variables that it does not know.',
+    'The Bitnami image does not edit a mounted cassandra.yaml or cassandra-rackdc.properties.',
+    'The official image only replaces existing lines, and does not recognize `dc = name` with spaces.',
   ),
-  remedy: 'Use the variable name that this image reads, or switch to the image that the variables are meant for.',
+  remedy: joinSentences(
+    'Use the variable name that this image reads, or set the value in the mounted file.',
+    'With the Bitnami image, a CASSANDRA_CFG_YAML_ variable for each setting can replace the mounted file.',
+  ),
   sources: [
     'Measured: docker-entrypoint.sh with CASSANDRA_DATACENTER=ams leaves dc=dc1',
     'docker-library/cassandra: docker-entrypoint.sh',
@@ -29,9 +39,34 @@ services:
     image: cassandra:4.1
     environment:
       CASSANDRA_DATACENTER: ams
-#     ^^^^^^^^^^^^^^^^^^^^ error[deploy/variable-without-effect]: CASSANDRA_DC
+#     ^^^^^^^^^^^^^^^^^^^^ 💡 error[deploy/variable-without-effect]: CASSANDRA_DC
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
+  moreInvalid: [
+    `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+    environment:
+      - CASSANDRA_NUM_TOKENS = 8
+#       ^^^^^^^^^^^^^^^^^^^^^ 💡 error[deploy/variable-without-effect]: space
+`,
+    `
+#- rackdc.properties
+dc = london
+rack = r1
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+    volumes: ["./rackdc.properties:/etc/cassandra/cassandra-rackdc.properties"]
+    environment:
+      CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
+      CASSANDRA_DC: ams
+#     ^^^^^^^^^^^^ warning[deploy/variable-without-effect]: no line
+`,
+  ],
   valid: `
 #- compose.yaml
 services:
@@ -45,11 +80,57 @@ services:
     for (const { span, variable, alternative } of listDeploymentFaults(node, 'variable-without-effect'))
       yield {
         span,
+        effect: 'never-works',
         message: joinSentences(
-          msg`This image does not read ${variable}, so the variable has no effect.`,
-          alternative === undefined ? 'Remove it.' : msg`Use ${alternative} instead.`,
+          describeIgnoredVariable(variable, alternative),
+          identityVariablePattern.test(alternative ?? '') && identityWarning,
         ),
         cause: variable,
+        relatedEntities: alternative === 'CASSANDRA_SEEDS' ? [nodeSettingEntity(node, 'seed_provider')] : [],
+        fixes: () => (alternative === undefined ? [] : createRenameFixes(span, variable, alternative)),
+      }
+    for (const { span, variable, path, missingLine } of listDeploymentFaults(node, 'variable-not-written'))
+      yield {
+        span,
+        effect: 'breaks-later',
+        message: joinSentences(
+          missingLine === undefined
+            ? msg`${variable} has no effect, because the Bitnami image does not edit the mounted file ${path}.`
+            : msg`${variable} has no effect, because the mounted file ${path} has no line that starts with ${code(missingLine)}.`,
+          missingLine === undefined
+            ? 'Set the value in that file, or remove the mount and use only variables.'
+            : 'Add such a line for the entrypoint to replace, or remove the variable.',
+          identityVariablePattern.test(variable) && identityWarning,
+        ),
+        cause: `${path} ${missingLine}`,
       }
   },
 })
+
+/** The variables for values that a node stores with its data. */
+const identityVariablePattern = /^CASSANDRA_(?:DC|DATACENTER|RACK|CLUSTER_NAME|NUM_TOKENS|ENDPOINT_SNITCH)$/
+const identityWarning = 'A node that already has data may not start if this value changes.'
+
+function describeIgnoredVariable(variable: string, alternative: string | undefined): string {
+  if (variable.trimEnd() === alternative)
+    return joinSentences(
+      msg`${alternative} is not set, because the space before \`=\` is part of the name.`,
+      'Recent versions of Compose reject the file. Remove the spaces around `=`.',
+    )
+  return joinSentences(
+    msg`This image does not read ${variable}, so the variable has no effect.`,
+    alternative === undefined ? 'Remove it.' : msg`Use ${alternative} instead.`,
+  )
+}
+
+/** The fix is not safe, because the variable then takes effect. */
+function createRenameFixes(span: Span, variable: string, alternative: string): readonly Fix[] {
+  const offset = getSpanText(span).indexOf(variable)
+  if (offset < 0) return []
+  const [start, end] = [span.start + offset, span.start + offset + variable.length]
+  const separator = variable.endsWith(' ') ? /^= */.exec(span.file.text.slice(end, end + 100))?.[0] : undefined
+  const edit = separator
+    ? { span: createSpan(span.file, start, end + separator.length), newText: `${alternative}=` }
+    : { span: createSpan(span.file, start, end), newText: alternative }
+  return [{ title: separator ? 'Remove the spaces around =' : `Rename to ${alternative}`, safe: false, edits: [edit] }]
+}

@@ -1,11 +1,14 @@
 /** Reports a heap that takes more than half of the node's memory. Cassandra also needs memory outside the heap. */
 
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../source/fact.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { Located } from '../../source/span.ts'
 import { describeNode } from '../node-messages.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { getCalculatedHeap } from './heap-table.ts'
 
 export default defineRule({
   id: 'jvm/heap-beyond-memory',
@@ -16,11 +19,14 @@ export default defineRule({
   title: 'heap larger than half of the memory',
   description: joinSentences(
     "Reports a heap that takes more than half of the node's memory.",
-    "Uses the node's `memory` in foretell.yaml.",
+    "Uses the memory limit of the node's container, or the node's `memory` in foretell.yaml.",
+    'Also reports a container that has a memory limit but no heap size.',
   ),
   rationale: joinSentences(
     'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
     'Without enough of it, the node swaps or is killed by the operating system.',
+    'If no heap size is set, cassandra-env.sh takes a quarter of the memory of the host, or half from Cassandra 5.0.',
+    'It does not know the memory limit of a container.',
   ),
   remedy: 'Set the heap to at most half of the memory. A quarter is common.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
@@ -35,6 +41,16 @@ export default defineRule({
 nodes:
   db1: { memory: 16GiB }
 `,
+  moreInvalid: [
+    `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:5.0
+    mem_limit: 2g
+#              ^^ warning[jvm/heap-beyond-memory]: on a host with 4 GiB
+`,
+  ],
   valid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options
@@ -46,20 +62,60 @@ nodes:
   db1: { memory: 32GiB }
 `,
   *check(node) {
+    const limit = node.deployed?.memoryLimit
+    if (limit && node.deployed?.startup?.hasDefaultHeap) yield* checkCalculatedHeap(node, limit)
     const { maxHeapBytes } = getJvmFacts(node)
-    const heap = knownValue(maxHeapBytes)
-    const memory = node.config.memoryBytes
-    if (heap === undefined || memory === undefined || heap * 2 <= memory || maxHeapBytes.kind !== 'known') return
-    const remaining = memory - heap
+    const hostMemory = node.config.memoryBytes
+    const isLimited = limit !== undefined && (hostMemory === undefined || limit.value <= hostMemory)
+    const memory = isLimited ? limit.value : hostMemory
+    if (maxHeapBytes.kind !== 'known' || memory === undefined || maxHeapBytes.value * 2 <= memory) return
+    const heap = maxHeapBytes.value
+    const memorySpan = isLimited ? limit.span : node.config.span
     yield {
       span: maxHeapBytes.span ?? node.span,
-      message: joinSentences(
-        `On ${describeNode(node)}, the heap takes ${formatBytes(heap)} of ${formatBytes(memory)} of memory,`,
-        `which leaves ${remaining > 0 ? formatBytes(remaining) : 'nothing'} for off-heap data and the page cache.`,
-        `Set the heap size to at most ${formatBytes(memory / 2)}.`,
-      ),
-      related: node.config.span ? [{ span: node.config.span, message: 'memory of the node' }] : [],
+      message: isLimited ? describeContainerHeap(node, heap, memory) : describeHostHeap(node, heap, memory),
+      related: memorySpan ? [{ span: memorySpan, message: isLimited ? 'memory limit' : 'memory of the node' }] : [],
       entities: [node],
     }
   },
 })
+
+function describeHostHeap(node: Node, heap: number, memory: number): string {
+  return joinSentences(
+    `On ${describeNode(node)}, the heap takes ${formatBytes(heap)} of ${formatBytes(memory)} of memory,`,
+    `which leaves ${heap < memory ? formatBytes(memory - heap) : 'nothing'} for off-heap data and the page cache.`,
+    `Set the heap size to at most ${formatBytes(memory / 2)}.`,
+  )
+}
+
+function describeContainerHeap(node: Node, heap: number, limit: number): string {
+  return joinSentences(
+    `The container of node ${node.name} ${heap < limit ? 'may' : 'will'} be killed for lack of memory.`,
+    `Its heap is ${formatBytes(heap)} and its memory limit is ${formatBytes(limit)},`,
+    `which leaves ${heap < limit ? formatBytes(limit - heap) : 'nothing'} for off-heap data.`,
+    `Raise the limit to ${formatBytes(heap * 2)}, or set the heap size to at most ${formatBytes(limit / 2)}.`,
+  )
+}
+
+/** Even a laptop has enough memory for the calculated heap to exceed a limit of this size. */
+const smallLimitBytes = 2 * 2 ** 30
+
+/** cassandra-env.sh reads the memory of the host with `free`, which does not know the limit of the container. */
+function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Violation> {
+  const { share, maxBytes } = getCalculatedHeap(node.version)
+  const hostMemory = node.config.memoryBytes ?? Number.POSITIVE_INFINITY
+  if (limit.value > Math.min(maxBytes, hostMemory * share)) return
+  yield {
+    span: limit.span,
+    appliesTo: limit.value <= smallLimitBytes ? 'all' : 'production',
+    message: joinSentences(
+      `The container of node ${node.name} will be killed on a host with ${formatBytes(limit.value / share)}`,
+      'of memory or more.',
+      `No heap size is set, so Cassandra calculates it from the memory of the host and ignores this limit.`,
+      `Set MAX_HEAP_SIZE to at most ${formatBytes(limit.value / 2)}.`,
+      !isVersionCertainlySince(node.version, '5.0') &&
+        'Before Cassandra 5.0, also set HEAP_NEWSIZE to a quarter of it.',
+    ),
+    entities: [node],
+  }
+}

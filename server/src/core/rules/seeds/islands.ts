@@ -4,6 +4,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
 import { getResolvedSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -35,7 +36,7 @@ export default defineRule({
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
-  supersededBy: [supersededByLoopback],
+  supersededBy: [supersededByLoopback, { rule: 'deploy/variable-without-effect', sharing: 'setting' }],
   invalid: `
 #- cluster: 2x3
 #- dc1/*/cassandra.yaml (patch)
@@ -106,7 +107,7 @@ seed_provider:
         ],
         effect: 'never-works',
         entities: [cluster],
-        relatedEntities: group,
+        relatedEntities: [...group, ...group.flatMap(listContainerSeedSetting)],
         fixes: () => buildCommonSeedsFix(cluster, cluster.nodes),
       }
   },
@@ -148,6 +149,10 @@ function findNodesWithDefaultSeed(cluster: Cluster): readonly Node[] {
   const { editableLists } = getResolvedSeedMap(cluster)
   return cluster.nodes.filter(node => editableLists.has(node) && hasOnlyLoopbackSeeds(node))
 }
+
+/** A misspelled variable may be the reason for the seeds of a container. */
+const listContainerSeedSetting = (node: Node) =>
+  node.deployed?.container ? [nodeSettingEntity(node, 'seed_provider')] : []
 
 function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation {
   const [first, ...others] = nodes.map(node => findFactSpan(node.seeds) ?? node.span)

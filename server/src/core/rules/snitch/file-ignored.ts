@@ -108,6 +108,7 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
           .slice(0, 20)
           .map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
       ],
+      appliesTo: nodes.every(hasDefaultLocation) ? 'production' : 'all',
       entities: [cluster],
       relatedEntities: ignored.flatMap(({ node }) => [node, fileEntity(node.rackdc!.file)]),
     }
@@ -127,8 +128,8 @@ function describeIgnoredVariables(nodes: readonly Node[], snitch: string): strin
 }
 
 /**
- * Returns the `dc` entry of an ignored rackdc file, if its location is neither the default nor the node's effective
- * one.
+ * Returns the first customized entry of an ignored rackdc file, if its location is neither the default nor the
+ * node's effective one.
  */
 function findIgnoredEntry(node: Node): PropertiesFileEntry | undefined {
   const snitch = knownValue(node.snitch)
@@ -138,9 +139,17 @@ function findIgnoredEntry(node: Node): PropertiesFileEntry | undefined {
   const rack = findPropertyEntry(node.rackdc, 'rack')
   if (!dc || !rack || dc.placeholder || rack.placeholder) return undefined
   const [datacenter, rackName] = [dc.value.trim(), rack.value.trim()]
-  if (/^dc1\/(?:rack1|rac1|r1)$/i.test(`${datacenter}/${rackName}`)) return undefined
+  const fromVariable = [dc, rack].find(entry => isFromContainerVariable(entry.valueSpan))
+  // A variable is set on purpose, even if its value resembles the default.
+  const namesDatacenter = fromVariable === dc
+  if (hasDefaultLocation(node) && !namesDatacenter) return undefined
   const isSame = knownValue(node.location.datacenter) === datacenter && knownValue(node.location.rack) === rackName
-  return isSame ? undefined : dc
+  return isSame ? undefined : (fromVariable ?? dc)
+}
+
+function hasDefaultLocation({ rackdc }: Node): boolean {
+  const [datacenter, rack] = ['dc', 'rack'].map(key => rackdc && findPropertyEntry(rackdc, key)?.value.trim())
+  return /^dc1\/(?:rack1|rac1|r1)$/i.test(`${datacenter}/${rack}`)
 }
 
 function describeEffectiveLocation(nodes: readonly Node[]): string | undefined {

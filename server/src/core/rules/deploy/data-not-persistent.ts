@@ -1,0 +1,193 @@
+/** Reports a container whose data or commit log is deleted together with the container. */
+import {
+  type DirectorySetting,
+  describeStorage,
+  isPersistent,
+  listStorageLocations,
+  type StorageLocation,
+} from '../../changes/deployment/storage-changes.ts'
+import type { ContainerFacts, MountedVolume } from '../../deployments/runtime-facts.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+import { defineRule, type Violation } from '../rule.ts'
+
+export default defineRule({
+  id: 'deploy/data-not-persistent',
+  scope: 'cluster',
+  effects: ['breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'data or commit log outside a persistent volume',
+  description: joinSentences(
+    'Reports a container whose data directory or commit log is not on a persistent volume.',
+    'A single node, or a Compose project on one machine, is only reported if it has a volume in the wrong place.',
+  ),
+  rationale: joinSentences(
+    'Files outside a persistent volume are deleted with the container, and an emptyDir volume with the pod.',
+    'A rolling update then empties one node after another, so replication does not protect the data.',
+    'The official image keeps its data in /var/lib/cassandra, and the Bitnami image in /bitnami/cassandra.',
+    'A volume at any other path stays empty.',
+  ),
+  remedy: joinSentences(
+    'Mount a named volume or a PersistentVolumeClaim at the data directory of the image.',
+    'The change replaces the container, so copy the data of a running node first.',
+    'Do not move an existing volume to the parent directory, because Cassandra would no longer find its files.',
+  ),
+  sources: [
+    'Kubernetes: Volumes, emptyDir',
+    'cassandra.yaml: data_file_directories, commitlog_directory',
+    'docker-library/cassandra: Dockerfile.template',
+    'bitnami/containers: bitnami/cassandra, libcassandra.sh (cassandra_setup_data_dirs)',
+  ],
+  invalid: `
+#- compose.yaml
+services:
+  db1:
+    image: bitnami/cassandra:4.1
+    volumes:
+      - data:/var/lib/cassandra
+#       ^^^^^^^^^^^^^^^^^^^^^^^ warning[deploy/data-not-persistent]: /bitnami/cassandra
+volumes:
+  data:
+`,
+  moreInvalid: [
+    `
+#- db.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: db
+#       ^^ info[deploy/data-not-persistent]: no volume
+spec:
+  serviceName: db
+  replicas: 2
+  template:
+    spec:
+      containers:
+        - name: cassandra
+          image: cassandra:4.1
+          env: [{ name: CASSANDRA_SEEDS, value: db-0.db }]
+`,
+  ],
+  valid: `
+#- compose.yaml
+services:
+  db1:
+    image: bitnami/cassandra:4.1
+    volumes:
+      - data:/bitnami
+volumes:
+  data:
+`,
+  *check(cluster) {
+    const isOnOneMachine = runsOnOneMachine(cluster)
+    for (const node of cluster.nodes) {
+      const container = node.deployed?.container
+      if (!container || !hasKnownStorage(node, container)) continue
+      const [data, commitLog] = directorySettings.map(setting =>
+        listStorageLocations(node, setting).find(location => !isPersistent(location)),
+      )
+      const violation = data
+        ? checkData(node, container, data, isOnOneMachine)
+        : commitLog && reportCommitLog(node, commitLog)
+      if (violation) yield { ...violation, entities: [node] }
+    }
+  },
+})
+
+const directorySettings: readonly DirectorySetting[] = ['data_file_directories', 'commitlog_directory']
+
+function runsOnOneMachine({ nodes }: Cluster): boolean {
+  const machine = nodes[0]?.deployed?.machine
+  return machine !== undefined && nodes.every(node => node.deployed?.machine === machine)
+}
+
+function hasKnownStorage(node: Node, { volumes, mayHaveMoreVolumes }: ContainerFacts): boolean {
+  const isKnownDirectory = (setting: DirectorySetting) => {
+    const fact = getSetting(node, setting)
+    return fact.kind !== 'unknown' && [knownValue(fact) ?? []].flat().every(path => String(path).startsWith('/'))
+  }
+  // The official image links /opt/cassandra/data to its storage folder.
+  const isUnknownTarget = ({ target }: MountedVolume) =>
+    containsPlaceholder(target) || !target.startsWith('/') || target.startsWith('/opt/cassandra/data')
+  return (
+    !node.deployed?.startup?.hasUnknownStorage &&
+    !mayHaveMoreVolumes &&
+    !volumes.some(isUnknownTarget) &&
+    !getJvmFacts(node).properties.has('cassandra.storagedir') &&
+    directorySettings.every(isKnownDirectory)
+  )
+}
+
+const copyFirst = 'This change replaces the container, so copy the data of a running node first.'
+
+function checkData(
+  node: Node,
+  container: ContainerFacts,
+  data: StorageLocation,
+  isOnOneMachine: boolean,
+): Violation | undefined {
+  const loss = msg`Node ${node} will lose its data when its ${container.composeService ? 'container' : 'pod'} is removed.`
+  const isImageFolder = data.directory.startsWith(`${container.storageFolder}/`)
+  const mountPoint = code(isImageFolder ? container.storageFolder.replace(/\/data$/, '') : data.directory)
+  const usedVolumes = directorySettings.flatMap(setting => listStorageLocations(node, setting).map(at => at.volume))
+  const misplaced = container.volumes.find(volume => !usedVolumes.includes(volume) && isMeantForData(volume))
+  if (misplaced && !data.volume)
+    return {
+      span: findTargetSpan(misplaced),
+      effect: 'breaks-later',
+      message: joinSentences(
+        loss,
+        msg`The volume is mounted at ${code(misplaced.target)}, but Cassandra writes to ${code(data.directory)}.`,
+        msg`Mount the volume at ${mountPoint}.`,
+        copyFirst,
+      ),
+      cause: `${misplaced.target} ${data.directory}`,
+    }
+  // Such a cluster is a test or a demo.
+  if (isOnOneMachine) return undefined
+  return {
+    span: data.volume?.spans.at(-1) ?? node.deployed!.span,
+    effect: data.volume ? 'breaks-later' : 'informs',
+    appliesTo: 'production',
+    message: joinSentences(
+      loss,
+      msg`The directory ${code(data.directory)} is on ${data.volume ? describeStorage(data) : 'no volume'}.`,
+      msg`Mount a persistent volume at ${mountPoint}.`,
+      copyFirst,
+    ),
+    cause: `${describeStorage(data)} ${data.directory}`,
+  }
+}
+
+function reportCommitLog(node: Node, { directory, volume }: StorageLocation): Violation {
+  const dataVolume = listStorageLocations(node, 'data_file_directories')[0]!.volume!
+  return {
+    span: volume?.spans.at(-1) ?? findTargetSpan(dataVolume),
+    effect: 'breaks-later',
+    ...(volume ? { appliesTo: 'production' } : {}),
+    message: joinSentences(
+      msg`Node ${node} will lose the writes that are not flushed yet when its container is removed.`,
+      msg`Its data is on a persistent volume, but its commit log is not.`,
+      msg`Run \`nodetool drain\`, then mount a second persistent volume at ${code(directory)}.`,
+    ),
+    cause: directory,
+  }
+}
+
+/** A folder of the host at a path such as /data often holds files to import, so its path must be more specific. */
+function isMeantForData({ kind, target }: MountedVolume): boolean {
+  if (kind === 'ephemeral' || kind === 'other' || /\/(?:etc|log|conf)(?:\/|$)/.test(target)) return false
+  const isImageFolder = /^\/(?:var\/lib\/cassandra|bitnami(?:\/cassandra)?|cassandra_data)(?:\/data)?$/.test(target)
+  return isImageFolder || (kind !== 'host-path' && /[/_-](?:data|cassandra)$/.test(target))
+}
+
+function findTargetSpan({ spans, target }: MountedVolume): Span {
+  return spans.find(span => getSpanText(span).includes(target)) ?? spans[0]
+}

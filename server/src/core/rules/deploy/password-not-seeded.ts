@@ -1,0 +1,70 @@
+/** Reports a Bitnami cluster that asks for a user or password, although no container is told to create it. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'deploy/password-not-seeded',
+  scope: 'cluster',
+  effects: ['exposes'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'Bitnami login without a password seeder',
+  description: joinSentences(
+    'Reports CASSANDRA_USER or CASSANDRA_PASSWORD in a cluster of Bitnami containers',
+    'if no container has CASSANDRA_PASSWORD_SEEDER=yes.',
+  ),
+  rationale: joinSentences(
+    'Only the password seeder creates the user or sets its password, and only on its first start.',
+    'Every other container waits for that login on its first start, and exits if the login never works.',
+    'After a restart it runs with the default user `cassandra` and the default password.',
+  ),
+  remedy: joinSentences(
+    'Set CASSANDRA_PASSWORD_SEEDER=yes on exactly one node before its first start.',
+    'On a cluster that already has data, set the password with ALTER ROLE instead.',
+  ),
+  errorMessages: ['Could not access CQL server'],
+  sources: [
+    'bitnami/containers: bitnami/cassandra, libcassandra.sh (cassandra_initialize)',
+    'cassandra.yaml: authenticator',
+  ],
+  invalid: `
+#- compose.yaml
+services:
+  db1:
+    image: bitnami/cassandra:4.1
+    environment:
+      CASSANDRA_USER: shop
+#     ^^^^^^^^^^^^^^ warning[deploy/password-not-seeded]: CASSANDRA_PASSWORD_SEEDER
+      CASSANDRA_PASSWORD_FILE: /run/secrets/password
+`,
+  valid: `
+#- compose.yaml
+services:
+  db1:
+    image: bitnami/cassandra:4.1
+    environment:
+      CASSANDRA_USER: shop
+      CASSANDRA_PASSWORD_FILE: /run/secrets/password
+      CASSANDRA_PASSWORD_SEEDER: "yes"
+`,
+  *check(cluster) {
+    const { nodes, mayHaveExternalNodes } = cluster
+    if (mayHaveExternalNodes || nodes.some(node => node.deployed?.startup?.login?.isPasswordSeeder !== false)) return
+    const node = nodes.find(candidate => candidate.deployed!.startup!.login!.variables.length > 0)
+    const authenticator = node && knownValue(getSetting(node, 'authenticator'))
+    if (!node || !JSON.stringify(authenticator ?? '').includes('PasswordAuthenticator')) return
+    const { variables } = node.deployed!.startup!.login!
+    yield {
+      span: variables[0]!.span,
+      message: joinSentences(
+        msg`${variables.map(({ value }) => value)} [has|have] no effect, because no node is the password seeder.`,
+        'The first start will fail ("Could not access CQL server"), and the default login `cassandra` will stay active.',
+        'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start.',
+        'If the cluster already has data, set the password with `ALTER ROLE` instead.',
+      ),
+      relatedEntities: [node],
+    }
+  },
+})

@@ -1,0 +1,194 @@
+/**
+ * The reasons why a container cannot resolve the host name of a seed. A name that may belong to a host outside the
+ * workspace has no problem.
+ */
+import { groupBy } from '../../collections/group-by.ts'
+import type { ComposeServiceFacts, PodFacts } from '../../deployments/runtime-facts.ts'
+import { code, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { ResolvedSeed } from '../../model/cluster/seed-map.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Located } from '../../source/span.ts'
+import type { RelatedLocation } from '../rule.ts'
+
+export interface SeedNameProblem {
+  readonly reason: string
+  readonly remedy: string
+  /** The name that was probably meant. */
+  readonly replacement?: string
+  /** The name may belong to a node outside the workspace, so it only matters if no other seed works. */
+  readonly mayBeExternal?: boolean
+  /** The name resolves, or does so with some DNS servers. */
+  readonly mayResolve?: boolean
+  readonly related?: readonly RelatedLocation[]
+}
+
+export type SeedNameChecker = (node: Node, seed: ResolvedSeed) => SeedNameProblem | undefined
+
+export function createSeedNameChecker({ nodes }: Cluster): SeedNameChecker {
+  const workloads = groupBy(
+    nodes.filter(node => node.deployed?.pod),
+    node => node.deployed!.pod!.workloadName,
+  )
+  return (node, seed) => {
+    const { address, host } = seed.entry.value
+    if (address !== undefined || host === '' || host === 'localhost') return undefined
+    const { pod, container } = node.deployed ?? {}
+    if (pod) return pod.hasCustomDns ? undefined : checkPodSeed(pod, seed, workloads)
+    const service = container?.composeService
+    return service && !service.hasCustomDns ? checkServiceSeed(node, service, seed) : undefined
+  }
+}
+
+function checkServiceSeed(node: Node, service: ComposeServiceFacts, seed: ResolvedSeed): SeedNameProblem | undefined {
+  const { entry, target } = seed
+  const { host } = entry.value
+  if (service.mayStartSeparately || node.deployment!.nodes.length < 2) return undefined
+  if (typeof target === 'string') return checkUnknownService(node, service, host)
+  const other = target.deployment?.scope === node.deployment!.scope && target.deployed?.container?.composeService
+  if (!other) return undefined
+  const hostNetworkSpan = service.hostNetworkSpan ?? other.hostNetworkSpan
+  if (hostNetworkSpan && host === other.name)
+    return {
+      reason: 'Docker does not resolve service names on the host network.',
+      remedy: 'Remove `network_mode: host`, or use the address of the host as the seed.',
+      related: [{ span: hostNetworkSpan, message: 'host network' }],
+    }
+  const [ownNetworks, otherNetworks] = [service.bridgeNetworks, other.bridgeNetworks]
+  if (!ownNetworks || !otherNetworks || ownNetworks.some(name => otherNetworks.includes(name))) return undefined
+  return {
+    reason: msg`Service ${code(other.name)} is not on any network of this service.`,
+    remedy: msg`Add network ${code(otherNetworks[0]!)} to this service.`,
+  }
+}
+
+/** The DNS server of the host may know the name, but a node that is not reachable from outside cannot use it. */
+function checkUnknownService(node: Node, service: ComposeServiceFacts, host: string): SeedNameProblem | undefined {
+  const isPublished = service.publishedPorts.includes(knownValue(node.storagePort) ?? 7000)
+  const isOtherService = node.deployment!.nonNodes.some(({ name }) => name === host)
+  if (!service.bridgeNetworks || isPublished || isOtherService || host.includes('.')) return undefined
+  return {
+    reason: 'No Cassandra service in this Compose project has that name.',
+    remedy: msg`Use the name of a service, such as ${code(node.deployment!.nodes[0]!.container!.composeService!.name)}.`,
+    mayBeExternal: true,
+  }
+}
+
+type Workloads = ReadonlyMap<string, readonly Node[]>
+
+/** The parts of `[POD.]SERVICE[.NAMESPACE[.svc[.DOMAIN]]]`. */
+interface ClusterDnsName {
+  readonly podName: string | undefined
+  readonly service: string | undefined
+  readonly namespace: string | undefined
+  readonly suffix: readonly string[]
+}
+
+function checkPodSeed(pod: PodFacts, seed: ResolvedSeed, workloads: Workloads): SeedNameProblem | undefined {
+  const labels = seed.entry.value.host.toLowerCase().split('.')
+  const first = labels[0]!
+  if (pod.hostDnsSpan && labels.length > 1 && (labels.includes('svc') || typeof seed.target !== 'string'))
+    return {
+      reason: 'A pod with `hostNetwork: true` uses the DNS server of its host, which does not know pods or Services.',
+      remedy: 'Set `dnsPolicy: ClusterFirstWithHostNet`.',
+      related: [{ span: pod.hostDnsSpan, message: 'host network' }],
+    }
+  if (first === pod.governingService || pod.services.some(({ name }) => name.value === first))
+    return checkServiceName(pod, seed, {
+      podName: undefined,
+      service: first,
+      namespace: labels[1],
+      suffix: labels.slice(2),
+    })
+  const pods = /-\d{1,9}$/.test(first) ? workloads.get(first.slice(0, first.lastIndexOf('-'))) : undefined
+  // A workload with the pod's own name, such as a Deployment for each node, has a Service of that name.
+  if (!pods || workloads.has(first)) return undefined
+  const [, service, namespace, ...suffix] = labels
+  const name = { podName: first, service, namespace, suffix }
+  const inNamespace = pods.filter(node => isInNamespace(node.deployed!.pod!, namespace ?? pod.namespace))
+  const owner = (inNamespace[0] ?? pods[0]!).deployed!.pod!
+  const isClusterName = namespace === undefined || suffix[0] === 'svc' || typeof seed.target !== 'string'
+  if (!isClusterName && !(suffix.length === 0 && service === owner.governingService)) return undefined
+  return inNamespace.length === 0 ? reportNamespace(owner, name) : checkPodName(owner, inNamespace, name)
+}
+
+const isInNamespace = (pod: PodFacts, namespace: string | undefined): boolean =>
+  pod.namespace === undefined || namespace === undefined || pod.namespace === namespace
+
+const formatName = ({ podName, service, namespace, suffix }: ClusterDnsName): string =>
+  [podName, service, namespace, ...suffix].filter(label => label !== undefined).join('.')
+
+function checkServiceName(pod: PodFacts, seed: ResolvedSeed, name: ClusterDnsName): SeedNameProblem | undefined {
+  if (name.suffix.length > 0 && name.suffix[0] !== 'svc') return undefined
+  if (!isInNamespace(pod, name.namespace)) return seed.target === 'name' ? reportNamespace(pod, name) : undefined
+  const services = pod.services.filter(service => service.name.value === name.service)
+  // A Service for a single pod may be that pod's broadcast address.
+  const isBalanced = services.length > 0 && services.every(service => !service.isHeadless && service.selectsPod)
+  if (!isBalanced || typeof seed.target === 'string' || seed.target.broadcastHostName !== undefined) return undefined
+  return {
+    reason: msg`Service ${code(name.service!)} is not headless, so its name resolves to a virtual address and not to a pod.`,
+    remedy: 'Use a Service with `clusterIP: None`.',
+    mayResolve: true,
+    related: locateService(services[0]!.name),
+  }
+}
+
+function reportNamespace({ namespace }: PodFacts, name: ClusterDnsName): SeedNameProblem {
+  const replacement = formatName({ ...name, namespace })
+  return {
+    reason: msg`The pods in these files are in namespace ${code(namespace!)}.`,
+    remedy: msg`Unless the seed is a node in another namespace, use ${code(replacement)}.`,
+    replacement,
+    mayBeExternal: true,
+  }
+}
+
+function checkPodName(owner: PodFacts, pods: readonly Node[], name: ClusterDnsName): SeedNameProblem | undefined {
+  const { workloadKind, workloadName, governingService } = owner
+  if (workloadKind !== 'StatefulSet')
+    return {
+      reason: msg`The pods of ${workloadKind} ${code(workloadName)} have random names.`,
+      remedy: 'Use a StatefulSet with a headless Service.',
+    }
+  const podNames = pods.map(({ deployed }) => deployed!.name.slice(deployed!.name.indexOf('/') + 1))
+  if (!podNames.includes(name.podName!))
+    return {
+      reason: msg`StatefulSet ${code(workloadName)} has no pod ${code(name.podName!)}.`,
+      remedy: msg`Use an existing pod, such as ${code(formatName({ ...name, podName: podNames[0] }))}.`,
+      // A development overlay often keeps the seeds of a larger cluster.
+      mayBeExternal: pods.length === 1,
+    }
+  if (governingService === undefined) return undefined
+  if (name.service === governingService) return checkGoverningService(owner, governingService)
+  // A pod resolves its own short name.
+  if (name.service === undefined && pods.length === 1) return undefined
+  const replacement = formatName({ ...name, service: governingService })
+  return {
+    reason: msg`The pods only have DNS names under Service ${code(governingService)}, the \`serviceName\` of their StatefulSet.`,
+    remedy: msg`Use ${code(replacement)}.`,
+    replacement,
+  }
+}
+
+/** A Service that is not in the workspace is assumed to be correct. */
+function checkGoverningService(owner: PodFacts, name: string): SeedNameProblem | undefined {
+  const services = owner.services.filter(service => service.name.value === name)
+  if (services.length === 0) return undefined
+  const related = locateService(services[0]!.name)
+  if (services.every(({ selectsPod }) => selectsPod === false))
+    return {
+      reason: msg`The selector of Service ${code(name)} does not match the labels of the pods.`,
+      remedy: 'Correct the selector.',
+      related,
+    }
+  if (services.some(({ isHeadless }) => isHeadless)) return undefined
+  return {
+    reason: msg`Service ${code(name)} is not headless, and Kubernetes only guarantees pod names under a headless Service.`,
+    remedy: 'Recreate the Service with `clusterIP: None`, and use a second Service for clients.',
+    mayResolve: true,
+    related,
+  }
+}
+
+const locateService = ({ span }: Located<string>): readonly RelatedLocation[] => [{ span, message: 'the Service' }]

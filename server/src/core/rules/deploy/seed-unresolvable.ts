@@ -1,0 +1,115 @@
+/** Reports a seed whose host name Docker or Kubernetes will not resolve to a node. */
+import { groupBy } from '../../collections/group-by.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import { createSpan } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { createSeedNameChecker, type SeedNameProblem } from './seed-names-table.ts'
+
+export default defineRule({
+  id: 'deploy/seed-unresolvable',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'seed name that a container cannot resolve',
+  description: joinSentences(
+    'In Kubernetes, reports a seed with the wrong namespace or Service, a seed that is not a pod of its StatefulSet,',
+    'a seed that names a pod of a Deployment, and a Service that is not headless or does not select the pods.',
+    'In Compose, reports a seed that is not a service, or is a service on another network.',
+    'Also reports names that the host network hides.',
+  ),
+  rationale: joinSentences(
+    'Cassandra skips a seed that does not resolve, and will not start if no seed is left.',
+    'In Kubernetes, only the pods of a StatefulSet have stable names, of the form POD.SERVICE.NAMESPACE.svc.DOMAIN.',
+    'SERVICE is the headless Service that `serviceName` names.',
+    'In Compose, a service name only resolves on the networks of that service.',
+  ),
+  remedy: 'Name the first pods of the StatefulSet under its headless Service, or services on a shared network.',
+  errorMessages: ["Seed provider couldn't lookup host …", 'The seed provider lists no seeds.'],
+  sources: [
+    'Cassandra: SimpleSeedProvider.getSeeds',
+    'Cassandra: DatabaseDescriptor.applySeedProvider',
+    'Kubernetes: DNS for Services and Pods',
+    'Docker documentation: Networking in Compose',
+  ],
+  invalid: `
+#- db.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db, namespace: shop }
+spec:
+  serviceName: db
+  replicas: 2
+  template:
+    spec:
+      containers:
+        - name: cassandra
+          image: cassandra:4.1
+          env:
+            - name: CASSANDRA_SEEDS
+              value: db-0.db.default.svc.cluster.local
+#                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[deploy/seed-unresolvable]: namespace
+`,
+  valid: `
+#- db.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db, namespace: shop }
+spec:
+  serviceName: db
+  replicas: 2
+  template:
+    spec:
+      containers:
+        - name: cassandra
+          image: cassandra:4.1
+          env:
+            - name: CASSANDRA_SEEDS
+              value: db-0.db.shop.svc.cluster.local
+`,
+  *check(cluster) {
+    const checkSeedName = createSeedNameChecker(cluster)
+    // The replicas of a service or workload have the same declaration and the same seeds.
+    const containers = cluster.nodes.filter(node => node.deployed?.container)
+    for (const nodes of groupBy(containers, node => node.deployed!.span).values()) {
+      const node = nodes[0]!
+      const seeds = getResolvedSeedMap(cluster).editableLists.get(node) ?? []
+      const checked = [...groupBy(seeds, seed => seed.entry)]
+        .filter(([entry]) => entry.value.text !== '')
+        .map(([entry, targets]) => ({ entry, problem: checkSeedName(node, targets[0]!) }))
+      const hasUsableSeed = checked.some(({ problem }) => !problem)
+      const faulty = checked.flatMap(({ entry, problem }) =>
+        problem && !(hasUsableSeed && problem.mayBeExternal) ? [{ entry, problem }] : [],
+      )
+      if (!faulty[0]) continue
+      const { entry, problem } = faulty[0]
+      const edits = faulty.flatMap(({ entry: { span, value }, problem: { replacement } }) =>
+        replacement === undefined
+          ? []
+          : [{ span: createSpan(span.file, span.start, span.start + value.host.length), newText: replacement }],
+      )
+      yield {
+        span: entry.span,
+        message: joinSentences(
+          msg`Seed ${code(entry.value.host)} ${problem.mayResolve ? 'may' : 'will'} not resolve to a node.`,
+          problem.reason,
+          describeEffect(problem, hasUsableSeed),
+          problem.remedy,
+        ),
+        related: problem.related ?? [],
+        entities: [node],
+        relatedEntities: nodes,
+        cause: problem.reason,
+        fixes: () => (problem.replacement ? [{ title: 'Use the DNS names of the pods', safe: false, edits }] : []),
+      }
+    }
+  },
+})
+
+function describeEffect({ mayResolve }: SeedNameProblem, hasUsableSeed: boolean): string {
+  if (hasUsableSeed) return 'New nodes will depend on the remaining seeds.'
+  return mayResolve
+    ? 'A node that reaches no seed will not start.'
+    : 'Without another seed, Cassandra will not start ("The seed provider lists no seeds").'
+}
