@@ -66,10 +66,11 @@ const cassOperator = (fields: Fields) =>
 /** Each case is a name, a fixture, and text of the only finding. Without the text, the rule must report nothing. */
 function describeRule(rule: string, cases: readonly (readonly [string, string, string?])[]): void {
   describe(rule, () => {
-    it.each(cases)('%s', (_name, fixture, expected) => {
-      const messages = getFindings(rule, fixture).map(({ severity, message }) => `${severity}: ${message}`)
-      expect(messages).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)])
-    })
+    for (const [name, fixture, expected] of cases)
+      it(name, () => {
+        const messages = getFindings(rule, fixture).map(({ severity, message }) => `${severity}: ${message}`)
+        expect(messages).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)])
+      })
   })
 }
 
