@@ -46,7 +46,8 @@ export const findSavedStateConflicts: (pair: BeforeAfter<Node>) => readonly Save
         ],
 )
 
-function checkSavedFact(
+/** Compares one saved value with the value that the node's files have. */
+export function checkSavedFact(
   fact: SavedStateProperty,
   node: Node,
   saved: Fact<string | number>,

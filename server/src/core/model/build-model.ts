@@ -32,6 +32,7 @@ import {
 import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
+import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
@@ -290,10 +291,11 @@ function buildPartModel(
     (file): file is ParsedWireGuard =>
       file.kind === 'wireguard' && !file.isPeersOnly && !isTestResource(file.file.path, configFolder),
   )
+  const wireguardOutputs = listWireGuardOutputs(files)
   const meshes = caches.meshes.getOrCompute(
     `meshes ${config.file?.path ?? ''}`,
-    [config, ...wireguardFiles, ...nodes],
-    () => buildMeshes(wireguardFiles, nodes, config),
+    [config, ...wireguardFiles, ...nodes, ...wireguardOutputs],
+    () => buildMeshes(wireguardFiles, nodes, config, wireguardOutputs),
   )
   const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), finalGroups, configFolder)
   const { schemasByCluster, standaloneSchemas } = assignment

@@ -118,6 +118,10 @@ import jvmLargeHeap from './jvm/large-heap.ts'
 import jvmReplaceAddressLeft from './jvm/replace-address-left.ts'
 import jvmSizeWithoutUnit from './jvm/size-without-unit.ts'
 import jvmStartupRefused from './jvm/startup-refused.ts'
+import liveDriftTunnel from './live/drift-tunnel.ts'
+import liveSecretInOutput from './live/secret-in-output.ts'
+import liveTunnelDown from './live/tunnel-down.ts'
+import liveTunnelNeverUp from './live/tunnel-never-up.ts'
 import loadSurvivorsOverloaded from './load/survivors-overloaded.ts'
 import meshAddressNotAllowed from './mesh/address-not-allowed.ts'
 import meshDuplicateAddress from './mesh/duplicate-address.ts'
@@ -397,6 +401,10 @@ export const allRules: readonly AnyRule[] = [
   jvmReplaceAddressLeft,
   jvmSizeWithoutUnit,
   jvmStartupRefused,
+  liveDriftTunnel,
+  liveSecretInOutput,
+  liveTunnelDown,
+  liveTunnelNeverUp,
   loadSurvivorsOverloaded,
   meshAddressNotAllowed,
   meshDuplicateAddress,

@@ -53,6 +53,10 @@ const secretPatterns: readonly SecretPattern[] = [
     secret: /.+/sy,
     inMessages: false,
   },
+  // `keystore_password | x`, in a table of cqlsh.
+  { prefix: secretNamePrefix, separator: /[\w.]{0,80} {1,200}\|/y, secret: /.+/sy, inMessages: false },
+  // `"-pw", "x"`, in a list of arguments.
+  { prefix: /["']--?(?:pw|password)["'], ?/g, secret: valuePattern, inMessages: true },
   // `-Dx.password=x`
   { prefix: secretNamePrefix, separator: /[\w.\]-]{0,80}=/y, secret: valuePattern, inMessages: true },
   // `WITH PASSWORD 'x'`

@@ -23,7 +23,7 @@ import { parseJvmOptions } from './jvm/jvm-options.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseSnitchProperties } from './properties/properties.ts'
 import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } from './saved-output/detection.ts'
-import { isFullSchemaDump, recognizeSavedOutput } from './saved-output/recognize.ts'
+import { recognizeSavedOutput } from './saved-output/recognize.ts'
 import { isVendored } from './source-code/source-role.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
@@ -86,13 +86,6 @@ export function isSchemaCandidate(path: string): boolean {
 export function isContentCandidate(path: string): boolean {
   return isSchemaCandidate(path) || (isSavedOutputCandidate(path) && !isConfigCandidate(path))
 }
-
-/** Returns whether saved output in a file counts without the user naming the file. */
-export function mayHoldSavedOutput(path: string): boolean {
-  return isSavedOutputCandidate(path) || isSqlOrCql(path)
-}
-
-const isSqlOrCql = (path: string) => detectFileKindByName(path) === 'cql' || path.endsWith('.sql')
 
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
@@ -195,8 +188,7 @@ function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileE
 
 function parsePlainText(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
   const parsed = parseByName(file, blockCache)
-  const isUnclaimed = parsed.kind === 'unrecognised' || (parsed.kind === 'cql' && isFullSchemaDump(file.text))
-  return (isUnclaimed && recognizeSavedOutput(file)) || parsed
+  return (parsed.kind === 'unrecognised' && recognizeSavedOutput(file)) || parsed
 }
 
 function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {

@@ -4,6 +4,7 @@ import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
+import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { isTestResource } from '../model/node/node-role.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
@@ -39,6 +40,7 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...model.renderedFiles.filter(({ file }) => !getEmbedding(file)).flatMap(listFileGaps),
     ...files.filter(isDeployable).flatMap(listUnreadForms),
     ...files.filter(isDeployable).flatMap(listLimitGaps),
+    ...listUnmatchedWireGuardOutputs(model.meshes, files),
     ...model.deployments.flatMap(listDeploymentGaps),
     ...model.configs.all.flatMap(listOmittedConfigParts),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, files.filter(isDeployable))),

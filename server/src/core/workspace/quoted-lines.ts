@@ -6,10 +6,12 @@
  * it or its form shows that it is harmless.
  */
 import { memoize } from '../cache/memoize.ts'
-import { getLineText } from '../source/line-index.ts'
+import { getLineStarts, getLineText } from '../source/line-index.ts'
 import { maskSecret, redactLineInContext } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'
+import { mayDeclareNodes } from '../syntax/deployment-candidates.ts'
 import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
+import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
 import { looksLikeCassandraYaml } from '../syntax/yaml/cassandra-yaml-detection.ts'
 
 /** Offsets within a line. */
@@ -18,8 +20,9 @@ export interface LineRange {
   readonly end: number
 }
 
-const classifyFile = memoize((file: SourceFile): 'fixed-keys' | 'jvm-options' | 'cql' | 'variables' => {
+const classifyFile = memoize((file: SourceFile): 'fixed-keys' | 'jvm-options' | 'cql' | 'output' | 'variables' => {
   const kind = detectFileKindByName(file.path)
+  if (kind === undefined && !mayDeclareNodes(file.path) && recognizeSavedOutput(file)) return 'output'
   if (kind === 'cql' || isSchemaCandidate(file.path)) return 'cql'
   if (kind === 'jvm-options') return kind
   if (kind === 'cassandra-yaml') return looksLikeCassandraYaml(file) ? 'fixed-keys' : 'variables'
@@ -40,10 +43,29 @@ function isHarmless(key: string, value: string): boolean {
  */
 export function redactQuotedLine(file: SourceFile, line: number, subject?: LineRange): string {
   const redacted = redactLineInContext(index => getLineText(file, index), line)
+  if (classifyFile(file) === 'output') return maskSavedSecrets(file, line, redacted)
   if (classifyFile(file) !== 'variables') return redacted
   if (subject) return maskOtherValues(redacted, subject)
   const valueStart = /^[\s-]*(?:["']?[\w.-]+["']?[:=])?/.exec(redacted)![0].length
   return redacted.slice(0, valueStart) + maskSecret(redacted.slice(valueStart))
+}
+
+function maskSavedSecrets(file: SourceFile, line: number, text: string): string {
+  const lineStart = getLineStarts(file)[line] ?? 0
+  return recognizeSavedOutput(file)!.secrets.reduce((masked, { span }) => {
+    const [start, end] = [span.start - lineStart, span.end - lineStart]
+    return start < 0 || end > text.length
+      ? masked
+      : masked.slice(0, start) + '•'.repeat(end - start) + masked.slice(end)
+  }, text)
+}
+
+/** The lines around an output are prompts and prose, which may hold anything. */
+function isInsideOutput(file: SourceFile, line: number): boolean {
+  const lineStart = getLineStarts(file)[line] ?? 0
+  return recognizeSavedOutput(file)!.outputs.some(
+    ({ kind, span }) => span.start <= lineStart && lineStart < span.end && !kind.includes('settings'),
+  )
 }
 
 const keyPattern = /(?<![\w.-])([\w.-]{1,200})["']?(?:=|: {1,20})/g
@@ -72,6 +94,8 @@ export function mayHoldUnrecognizedSecret(file: SourceFile, line: number): boole
   switch (classifyFile(file)) {
     case 'fixed-keys':
       return false
+    case 'output':
+      return !isInsideOutput(file, line)
     case 'cql':
       return /'|\$\$/.test(text) && (!schemaOptionPattern.test(text) || /\b(?:insert|update|role|user)\s/i.test(text))
     case 'jvm-options':

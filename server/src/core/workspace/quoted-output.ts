@@ -6,7 +6,7 @@ import { memoize } from '../cache/memoize.ts'
 import { isTestResource } from '../model/node/node-role.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
 import { dirName, type SourceFile } from '../source/source-file.ts'
-import { mayHoldSavedOutput } from '../syntax/file-kind.ts'
+import { isSavedOutputCandidate } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { isVendored } from '../syntax/source-code/source-role.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
@@ -19,7 +19,7 @@ export function ignoreQuotedOutput(
   { neverExcluded }: WorkspaceOptions,
 ): readonly ParsedFile[] {
   const isExample = (path: string) =>
-    !mayHoldSavedOutput(path) ||
+    !isSavedOutputCandidate(path) ||
     isVendored(path) ||
     isTestResource(path, dirName(configs.getConfig(path).file?.path ?? ''))
   return files.map(parsed =>

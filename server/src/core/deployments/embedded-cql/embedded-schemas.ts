@@ -12,8 +12,8 @@ import type { RenderedFile } from '../../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import { isCqlScript, isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
-import { detectFileKindByName, isSchemaCandidate, mayHoldSavedOutput } from '../../syntax/file-kind.ts'
-import { isFullSchemaDump, recognizeSavedOutput } from '../../syntax/saved-output/recognize.ts'
+import { isContentCandidate, isSavedOutputCandidate, isSchemaCandidate } from '../../syntax/file-kind.ts'
+import { recognizeSavedOutput } from '../../syntax/saved-output/recognize.ts'
 import type { ParsedSavedOutput } from '../../syntax/saved-output/saved-output.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
@@ -27,11 +27,10 @@ import { findCqlInSourceCode } from './cql-in-source.ts'
  */
 export const extractEmbeddedCql = memoize((file: SourceFile): readonly RenderedFile[] => {
   const { path, text } = file
-  if (!(isSchemaCandidate(path) || mayHoldSavedOutput(path)) || !mentionsKeyspaceStatement(text)) return []
+  if (!isContentCandidate(path) || !mentionsKeyspaceStatement(text)) return []
   const language = detectProgrammingLanguage(path)
-  const isScript = isSqlOrText(path) ? isCqlScript(text) : detectFileKindByName(path) === 'cql'
-  if (isScript && !isFullSchemaDump(text)) return []
-  const saved = language ? undefined : recognizeSavedOutput(file)
+  if (isSqlOrText(path) && isCqlScript(text)) return []
+  const saved = isSavedOutputCandidate(path) ? recognizeSavedOutput(file) : undefined
   const findStatements = () => (language ? findCqlInSourceCode(file, language) : findCqlInNotes(file))
   const statements = (isSchemaCandidate(path) ? findStatements() : []).filter(statement => {
     const { start } = findMappedSpan(statement)!

@@ -5,6 +5,7 @@
 
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { formatIpAddress, getIpPrefixMapKey, type IpPrefix } from '../../ip/ip-network.ts'
+import type { WireGuardOutput } from '../../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
@@ -16,6 +17,7 @@ import {
   type MeshInterfaceDraft,
 } from './mesh-interfaces.ts'
 import { findMisdirectedPeers } from './misdirected-peers.ts'
+import { matchWireGuardOutputs } from './observed-interfaces.ts'
 import { areInSameCluster, type PeersByInterface, resolvePeers } from './resolve-peers.ts'
 
 /**
@@ -26,6 +28,7 @@ export function buildMeshes(
   files: readonly ParsedWireGuard[],
   nodes: readonly Node[],
   config: ProjectConfig,
+  outputs: readonly WireGuardOutput[] = [],
 ): readonly Mesh[] {
   const interfaces = createInterfaceDrafts(files, nodes)
   const interfacesByKey = new Map<string, MeshInterfaceDraft[]>()
@@ -34,6 +37,7 @@ export function buildMeshes(
   const peersByInterface = resolvePeers(interfaces, interfacesByKey)
   recordEndpointHosts(interfaces, peersByInterface)
 
+  const observed = matchWireGuardOutputs(interfaces, outputs)
   const groups = findConnectedComponents(interfaces, peersByInterface)
   return groups.map(group => {
     const members = new Set<MeshInterface>(group)
@@ -48,6 +52,7 @@ export function buildMeshes(
       misdirectedPeers: findMisdirectedPeers(group, peersByInterface),
       interfacesByKey: new Map([...interfacesByKey].filter(([, keyOwners]) => members.has(keyOwners[0]!))),
       tunnelNetworks: listTunnelNetworks(group),
+      observed: new Map([...observed].filter(([iface]) => members.has(iface))),
       config,
     }
   })

@@ -5,6 +5,7 @@
 
 import type { IpAddress, IpPrefix } from '../../ip/ip-network.ts'
 import type { Span } from '../../source/span.ts'
+import type { WireGuardOutput } from '../../syntax/saved-output/saved-output.ts'
 import type {
   ParsedWireGuard,
   WireGuardEndpoint,
@@ -98,5 +99,7 @@ export interface Mesh {
   readonly interfacesByKey: ReadonlyMap<string, readonly MeshInterface[]>
   /** The networks of all interface addresses, excluding single addresses and link-local networks. */
   readonly tunnelNetworks: readonly IpPrefix[]
+  /** The saved output of `wg show`, for the interfaces that have one. */
+  readonly observed: ReadonlyMap<MeshInterface, WireGuardOutput>
   readonly config: ProjectConfig
 }

@@ -3,6 +3,7 @@
  * the system keyspaces that Cassandra would reject.
  */
 import { createSpan, type Span } from '../../source/span.ts'
+import { isInternalKeyspace } from '../cql/schema-dump.ts'
 import { type LineReader, sliceText, type Text } from './line-reader.ts'
 import type { ClusterOutput, KeyspaceRecord } from './saved-output.ts'
 import { parseReplication, unquote } from './values.ts'
@@ -11,8 +12,6 @@ const keyspacePattern =
   /^CREATE KEYSPACE ("?\w{1,222}"?) WITH replication = (\{[^{}]{1,2000}\}) {1,2}AND durable_writes = (true|false)\b/
 const statementStartPattern =
   /^(?:CREATE (?:TABLE|TYPE|INDEX|CUSTOM INDEX|MATERIALIZED VIEW|FUNCTION|AGGREGATE|TRIGGER)|ALTER TABLE) /
-const systemKeyspacePattern =
-  /^(?:system(?:_(?:auth|schema|traces|distributed|views|virtual_schema|cluster_metadata|accord|metrics))?|dse_\w{1,40})$/
 
 export interface DescribedSchema {
   readonly output: ClusterOutput
@@ -34,7 +33,7 @@ export function readDescribedSchema(reader: LineReader): DescribedSchema | undef
     if (!readThrough(reader, isComment ? '*/' : ';')) {
       isIncomplete = true
       reader.skip(line, 'The output of DESCRIBE is cut off, so it may lack keyspaces and tables.')
-    } else if (!isComment && !systemKeyspacePattern.test(current.name.value))
+    } else if (!isComment && !isInternalKeyspace(current.name.value))
       statements.push(createSpan(reader.file, line.start, reader.end))
   }
   if (keyspaces.length === 0) return undefined

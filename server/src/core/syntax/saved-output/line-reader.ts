@@ -13,6 +13,8 @@ export interface Text {
 }
 
 const maxPrefixLength = 300
+/** A comment that someone added to the output: a suppression, or carets that point at the line above. */
+const annotationPattern = /^# {0,300}(?:\^|foretell)/
 
 export class LineReader {
   readonly file: SourceFile
@@ -86,13 +88,17 @@ export class LineReader {
   }
 
   private load(start: number, hasPrefix: boolean): void {
-    if (start >= this.text.length) {
-      this.line = undefined
-      return
-    }
+    this.nextLineStart = start
+    do this.line = this.readLine(hasPrefix)
+    while (this.line && annotationPattern.test(this.line.text))
+  }
+
+  private readLine(hasPrefix: boolean): Text | undefined {
+    const start = this.nextLineStart
+    if (start >= this.text.length) return undefined
     this.nextLineStart = this.text.indexOf('\n', start) + 1 || this.text.length
     const line = { text: this.text.slice(start, this.nextLineStart), start }
-    this.line = sliceText(line, hasPrefix ? matchPrefix(this.prefix, line.text) : 0)
+    return sliceText(line, hasPrefix ? matchPrefix(this.prefix, line.text) : 0)
   }
 }
 

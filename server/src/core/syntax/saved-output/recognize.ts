@@ -6,11 +6,6 @@ import { mentionsSavedOutput } from './detection.ts'
 import { parseSavedOutput } from './parser.ts'
 import type { ParsedSavedOutput } from './saved-output.ts'
 
-/** Only `DESCRIBE FULL SCHEMA` prints the local keyspaces. Cassandra would reject these statements. */
-export function isFullSchemaDump(text: string): boolean {
-  return text.includes("CREATE KEYSPACE system WITH replication = {'class': 'LocalStrategy'}")
-}
-
 const deploymentKeyPattern = /^(?:services|apiVersion|- (?:hosts|name)):/m
 
 /** Parses a file that no other parser has claimed. Returns undefined if it is not saved output. */
@@ -18,7 +13,7 @@ export function recognizeSavedOutput(file: SourceFile): ParsedSavedOutput | unde
   const { path, text } = file
   if (!mentionsSavedOutput(text) || (mayDeclareNodes(path) && deploymentKeyPattern.test(text))) return undefined
   const parsed = parseSavedOutput(file)
-  if (!parsed || isFullSchemaDump(text)) return parsed
+  if (!parsed) return undefined
   // In notes and source code, statements alone declare a schema, even if someone copied them from DESCRIBE.
   const hasOnlyStatements = parsed.outputs.every(({ span }) => text.startsWith('CREATE KEYSPACE ', span.start))
   const mayDeclareSchema = hasSchemaCandidateExtension(path) || mayDeclareNodes(path) || path.endsWith('.sh')

@@ -1,0 +1,244 @@
+/** Reports differences between a WireGuard file and the saved `wg show` output of its interface. */
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatTruncatedList } from '../../format/text-format.ts'
+import { formatIpPrefix, parseIpPrefix } from '../../ip/ip-network.ts'
+import { peerEntity, settingEntity } from '../../model/entity.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { knownValue } from '../../source/fact.ts'
+import { wireguardKeyPattern } from '../../source/redact-secrets.ts'
+import type { Span } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
+import type { WireGuardOutput, WireGuardPeerRecord } from '../../syntax/saved-output/saved-output.ts'
+import type { WireGuardSettingName } from '../../syntax/wireguard/syntax-tree.ts'
+import { appendLines, deleteLines, insertLinesBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { describeRunningPeer } from './tunnel-messages.ts'
+
+export default defineRule({
+  id: 'live/drift-tunnel',
+  scope: 'mesh',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'running WireGuard interface that differs from its file',
+  description: joinSentences(
+    'Reports a difference between a WireGuard file and saved `wg show` output in the peers, the allowed IPs, the',
+    'listen port, the keepalive or the use of a preshared key.',
+  ),
+  rationale: joinSentences(
+    'Either someone changed the interface with `wg set`, or the file was edited and not applied.',
+    'The next restart of the interface loads the file, and may break a tunnel that works now.',
+    'Endpoints are not compared, because WireGuard follows a peer to its current address.',
+  ),
+  remedy: joinSentences(
+    'If the running value is right, put it in the file.',
+    'If the file is right, apply it with `wg syncconf wg0 <(wg-quick strip wg0)`.',
+  ),
+  sources: ['wireguard-tools: src/man/wg-quick.8, strip', 'Measured with three hosts: allowed IPs moved with wg set'],
+  invalid: `
+#- db1/wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+Endpoint = 192.0.2.2:51820
+AllowedIPs = 10.20.1.12/32
+#            ^^^^^^^^^^^^^ 💡 warning[live/drift-tunnel]: 10.30.0.0/24
+#- db1/wg-show.txt
+interface: wg0
+  listening port: 51820
+
+peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+  allowed ips: 10.20.1.12/32, 10.30.0.0/24
+`,
+  valid: `
+#- mesh: 2
+#- db1/wg-show.txt
+interface: wg0
+  listening port: 51820
+
+peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+  endpoint: 198.51.100.7:40122
+  allowed ips: 10.20.1.12/32
+  persistent keepalive: every 25 seconds
+`,
+  *check({ observed }) {
+    for (const [iface, output] of observed) {
+      const { file } = iface
+      // With SaveConfig, the running state overwrites the file. Hooks can change anything after the file is loaded.
+      const isChangedAtRuntime =
+        knownValue(file.interface.saveConfig) === true ||
+        hasHook(iface, /\b(?:addconf|setconf|syncconf|allowed-ips|listen-port|persistent-keepalive)\b/)
+      if (isChangedAtRuntime || file.errors.length > 0 || file.linesMayBeElsewhere) continue
+      yield* checkListenPort(iface, output)
+      // Someone may have masked the keys before sharing the output.
+      if (output.peers.every(({ publicKey }) => wireguardKeyPattern.test(publicKey.value)))
+        yield* checkPeers(iface, output)
+    }
+  },
+})
+
+const hasHook = ({ file }: MeshInterface, pattern: RegExp) =>
+  file.interface.hooks.some(({ fullCommand }) => pattern.test(fullCommand))
+
+const describeInterface = ({ interfaceName, host }: MeshInterface) => `the running ${interfaceName} of ${host.name}`
+
+const consequence = 'The next restart of the interface will apply the file. Update the file, or apply it now.'
+
+const adopt = (title: string, ...edits: readonly TextEdit[]): readonly Fix[] => [{ title, safe: false, edits }]
+
+function* checkListenPort(iface: MeshInterface, { listenPort: running }: WireGuardOutput): Iterable<Violation> {
+  const port = iface.file.interface.listenPort
+  if (!running || port.kind !== 'known' || !port.span || port.value === 0 || port.value === running.value) return
+  const { span } = port
+  yield {
+    span,
+    message: joinSentences(
+      `ListenPort is ${port.value}, but ${describeInterface(iface)} listens on port ${running.value}.`,
+      consequence,
+    ),
+    related: [{ span: running.span, message: 'the running value' }],
+    entities: [settingEntity(iface.file, 'ListenPort')],
+    fixes: () => adopt(`Set ListenPort to ${running.value}`, replaceSpan(span, String(running.value))),
+  }
+}
+
+function* checkPeers(iface: MeshInterface, output: WireGuardOutput): Iterable<Violation> {
+  const runningByKey = new Map(output.peers.map(peer => [peer.publicKey.value, peer]))
+  const keys = iface.peers.map(({ section }) => knownValue(section.publicKey))
+  // wg merges the sections of a repeated peer, which another rule reports.
+  if (new Set(keys.filter(Boolean)).size < keys.filter(Boolean).length) return
+  for (const [index, peer] of iface.peers.entries()) {
+    const key = keys[index]
+    // wg ignores a peer with the interface's own key.
+    if (key === undefined || key === output.publicKey?.value) continue
+    const running = runningByKey.get(key)
+    if (running) yield* comparePeer(peer, running, output)
+    else if (!output.isIncomplete)
+      yield {
+        span: peer.section.header,
+        message: joinSentences(
+          `This file has ${describePeer(peer)}, but ${describeInterface(iface)} does not, so no traffic reaches that peer.`,
+          'Apply the file, or remove the section.',
+        ),
+        related: [{ span: output.span, message: 'the running peers' }],
+        entities: [peerEntity(iface.file, peer.section)],
+      }
+  }
+  if (keys.includes(undefined)) return
+  const declared = new Set(keys)
+  for (const running of output.peers)
+    if (!declared.has(running.publicKey.value)) yield reportUndeclaredPeer(iface, running)
+}
+
+function describePeer({ remote, section }: MeshPeer): string {
+  const name = remote?.host.name ?? section.name ?? section.allowedIps[0]?.text
+  return name === undefined ? 'a peer' : `peer ${name}`
+}
+
+function reportUndeclaredPeer(iface: MeshInterface, running: WireGuardPeerRecord): Violation {
+  const { publicKey, allowedIps, endpoint, keepaliveSeconds, hasPresharedKey } = running
+  const lines = [
+    '',
+    '[Peer]',
+    `PublicKey = ${publicKey.value}`,
+    ...(allowedIps.value.length > 0 ? [`AllowedIPs = ${allowedIps.value.join(', ')}`] : []),
+    ...(endpoint ? [`Endpoint = ${endpoint.value}`] : []),
+    ...(keepaliveSeconds ? [`PersistentKeepalive = ${keepaliveSeconds.value}`] : []),
+  ]
+  return {
+    span: iface.span,
+    message: joinSentences(
+      `This file lacks ${describeRunningPeer(running)}, which ${describeInterface(iface)} has.`,
+      'The next restart of the interface will remove that tunnel. Add a [Peer] section for it.',
+    ),
+    related: [{ span: running.span, message: 'the running peer' }],
+    entities: [settingEntity(iface.file, describeRunningPeer({ ...running, endpoint: undefined }))],
+    fixes: () => (hasPresharedKey ? [] : adopt('Add the running peer', appendLines(iface.span, ...lines))),
+  }
+}
+
+function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: WireGuardOutput): Iterable<Violation> {
+  const { iface, section } = peer
+  const report = (key: WireGuardSettingName, problem: string, runningSpan: Span, runningValue?: string): Violation => {
+    const [first, ...others] = section.settings.filter(setting => setting.key === key)
+    const createEdit = (value: string) =>
+      first
+        ? replaceSpan(first.valueSpan, value)
+        : insertLinesBelow(section.settings.at(-1)?.lineSpan ?? section.header, `${key} = ${value}`)
+    return {
+      span: first?.valueSpan ?? section.header,
+      message: joinSentences(problem, consequence),
+      related: [{ span: runningSpan, message: 'the running value' }],
+      entities: [peerEntity(iface.file, section), settingEntity(iface.file, key)],
+      fixes: () =>
+        runningValue
+          ? adopt(
+              `Use the running ${key}`,
+              createEdit(runningValue),
+              ...others.map(other => deleteLines(other.lineSpan)),
+            )
+          : [],
+    }
+  }
+  const subject = `In ${describeInterface(iface)}, ${describePeer(peer)}`
+  const difference = comparePrefixes(peer, running)
+  if (difference)
+    yield report(
+      'AllowedIPs',
+      `${subject} ${difference}.`,
+      running.allowedIps.span,
+      running.allowedIps.value.join(', '),
+    )
+  // The keepalive is the last line of a peer, so it is the first to be cut off.
+  const isLastLineMissing = running.span.end === running.span.file.text.length || output.isIncomplete
+  const [keepalive, runningKeepalive] = [knownValue(section.keepalive) ?? 0, running.keepaliveSeconds?.value ?? 0]
+  if (
+    section.keepalive.kind !== 'unknown' &&
+    keepalive !== runningKeepalive &&
+    (runningKeepalive > 0 || !isLastLineMissing)
+  )
+    yield report(
+      'PersistentKeepalive',
+      `${subject} has ${describeKeepalive(runningKeepalive)}, but this file gives it ${describeKeepalive(keepalive)}.`,
+      running.keepaliveSeconds?.span ?? running.span,
+      String(runningKeepalive),
+    )
+  const hasKey = section.presharedKey.kind === 'known' && !section.presharedKey.value.isZero
+  if (section.presharedKey.kind !== 'unknown' && hasKey !== running.hasPresharedKey && !hasHook(iface, /preshared-key/))
+    yield report(
+      'PresharedKey',
+      `${subject} has ${hasKey ? 'no' : 'a'} preshared key, but this file gives it ${hasKey ? 'one' : 'none'}.`,
+      running.span,
+    )
+}
+
+const describeKeepalive = (seconds: number) => (seconds === 0 ? 'no keepalive' : `a keepalive of ${seconds} s`)
+
+/** Describes how the running allowed IPs differ from the file. Returns undefined if they do not, or if that is unknown. */
+function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGuardPeerRecord): string | undefined {
+  const running = allowedIps.value.flatMap(text => parseIpPrefix(text) ?? []).map(formatIpPrefix)
+  if (
+    section.allowedIpsUnknown ||
+    running.length < allowedIps.value.length ||
+    section.allowedIps.some(({ sign }) => sign)
+  )
+    return undefined
+  const declared = prefixes.flatMap(({ prefix, isOverridden }) => (isOverridden ? [] : formatIpPrefix(prefix)))
+  const [missing, extra] = [subtract(declared, running), subtract(running, declared)]
+  const parts = [
+    ...(missing.length > 0 ? [`lacks the allowed IPs ${formatPrefixes(missing)} of this file`] : []),
+    ...(extra.length > 0 ? [`has the allowed IPs ${formatPrefixes(extra)}, which this file does not give it`] : []),
+  ]
+  return parts.length > 0 ? parts.join(', and ') : undefined
+}
+
+const formatPrefixes = (prefixes: readonly string[]) => code(formatTruncatedList(prefixes, 4))
+
+function subtract(items: readonly string[], removed: readonly string[]): readonly string[] {
+  const removedSet = new Set(removed)
+  return [...new Set(items)].filter(item => !removedSet.has(item))
+}

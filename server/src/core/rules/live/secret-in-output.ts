@@ -1,0 +1,65 @@
+/** Reports keys and passwords in saved command output. */
+import { groupBy } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
+
+const nouns = {
+  'private-key': 'WireGuard private key',
+  'preshared-key': 'WireGuard preshared key',
+  password: 'password',
+}
+
+export default defineRule({
+  id: 'live/secret-in-output',
+  scope: 'file',
+  effects: ['exposes'],
+  certainty: 'advice',
+  versions: 'all',
+  title: 'key or password in saved output',
+  description: joinSentences(
+    'Reports a WireGuard key in a saved `wg show dump`, a password in a settings table or log,',
+    'and a password on a pasted command line.',
+  ),
+  rationale: joinSentences(
+    'Saved output tends to be committed, attached to tickets and pasted into chats.',
+    '`wg show dump` prints private and preshared keys, and Cassandra 4.1 shows keystore passwords in',
+    '`system_views.settings`.',
+  ),
+  remedy: joinSentences(
+    'Remove the secret from the file, and replace the secret if the file was committed or shared.',
+    'Save plain `wg show`, which hides the keys, and give nodetool its password with `-pwf FILE`.',
+  ),
+  sources: ['wireguard-tools: src/man/wg.8, dump and WG_HIDE_KEYS', 'Measured: system_views.settings of 4.1.10'],
+  invalid: `
+#- version.txt
+$ nodetool -u ops -pw correct-horse version
+#                     ^^^^^^^^^^^^^ warning[live/secret-in-output]: password
+ReleaseVersion: 5.0.9
+`,
+  valid: `
+#- version.txt
+$ nodetool -u ops -pwf /etc/cassandra/jmx.password version
+ReleaseVersion: 5.0.9
+`,
+  *check({ parsed }) {
+    // Standard input is not stored anywhere.
+    if (parsed.kind !== 'saved-output' || parsed.file.path.startsWith('<stdin>')) return
+    const secretsByKind = groupBy(parsed.secrets, ({ kind }) => kind)
+    const [first, ...others] = parsed.secrets
+    if (!first) return
+    const contents = [...secretsByKind].map(([kind, { length }]) =>
+      length === 1 ? `a ${nouns[kind]}` : `${length} ${nouns[kind]}s`,
+    )
+    yield {
+      span: first.span,
+      message: joinSentences(
+        msg`This saved output contains ${contents}.`,
+        `Everyone who can read the file knows ${others.length > 0 ? 'them' : 'it'}.`,
+        'Remove each secret from the file, and replace it if the file was committed or shared.',
+      ),
+      related: others.slice(0, 20).map(({ span }) => ({ span, message: 'another secret' })),
+      entities: [settingEntity(parsed, 'secrets')],
+    }
+  },
+})

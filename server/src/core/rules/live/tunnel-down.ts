@@ -1,0 +1,72 @@
+/** Reports a WireGuard peer with a keepalive whose latest handshake is too old for the tunnel to work. */
+import { formatDuration } from '../../format/duration.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
+import { describeRunningPeer, getTunnelCause, listRunningPeers } from './tunnel-messages.ts'
+
+/** REJECT_AFTER_TIME: a session older than this carries no packets. */
+const sessionLifetimeSeconds = 180
+/** Allows for a few lost handshake packets, which are retried every 5 seconds. */
+const retrySeconds = 20
+
+export default defineRule({
+  id: 'live/tunnel-down',
+  scope: 'file',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'tunnel whose handshakes have stopped',
+  description: joinSentences(
+    'Reports a peer in saved `wg show` output that has a persistent keepalive, but whose latest handshake is well',
+    'over 3 minutes old.',
+  ),
+  rationale: joinSentences(
+    'A WireGuard session expires after 3 minutes, and a keepalive renews it as long as the peer answers.',
+    'Without a keepalive, an old handshake proves nothing, because an idle tunnel does not renew its session.',
+    'A tunnel that failed less than about 4 minutes before the output was saved is not detected.',
+  ),
+  remedy: 'Check that the peer is running, and that its endpoint and UDP port are reachable.',
+  sources: ['wireguard-go: device/constants.go, RejectAfterTime', 'Measured with three hosts: one cut off, one idle'],
+  invalid: `
+#- db1/wg-show.txt
+interface: wg0
+  listening port: 51820
+
+peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+  endpoint: 192.0.2.2:51820
+  allowed ips: 10.20.1.12/32
+  latest handshake: 12 minutes, 3 seconds ago
+#                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning[live/tunnel-down]: 12 min
+  transfer: 1.12 KiB received, 9.32 KiB sent
+  persistent keepalive: every 25 seconds
+`,
+  valid: `
+#- db1/wg-show.txt
+interface: wg0
+  listening port: 51820
+
+peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+  endpoint: 192.0.2.2:51820
+  allowed ips: 10.20.1.12/32
+  latest handshake: 12 minutes, 3 seconds ago
+  transfer: 1.12 KiB received, 1.32 KiB sent
+`,
+  *check({ parsed }) {
+    for (const [output, peer] of listRunningPeers(parsed)) {
+      const { handshakeAgeSeconds: age, keepaliveSeconds: keepalive } = peer
+      if (!age || !keepalive || age.value <= sessionLifetimeSeconds + keepalive.value + retrySeconds) continue
+      yield {
+        span: age.span,
+        message: joinSentences(
+          `The tunnel to ${describeRunningPeer(peer)} is down.`,
+          `It has had no handshake for at least ${formatDuration(age.value * 1000, 'lowerBound')},`,
+          `although a keepalive is sent every ${keepalive.value} s.`,
+          'Check that the peer is running and reachable.',
+        ),
+        entities: [settingEntity(parsed, describeRunningPeer({ ...peer, endpoint: undefined }))],
+        cause: getTunnelCause(output, peer),
+      }
+    }
+  },
+})

@@ -1,0 +1,62 @@
+/** Reports a WireGuard peer that has exchanged packets but never completed a handshake. */
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
+import { describeRunningPeer, getTunnelCause, listRunningPeers, locateRunningPeer } from './tunnel-messages.ts'
+
+export default defineRule({
+  id: 'live/tunnel-never-up',
+  scope: 'file',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'tunnel without a handshake',
+  description: 'Reports a peer in saved `wg show` output that was sent packets but has never completed a handshake.',
+  rationale: joinSentences(
+    'No traffic passes through a tunnel before its first handshake.',
+    'A peer to which nothing was sent is not reported, because WireGuard starts a handshake only when it is needed.',
+  ),
+  remedy: joinSentences(
+    'Check that the endpoint and its UDP port are reachable, that each side has the public key of the other,',
+    'and that both have the same preshared key or none.',
+  ),
+  sources: ['wireguard-tools: src/show.c', 'Measured with three hosts: a preshared key on one side only'],
+  invalid: `
+#- db1/wg-show.txt
+interface: wg0
+  listening port: 51820
+
+peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+  endpoint: 192.0.2.2:51820
+#           ^^^^^^^^^^^^^^^ warning[live/tunnel-never-up]: peer 10.20.1.12
+  allowed ips: 10.20.1.12/32
+  transfer: 0 B received, 740 B sent
+`,
+  valid: `
+#- db1/wg-show.txt
+interface: wg0
+  listening port: 51820
+
+peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+  endpoint: 192.0.2.2:51820
+  allowed ips: 10.20.1.12/32
+  latest handshake: 21 seconds ago
+  transfer: 636 B received, 740 B sent
+`,
+  *check({ parsed }) {
+    for (const [output, peer] of listRunningPeers(parsed)) {
+      if (peer.handshakeAgeSeconds || peer.sentBytes === 0) continue
+      yield {
+        span: locateRunningPeer(peer),
+        message: joinSentences(
+          `The tunnel to ${describeRunningPeer(peer)} is down, because no handshake has ever completed.`,
+          peer.receivedBytes === 0
+            ? 'No valid answer has arrived. Check the endpoint, the firewall, and the keys on both sides.'
+            : 'Packets arrive from the peer. Check that both sides have the same preshared key, and that replies reach it.',
+        ),
+        entities: [settingEntity(parsed, describeRunningPeer({ ...peer, endpoint: undefined }))],
+        cause: getTunnelCause(output, peer),
+      }
+    }
+  },
+})
