@@ -7,9 +7,11 @@ import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
  * Returns the paths of the files that declare the deployment, and of those that its nodes start with or are rendered
  * from.
  */
-export function listDeploymentPaths({ nodes, nonNodes, schemas, usedPaths, readError }: Deployment): readonly string[] {
+export function listDeploymentPaths(deployment: Deployment): readonly string[] {
+  const { nodes, nonNodes, meshHosts = [], schemas, usedPaths, readError } = deployment
   const rendered = [
     ...schemas,
+    ...meshHosts.flatMap(({ wireguard }) => wireguard),
     ...nodes.flatMap(({ cassandraYaml, rackdc, wireguard = [] }) => [cassandraYaml, rackdc, ...wireguard]),
   ]
   return [
@@ -19,6 +21,10 @@ export function listDeploymentPaths({ nodes, nonNodes, schemas, usedPaths, readE
     ...rendered.flatMap(file => (file ? listOriginFiles(file).map(({ path }) => path) : [])),
   ]
 }
+
+/** Checks whether a deployment declares a Cassandra node or a host of a mesh. */
+export const hasHosts = ({ nodes, meshHosts = [] }: Pick<Deployment, 'nodes' | 'meshHosts'>): boolean =>
+  nodes.length + meshHosts.length > 0
 
 /** Lists the deployment files that have a syntax error. Templates do not count. */
 export function listSyntaxErrors(deployments: readonly Deployment[]): readonly UnreadableDeploymentFile[] {

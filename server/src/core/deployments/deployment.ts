@@ -182,6 +182,22 @@ export interface NonCassandraService {
   readonly reason: string
 }
 
+/** A host that gets WireGuard files but is not a Cassandra node. */
+export interface DeployedMeshHost extends Pick<DeployedNode, 'name' | 'span' | 'groups'> {
+  readonly wireguard: readonly SourceFile[]
+}
+
+/** A use of an Ansible variable that is undefined for some hosts. */
+export interface UndefinedVariable {
+  readonly name: string
+  readonly span: Span
+  readonly hosts: readonly string[]
+  /** Other hosts of the inventory have the variable. */
+  readonly isDefinedForOthers: boolean
+  /** A variable of all these hosts with a similar name. `keys` are the places where that name is defined. */
+  readonly similar?: { readonly name: string; readonly keys: readonly Span[] } | undefined
+}
+
 export interface Deployment {
   readonly kind: DeploymentKind
   /**
@@ -191,6 +207,7 @@ export interface Deployment {
   readonly scope: string
   readonly nodes: readonly DeployedNode[]
   readonly nonNodes: readonly NonCassandraService[]
+  readonly meshHosts?: readonly DeployedMeshHost[]
   /** CQL that runs on the nodes and is embedded in other files. */
   readonly schemas: readonly RenderedFile[]
   /**
@@ -206,6 +223,7 @@ export interface Deployment {
   readonly mayHaveOtherNodes?: boolean
   /** What the reader skipped although it may affect the nodes. A deployment without nodes may carry only this. */
   readonly notAnalyzed?: readonly NotAnalyzed[]
+  readonly undefinedVariables?: readonly UndefinedVariable[]
   /** Set if this deployment has no nodes and stands in for those that depend on a file with a syntax error. */
   readonly unreadableFile?: UnreadableDeploymentFile
   /** Set if a reader threw an error. This deployment then stands in for everything that the reader would have found. */

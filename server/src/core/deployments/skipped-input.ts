@@ -14,6 +14,8 @@ export interface SkippedInput {
   readonly reason: string
   /** The number of nodes is unknown. A partial cluster would get findings for the nodes that it lacks. */
   readonly hidesNodes?: boolean
+  /** Set if Ansible is certain to read this variable, and no file defines it for the host. */
+  readonly undefinedVariable?: { readonly name: string; readonly host: string } | undefined
 }
 
 /** Lists input that leaves the number of nodes unknown. `problem` is a sentence without its period. */

@@ -204,7 +204,9 @@ function listRenderedFiles(deployments: readonly Deployment[], drafts: readonly 
   const nodeFiles = drafts.flatMap(({ yaml, rackdc, topology, environmentScript, jvmOptions, wireguard }) =>
     [yaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].filter(file => file !== undefined),
   )
-  return [...schemas, ...new Set<ParsedFile>(nodeFiles)].filter(({ file }) => isRendered(file))
+  const meshHosts = deployments.flatMap(deployment => deployment.meshHosts ?? [])
+  const meshFiles = meshHosts.flatMap(({ wireguard }) => wireguard.map(parseRenderedFile))
+  return [...schemas, ...new Set<ParsedFile>(nodeFiles), ...meshFiles].filter(({ file }) => isRendered(file))
 }
 
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */

@@ -1,5 +1,6 @@
 /** The subject of a file rule: the parsed file, and what is known about the programs that will read it. */
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import type { UndefinedVariable } from '../deployments/deployment.ts'
 import type { UnreadableDeploymentFile } from '../deployments/unreadable/unreadable-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { ProjectConfigFileReference } from './project-config/project-config.ts'
@@ -17,6 +18,8 @@ export interface FileSubject {
   readonly unreadableFiles?: readonly UnreadableFile[] | undefined
   /** Set for a deployment file of a cluster or mesh that has a syntax error. */
   readonly unreadableDeployment?: UnreadableDeploymentFile | undefined
+  /** The undefined Ansible variables that this file uses. */
+  readonly undefinedVariables?: readonly UndefinedVariable[] | undefined
 }
 
 export interface UnreadableFile extends ProjectConfigFileReference {

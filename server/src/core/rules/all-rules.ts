@@ -79,6 +79,7 @@ import deployReadOnlyMount from './deploy/read-only-mount.ts'
 import deploySectionRefused from './deploy/section-refused.ts'
 import deploySeedUnresolvable from './deploy/seed-unresolvable.ts'
 import deploySettingOverwritten from './deploy/setting-overwritten.ts'
+import deployUndefinedVariable from './deploy/undefined-variable.ts'
 import deployValueMangled from './deploy/value-mangled.ts'
 import deployVariableWithoutEffect from './deploy/variable-without-effect.ts'
 import detectionConvictsDuringRekey from './detection/convicts-during-rekey.ts'
@@ -362,6 +363,7 @@ export const allRules: readonly AnyRule[] = [
   deploySectionRefused,
   deploySeedUnresolvable,
   deploySettingOverwritten,
+  deployUndefinedVariable,
   deployValueMangled,
   deployVariableWithoutEffect,
   detectionConvictsDuringRekey,

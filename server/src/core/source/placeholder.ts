@@ -79,6 +79,16 @@ function hasInlineDelimiterPair(text: string, opening: string, closing: string):
   return false
 }
 
+const keyPlaceholderPrefix = '{{public-key-of:'
+
+/** Creates the placeholder for a WireGuard public key that is unknown, but belongs to a known host. */
+export const createKeyPlaceholder = (host: string): string => `${keyPlaceholderPrefix}${host}}}`
+
+/** Returns the host of a placeholder that `createKeyPlaceholder` has created. */
+export function parseKeyPlaceholder(value: string): string | undefined {
+  return value.startsWith(keyPlaceholderPrefix) ? value.slice(keyPlaceholderPrefix.length, -2) : undefined
+}
+
 /** Checks whether a path ends with a template extension, such as `.j2`. */
 export function hasTemplateSuffix(path: string): boolean {
   return templateSuffixPattern.test(path)

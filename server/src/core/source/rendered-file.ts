@@ -34,6 +34,20 @@ export interface RenderedFile extends SourceFile {
   readonly declaration: Span
   /** Set for a CQL statement that was extracted from a file that is not a script. */
   readonly embedding?: CqlEmbeddingKind
+  /** Set for a WireGuard file that is rendered for a host of an inventory. */
+  readonly host?: RenderedFileHost
+}
+
+export interface RenderedFileHost {
+  readonly name: string
+  /** The path of the inventory. Different inventories may use the same names and addresses. */
+  readonly inventory: string
+  /** The address or DNS name at which the deployment tool reaches the host. */
+  readonly address: string
+}
+
+export function getRenderedFileHost(file: SourceFile): RenderedFileHost | undefined {
+  return isRendered(file) ? file.host : undefined
 }
 
 /** `program`: a string in source code. `notes`: prose, a terminal transcript, or a script for another product. */

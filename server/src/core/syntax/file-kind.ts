@@ -5,6 +5,7 @@
 
 import { stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
+import { mayDocumentAnsibleCommand, passesExtraVariables } from './ansible-commands.ts'
 import { looksLikeCql } from './cql/detection.ts'
 import { parseCql } from './cql/parser.ts'
 import {
@@ -65,6 +66,7 @@ function isConfigCandidate(path: string): boolean {
   return (
     detectFileKindByName(path) !== undefined ||
     mayDeclareNodes(path) ||
+    mayDocumentAnsibleCommand(path) ||
     isUnreadFormCandidate(path) ||
     isArchivingConfig(path)
   )
@@ -94,7 +96,8 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !mentionsCqlSchema(path, file.text)
   if (detectUnreadForm(file)) return false
-  if (isUnreadFormCandidate(path)) return true
+  if (passesExtraVariables(file.text)) return false
+  if (isUnreadFormCandidate(path) || mayDocumentAnsibleCommand(path)) return true
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
   return isUndecided && !mayConcernClusterOrMesh(path, file.text)

@@ -2,7 +2,7 @@
 
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
+import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { isTestResource } from '../model/node/node-role.ts'
@@ -96,7 +96,7 @@ function listDeploymentGaps({ notAnalyzed = [], readError, scope }: Deployment):
 /** A template that no deployment renders is checked on its own, but the nodes that it stands for are not. */
 function listUnrenderedTemplates({ deployments }: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
   const rendered = new Set(
-    deployments.filter(({ nodes, unreadableFile }) => nodes.length > 0 || unreadableFile).flatMap(listDeploymentPaths),
+    deployments.filter(deployment => hasHosts(deployment) || deployment.unreadableFile).flatMap(listDeploymentPaths),
   )
   const reason = 'It is a template, and the hosts and values for it were not found. Only its fixed values were checked.'
   return files

@@ -2,12 +2,14 @@
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
 import { type Model, serializeVersion } from '../model/build-model.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 /**
@@ -27,6 +29,10 @@ export function createFileSubjects(
     if (keyspace.cluster) schemaVersions.set(keyspace.statement.file.path, keyspace.version)
   const readErrors = collectReadErrors(model, files)
   const syntaxErrors = new Map(listSyntaxErrors(model.deployments).map(error => [error.problem.span.file, error]))
+  const undefinedVariablesByPath = groupBy(
+    model.deployments.flatMap(deployment => deployment.undefinedVariables ?? []),
+    ({ span }) => resolveOrigin(span).file.path,
+  )
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -38,7 +44,9 @@ export function createFileSubjects(
     const belongsToNode = isolated ? undefined : owner !== undefined
     const reasons = unreadableFiles.map(({ reason }) => reason).join()
     const unreadableDeployment = syntaxErrors.get(parsed.file)
+    const undefinedVariables = undefinedVariablesByPath.get(path)
     const inputs = [
+      undefinedVariables,
       parsed,
       serializeVersion(version),
       wireguardTools,
@@ -55,6 +63,7 @@ export function createFileSubjects(
       underlayMtu,
       unreadableFiles,
       unreadableDeployment,
+      undefinedVariables,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
@@ -65,7 +74,7 @@ export function createFileSubjects(
 /** Returns the subject for an edited version of its file, or undefined if the subject has spans in the old text. */
 export function replaceSubjectFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
   if (subject.parsed === parsed) return subject
-  return subject.unreadableFiles?.length ? undefined : { ...subject, parsed }
+  return subject.unreadableFiles?.length || subject.undefinedVariables ? undefined : { ...subject, parsed }
 }
 
 /** Returns the reasons why files cannot be used, by path. A baseline that cannot be parsed is as good as unreadable. */

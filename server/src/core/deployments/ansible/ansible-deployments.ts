@@ -3,10 +3,11 @@
  * separate cluster.
  */
 
-import { isRendered } from '../../source/rendered-file.ts'
-import { dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
+import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
-import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
+import type { DeployedMeshHost, DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
+import { hasHosts } from '../deployment-paths.ts'
 import { mapOrThrowAtNodeLimit } from '../node-limit.ts'
 import { createSkippedDeployments, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
 import { buildAnsibleHostNode } from './host-nodes.ts'
@@ -17,7 +18,7 @@ import {
   getAnsibleTemplateRoot,
   isNodeConfigTemplate,
 } from './inventory/ansible-files.ts'
-import { assembleInventory } from './inventory/inventory.ts'
+import { assembleInventory, type Inventory } from './inventory/inventory.ts'
 import {
   type InventorySource,
   isInventoryFile,
@@ -28,6 +29,7 @@ import { type ProbedPlaybook, probePlaybooks, runPlaybooksOnInventory } from './
 import type { JinjaValue } from './jinja/value.ts'
 import type { PlaybookRun } from './plays/playbook-run.ts'
 import type { AnsibleRepository } from './plays/repository.ts'
+import { isExampleInventory, listUndefinedVariables, type UndefinedReads } from './undefined-variables.ts'
 
 export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): readonly Deployment[] {
   const files = collectAnsibleFiles({ byPath })
@@ -37,26 +39,51 @@ export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): re
     const allPaths = files.all.map(({ path }) => path).sort()
     const paths = cache.getOrCompute('paths of Ansible', allPaths, () => allPaths)
     const readFile = (path: string) => reads.set(path, byPath.get(path)).get(path)
-    return { reads, deployments: readDeployments({ ...files, cache, paths, readFile }) }
+    return { reads, ...readDeployments({ ...files, cache, paths, readFile }) }
   }
-  return cache.getOrCompute('inventories of Ansible', files.all, compute, ({ reads }) =>
+  const { deployments, results } = cache.getOrCompute('inventories of Ansible', files.all, compute, ({ reads }) =>
     [...reads].every(([path, file]) => byPath.get(path) === file),
-  ).deployments
+  )
+  // Any file of the workspace may define a variable, so this search is not part of the cached result.
+  return deployments.map(deployment => {
+    const reads = results.find(({ source }) => source.path === deployment.scope)?.undefinedReads
+    if (!reads || !hasHosts(deployment)) return deployment
+    const evaluatedFiles = listEvaluatedFiles(results, files)
+    const search = { ansibleFiles: files, workspaceFiles: [...byPath.values()], evaluatedFiles }
+    return { ...deployment, undefinedVariables: listUndefinedVariables(reads, search) }
+  })
+}
+
+/** Lists the inventories, and the variable files of the groups and hosts in them. */
+function listEvaluatedFiles(results: readonly InventoryResult[], { variables }: AnsibleFiles): ReadonlySet<SourceFile> {
+  const isInInventory = (name: string) =>
+    results.some(({ inventory }) => inventory.groups.has(name) || inventory.hosts.has(name))
+  return new Set([
+    ...results.flatMap(({ source }) => source.files),
+    ...[...variables].flatMap(([key, files]) => (isInInventory(baseName(key)) ? files : [])),
+  ])
 }
 
 interface InventoryResult {
   readonly source: InventorySource
+  readonly inventory: Inventory
   readonly runs: readonly PlaybookRun[]
+  readonly undefinedReads: UndefinedReads | undefined
   readonly nodes: readonly DeployedNode[]
+  readonly meshHosts: readonly DeployedMeshHost[]
   readonly gaps: readonly SkippedInput[]
   /** The files of the inventory that Ansible cannot read. */
   readonly inventoryGaps: readonly SkippedInput[]
 }
 
-function readDeployments(repository: AnsibleRepository): readonly Deployment[] {
+function readDeployments(repository: AnsibleRepository): {
+  readonly deployments: readonly Deployment[]
+  readonly results: readonly InventoryResult[]
+} {
   const playbooks = probePlaybooks(repository)
   const hasWritingPlay = playbooks.some(({ probe }) => probe.writingPlays.size > 0)
-  if (playbooks.length === 0 && !repository.templates.some(isNodeConfigTemplate)) return []
+  if (playbooks.length === 0 && !repository.templates.some(isNodeConfigTemplate))
+    return { deployments: [], results: [] }
   const sources = listInventorySources(
     repository.inventories,
     repository.configs.map(file => listConfiguredInventory(file, repository)),
@@ -67,13 +94,13 @@ function readDeployments(repository: AnsibleRepository): readonly Deployment[] {
     ({ nodes }) => nodes,
   )
   const deployments = results.flatMap(result =>
-    result.nodes.length + result.gaps.length > 0 ? [createDeployment(result, repository)] : [],
+    hasHosts(result) || result.gaps.length > 0 ? [createDeployment(result, repository)] : [],
   )
   const hasCassandraTemplate = repository.templates.some(({ path }) => /cassandra\.ya?ml/.test(path))
-  if (!hasWritingPlay && !hasCassandraTemplate) return deployments
+  if (!hasWritingPlay && !hasCassandraTemplate) return { deployments, results }
   const inventoryGaps = [...results.flatMap(result => result.inventoryGaps), ...listDynamicInventories(repository)]
   const gaps = inventoryGaps.length > 0 ? inventoryGaps : listPlaysWithoutHosts(playbooks, results)
-  return [...deployments, ...createSkippedDeployments('ansible', gaps)]
+  return { deployments: [...deployments, ...createSkippedDeployments('ansible', gaps)], results }
 }
 
 /** Lists the static inventory files that an ansible.cfg names, directly or by their folder. */
@@ -137,10 +164,25 @@ function readInventoryNodes(
     ...runs.flatMap(run => [...run.gaps, ...(run.writingPlays.size > 0 ? run.hostGaps : [])]),
     ...hosts.flatMap(host => host.gaps),
   ]
-  return { source, runs, inventoryGaps, gaps, nodes: hosts.flatMap(({ node }) => node ?? []) }
+  const [nodes, meshHosts] = [hosts.flatMap(({ node }) => node ?? []), hosts.flatMap(({ meshHost }) => meshHost ?? [])]
+  return { source, inventory, runs, inventoryGaps, gaps, nodes, meshHosts, undefinedReads: findUndefinedReads(runs) }
 }
 
-function createDeployment({ source, nodes, gaps }: InventoryResult, repository: AnsibleRepository): Deployment {
+/** Collects the undefined variables of the runs that have seen every source of variables in the repository. */
+function findUndefinedReads(runs: readonly PlaybookRun[]): UndefinedReads | undefined {
+  const completeRuns = runs.filter(({ mayDefineVariables, files }) => !mayDefineVariables && files.size > 0)
+  const [first] = completeRuns
+  const gaps = completeRuns
+    .flatMap(({ files }) => [...files.values()].flatMap(hostFiles => [...hostFiles.values()]))
+    .flatMap(file => file.gaps.filter(({ undefinedVariable }) => undefinedVariable))
+  const store = first && [...first.stores.values()].at(-1)
+  if (!first || !store || gaps.length === 0) return undefined
+  const isPartial = isExampleInventory(first.source.path) || listDynamicInventories(first.repository).length > 0
+  return isPartial ? undefined : { gaps, store }
+}
+
+function createDeployment(result: InventoryResult, repository: AnsibleRepository): Deployment {
+  const { source, nodes, meshHosts, gaps } = result
   const mayHaveOtherNodes = repository.dynamicInventories.some(({ path }) =>
     source.folders.some(folder => folder !== '' && isInFolder(path, folder)),
   )
@@ -150,7 +192,8 @@ function createDeployment({ source, nodes, gaps }: InventoryResult, repository: 
     nodes,
     nonNodes: [],
     schemas: [],
-    usedPaths: nodes.length > 0 ? listUsedPaths(source, nodes, repository) : new Set(),
+    usedPaths: hasHosts(result) ? listUsedPaths(source, [...nodes, ...meshHosts], repository) : new Set(),
+    ...(meshHosts.length > 0 ? { meshHosts } : {}),
     ...(gaps.length > 0 ? { notAnalyzed: listNotAnalyzed([...new Set(gaps)]) } : {}),
     ...(mayHaveOtherNodes ? { mayHaveOtherNodes } : {}),
   }
@@ -183,7 +226,8 @@ function listTemplates({
   jvmOptions = [],
   wireguard = [],
 }: DeployedNode) {
-  return [cassandraYaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].flatMap(file =>
-    file && isRendered(file) ? (file.segments[0]?.origins[0].file ?? []) : [],
-  )
+  return [cassandraYaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].flatMap(file => {
+    const origin = file && isRendered(file) ? file.segments[0]?.origins[0] : undefined
+    return origin ? resolveOrigin(origin).file : []
+  })
 }

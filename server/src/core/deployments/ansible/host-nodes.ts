@@ -1,14 +1,15 @@
 /**
  * Builds a node from an inventory host: the files that playbooks write to the host, and the names and addresses that
- * other nodes reach it by.
+ * other nodes reach it by. A host with only WireGuard files becomes a mesh host.
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { located } from '../../source/span.ts'
-import type { DeployedNode } from '../deployment.ts'
+import type { DeployedMeshHost, DeployedNode } from '../deployment.ts'
 import type { SkippedInput } from '../skipped-input.ts'
 import type { InventoryHost } from './inventory/inventory.ts'
 import { createJinjaString } from './jinja/value.ts'
@@ -23,7 +24,8 @@ import type { AnsibleDestinationKind } from './plays/target-file.ts'
 
 export interface AnsibleHostResult {
   /** Undefined if no task writes or edits a cassandra.yaml on the host. */
-  readonly node: DeployedNode | undefined
+  readonly node?: DeployedNode
+  readonly meshHost?: DeployedMeshHost
   readonly gaps: readonly SkippedInput[]
 }
 
@@ -37,11 +39,11 @@ export function buildAnsibleHostNode(
   const key = `${host.name} of ${inventoryPath}`
   const files = [...groupBy(writtenFiles, ({ target }) => target.name)].map(([name, alternatives]) =>
     cache.getOrCompute(`${name} for ${key}`, [host.span, ...alternatives], () =>
-      fillUnknownFile(combinePlaybookResults(alternatives), host, inventoryPath),
+      assignToHost(fillUnknownFile(combinePlaybookResults(alternatives), host, inventoryPath), host, inventoryPath),
     ),
   )
   const yaml = files.find(({ target, origin }) => target.kind === 'yaml' && origin !== 'touched')
-  if (!yaml) return { node: undefined, gaps: files.flatMap(explainMissingNode) }
+  if (!yaml) return buildMeshHost(host, files)
   const { version, address } = yaml.node ?? {}
   const inputs = [
     host.span,
@@ -85,8 +87,39 @@ function fillUnknownFile(hostFile: AnsibleHostFile, host: InventoryHost, invento
   return { ...hostFile, file: spliceFile(content, [{ start: 0, end: 0, parts }], span) }
 }
 
+/** Labels a WireGuard file with its host, which the model needs to name the host and to match its peers. */
+function assignToHost(hostFile: AnsibleHostFile, { name }: InventoryHost, inventory: string): AnsibleHostFile {
+  const { file, target, span, gaps, node } = hostFile
+  if (target.kind !== 'wireguard' || !file) return hostFile
+  const isIncomplete = gaps.length === 0 && /\{%|^[ \t]{0,40}(?:Address\b[^\n{]{0,200})?\{\{/im.test(file.text)
+  const reason = `The address or some lines of ${target.name} are only known at run time, so its host is not part of the mesh.`
+  return {
+    ...hostFile,
+    file: withHost(file, name, inventory, node?.address ?? name),
+    gaps: isIncomplete ? [{ span, reason }] : gaps,
+  }
+}
+
+const withHost = memoizeWithKey(
+  (file: RenderedFile, name: string, inventory: string, address: string): RenderedFile => ({
+    ...file,
+    host: { name, inventory, address },
+  }),
+  (...key) => key,
+)
+
+function buildMeshHost(host: InventoryHost, files: readonly AnsibleHostFile[]): AnsibleHostResult {
+  const wireguard = files.flatMap(({ target, file }) => (target.kind === 'wireguard' && file ? [file] : []))
+  const gaps = files.flatMap(explainMissingNode)
+  if (wireguard.length === 0) return { gaps }
+  return { meshHost: { name: host.name, span: host.span, groups: listGroups(host), wireguard }, gaps }
+}
+
+const listGroups = ({ groups }: InventoryHost) =>
+  groups.flatMap(({ name, span }) => (span ? [located(name, span)] : []))
+
 function explainMissingNode({ target, span, gaps }: AnsibleHostFile): readonly SkippedInput[] {
-  if (target.kind === 'yaml') return gaps
+  if (target.kind === 'yaml' || target.kind === 'wireguard') return gaps
   // Other programs have files with this name too.
   if (target.kind === 'jvm-options') return []
   return [
@@ -110,7 +143,7 @@ function createNode(host: InventoryHost, yaml: AnsibleHostFile, files: readonly 
     addresses: [...new Set(names.filter(isAddress))],
     hostNames: [...new Set(names.filter(candidate => !isAddress(candidate)).map(candidate => candidate.toLowerCase()))],
     ...(yaml.source && yaml.file ? { settingsLocation: { kind: 'file', path: yaml.source } } : {}),
-    groups: host.groups.flatMap(group => (group.span ? [located(group.name, group.span)] : [])),
+    groups: listGroups(host),
     ...optionalField('cassandraYaml', getFiles('yaml')),
     ...optionalField('rackdc', getFiles('rackdc')),
     ...optionalField('topology', getFiles('topology')),

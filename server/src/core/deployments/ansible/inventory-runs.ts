@@ -1,7 +1,7 @@
 /** Selects the playbooks that apply to an inventory and runs them on it. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { dirName, type SourceFile } from '../../source/source-file.ts'
+import { dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { findAnsibleConfig } from './inventory/ansible-config.ts'
 import { assembleInventory } from './inventory/inventory.ts'
@@ -64,7 +64,10 @@ export function runPlaybooksOnInventory(
 ): readonly PlaybookRun[] {
   const { source } = input
   const getProximity = (folder: string) => scoreProximity(folder, source.folders[0] ?? '')
-  const byProximity = groupBy(playbooks, ({ playbook }) => getProximity(dirName(playbook.path)))
+  const byProximity = groupBy(
+    playbooks.filter(({ playbook }) => !belongsToOtherProject(playbook, input)),
+    ({ playbook }) => getProximity(dirName(playbook.path)),
+  )
   const runs: PlaybookRun[] = []
   for (const [, group] of [...byProximity].sort(([a], [b]) => b - a)) {
     const isCovered = group.map(({ playbook, probe }) => {
@@ -86,6 +89,19 @@ export function runPlaybooksOnInventory(
   return runs.some(({ gaps }) => gaps.length > 0) ? runs : [...runInferredTasks(input, getProximity), ...runs]
 }
 
+/** Checks whether a playbook and an inventory are in separate folders that each have their own counterpart. */
+function belongsToOtherProject(playbook: SourceFile, { repository, source }: InventoryRunInput): boolean {
+  const [playbookFolder, inventoryFolder] = [dirName(playbook.path), source.folders[0] ?? '']
+  const proximity = scoreProximity(playbookFolder, inventoryFolder)
+  const hasCloser = (files: readonly SourceFile[], folder: string) =>
+    files.some(({ path }) => scoreProximity(dirName(path), folder) > proximity)
+  return (
+    !isInFolder(inventoryFolder, playbookFolder) &&
+    hasCloser(repository.inventories, playbookFolder) &&
+    hasCloser(repository.playbooks, inventoryFolder)
+  )
+}
+
 const writesCassandraYaml = ({ files }: PlaybookRun): boolean =>
   [...files.values()].some(hostFiles => hostFiles.get('cassandra.yaml')?.origin === 'written')
 
@@ -97,11 +113,12 @@ function runInferredTasks(input: InventoryRunInput, getProximity: (folder: strin
   const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
   const targets = hosts.map(({ name }) => ({ host: name, parameters: [] }))
   return inferred.roles.map(({ role, tasks }) => {
-    const createScope = (kind: string) =>
-      createRootScope(
-        createPlaybookRun({ ...input, key: `${kind} of ${role.folder} on ${source.path}`, config, isProbe: false }),
-        inferred.projectFolder,
-      )
+    const createScope = (kind: string) => {
+      const key = `${kind} of ${role.folder} on ${source.path}`
+      const run = createPlaybookRun({ ...input, key, config, isProbe: false })
+      // The playbook is missing, and with it the variables of its plays.
+      return createRootScope({ ...run, mayDefineVariables: true }, inferred.projectFolder)
+    }
     // The role's own tasks come first, because they may set variables or edit the files.
     const roleScope = createScope('tasks')
     const span = tasks[0]?.span

@@ -9,6 +9,7 @@ import { parseAnsibleYaml } from '../../syntax/yaml/tool-yaml.ts'
 import { getAnsibleTemplateRoot, isNodeConfigTemplate } from '../ansible/inventory/ansible-files.ts'
 import { listInventorySources } from '../ansible/inventory/inventory-sources.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
+import { hasHosts } from '../deployment-paths.ts'
 import { type AnsibleFileRole, guessAnsibleFileRole } from './ansible-file-role.ts'
 import { findIniInventoryProblem } from './ini-inventory-syntax.ts'
 import { getTextWithoutComments, listWords, type UnreadableFileImpact } from './unreadable-file.ts'
@@ -34,7 +35,7 @@ export function findUnreadableAnsibleFiles(
   { byPath }: DeploymentSources,
   provisional: readonly Deployment[],
 ): readonly UnreadableFileImpact[] {
-  const deployments = provisional.filter(({ nodes }) => nodes.length > 0)
+  const deployments = provisional.filter(hasHosts)
   const files = [...byPath.values()]
   const listByKind = (kind: AnsibleFileRole['kind']) => files.filter(file => guessAnsibleFileRole(file)?.kind === kind)
   const templates = listByKind('template').filter(isNodeConfigTemplate)
@@ -118,8 +119,8 @@ function isTargetedByPlay(inventory: SourceFile, { playbooks, templates }: Ansib
 }
 
 /** Checks whether the variables of a group or host apply to a node of a deployment. */
-function appliesTo({ owner }: { readonly owner: string }, { nodes }: Deployment): boolean {
-  return nodes.some(
+function appliesTo({ owner }: { readonly owner: string }, { nodes, meshHosts = [] }: Deployment): boolean {
+  return [...nodes, ...meshHosts].some(
     ({ name, groups = [] }) => owner === 'all' || name === owner || groups.some(({ value }) => value === owner),
   )
 }
@@ -136,7 +137,9 @@ function listAffectedInventories(
   let folder = role.kind === 'variables' ? role.folder : dirName(file.path)
   while (folder !== '' && !scopes.some(scope => isInFolder(scope, folder))) folder = dirName(folder)
   const unaffected = role.kind === 'variables' ? deployments.filter(deployment => !appliesTo(role, deployment)) : []
-  const declaring = deployments.flatMap(({ nodes }) => nodes.map(({ span }) => resolveOrigin(span).file))
+  const declaring = deployments.flatMap(({ nodes, meshHosts = [] }) =>
+    [...nodes, ...meshHosts].map(({ span }) => resolveOrigin(span).file),
+  )
   return [...new Set([...inventories, ...declaring])].filter(
     ({ path }) => isInFolder(path, folder) && !unaffected.some(({ scope }) => isInFolder(path, scope)),
   )

@@ -6,7 +6,7 @@ import { LimitExceededError } from '../../source/limits.ts'
 import { notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
-import { listDeploymentPaths } from '../deployment-paths.ts'
+import { hasHosts, listDeploymentPaths } from '../deployment-paths.ts'
 import { findUnreadableAnsibleFiles } from './unreadable-ansible-files.ts'
 import { findUnreadableComposeFiles } from './unreadable-compose-files.ts'
 import type { UnreadableFileImpact } from './unreadable-file.ts'
@@ -53,7 +53,7 @@ export function readIntactDeployments(
     )
   })
   // With its inventory withheld, a play has no hosts, and the reader would list that as a gap of its own.
-  const isFollowUp = ({ kind, nodes }: Deployment) => kind === 'ansible' && nodes.length === 0
+  const isFollowUp = (deployment: Deployment) => deployment.kind === 'ansible' && !hasHosts(deployment)
   return [...intact.filter(deployment => !isFollowUp(deployment)), ...standIns]
 }
 

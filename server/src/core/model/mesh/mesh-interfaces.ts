@@ -14,6 +14,7 @@ import {
   parseIpPrefix,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
+import { getRenderedFileHost, type RenderedFileHost } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { findPublicKey } from '../../syntax/wireguard/keys.ts'
@@ -34,6 +35,10 @@ export function getInterfaceName(path: string): string {
   return baseName(path).split(/\.conf/i, 1)[0]!
 }
 
+/** Returns the inventory host that the file of an interface is rendered for. */
+export const getInventoryHost = ({ file }: Pick<MeshInterface, 'file'>): RenderedFileHost | undefined =>
+  getRenderedFileHost(file.file)
+
 const placeholderHost: MeshHost = { kind: 'host', name: '', node: undefined, interfaces: [] }
 
 /**
@@ -46,6 +51,7 @@ export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: 
     .filter(file => !file.template)
     .map(file => {
       const node = owners.get(file)
+      const inventoryAddress = normalizeIpAddress(getInventoryHost({ file })?.address ?? '')
       const header = file.interface.headers[0] ?? file.peers[0]?.header ?? createSpan(file.file, 0, 0)
       return {
         file,
@@ -55,7 +61,10 @@ export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: 
         publicKey: findPublicKey(file),
         addresses: getInterfaceAddresses(file),
         peers: [],
-        underlayAddresses: new Set([...(node?.knownAddresses ?? []), ...listAddressesMentionedInHooks(file)]),
+        underlayAddresses: new Set([
+          ...(node?.knownAddresses ?? (inventoryAddress ? [inventoryAddress] : [])),
+          ...listAddressesMentionedInHooks(file),
+        ]),
         span: header,
       }
     })
@@ -142,6 +151,7 @@ export function groupInterfacesIntoHosts(
   const byFolder = new Map<string, MeshInterfaceDraft[]>()
   for (const iface of interfaces) {
     if (iface.node) put(iface.node, iface)
+    else if (getInventoryHost(iface)) put(`host ${dirName(iface.file.file.path)}`, iface)
     else if (interfaceNamePattern.test(iface.interfaceName)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
     else put(iface, iface)
   }
@@ -176,8 +186,9 @@ function chooseHostName(interfaces: readonly MeshInterfaceDraft[], useFolderName
 }
 
 /** Returns the node's name, or else the file name without the interface prefix: `wg-db1.conf` belongs to `db1`. */
-function getHostNameFromFile({ node, interfaceName }: MeshInterface): string {
-  if (node) return node.name
+function getHostNameFromFile({ node, interfaceName, file }: MeshInterface): string {
+  const declared = node ?? getInventoryHost({ file })
+  if (declared) return declared.name
   const stem = interfaceName.replace(/^wg\d*[-_.]|[-_.]wg\d*$/i, '')
   return stem === '' ? interfaceName : stem
 }
@@ -188,7 +199,7 @@ function getHostNameFromFile({ node, interfaceName }: MeshInterface): string {
  */
 export function getInterfaceHostAlias(iface: MeshInterface): string {
   const folder = baseName(getHostFolder(iface.file.file.path))
-  return !iface.node && folder !== '' && interfaceNamePattern.test(iface.interfaceName)
+  return !iface.node && !getInventoryHost(iface) && folder !== '' && interfaceNamePattern.test(iface.interfaceName)
     ? folder
     : getHostNameFromFile(iface)
 }

@@ -17,10 +17,16 @@ import {
   toIpPrefix,
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
+import { parseKeyPlaceholder } from '../../source/placeholder.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
-import { getInterfaceHostAlias, isShareableSubnet, type MeshInterfaceDraft } from './mesh-interfaces.ts'
+import {
+  getInterfaceHostAlias,
+  getInventoryHost,
+  isShareableSubnet,
+  type MeshInterfaceDraft,
+} from './mesh-interfaces.ts'
 
 export interface MeshPeerDraft extends MeshPeer {
   readonly iface: MeshInterfaceDraft
@@ -37,10 +43,11 @@ export function resolvePeers(
   interfacesByKey: ReadonlyMap<string, readonly MeshInterfaceDraft[]>,
 ): PeersByInterface {
   const peersByInterface = new Map(interfaces.map(iface => [iface, createPeerDrafts(iface)]))
+  const findKeyOwner = createKeyOwnerLookup(interfaces)
   for (const [iface, peers] of peersByInterface) {
     for (const peer of peers) {
       const key = knownValue(peer.section.publicKey)
-      peer.remote = key === undefined ? undefined : findNearestInterface(iface, interfacesByKey.get(key) ?? [])
+      peer.remote = key === undefined ? findKeyOwner(peer) : findNearestInterface(iface, interfacesByKey.get(key) ?? [])
       peer.matchedBy = peer.remote && 'key'
     }
     iface.peers = peers
@@ -70,6 +77,23 @@ function createPeerDrafts(iface: MeshInterfaceDraft): MeshPeerDraft[] {
     })),
     endpoint: knownValue(section.endpoint),
   }))
+}
+
+/** Resolves a key that Ansible generates at run time, and that the template reads from the variables of its host. */
+function createKeyOwnerLookup(
+  interfaces: readonly MeshInterfaceDraft[],
+): (peer: MeshPeer) => MeshInterfaceDraft | undefined {
+  const index = indexInterfaces(interfaces, iface => {
+    const host = getInventoryHost(iface)
+    return host ? [`${host.inventory}/${host.name}`] : []
+  })
+  return ({ iface, section }) => {
+    const host = getInventoryHost(iface)
+    const owner = host && parseKeyPlaceholder(section.settings.findLast(({ key }) => key === 'PublicKey')?.value ?? '')
+    const candidates = (owner && index.get(`${host.inventory}/${owner}`)) || []
+    // With several interfaces on that host, only the heuristics can tell which of them has the key.
+    return candidates.length === 1 && candidates[0] !== iface ? candidates[0] : undefined
+  }
 }
 
 /** Returns the network of an AllowedIPs entry, with the host bits cleared. */
@@ -125,7 +149,8 @@ function resolveByHeuristics(
   interfacesByKey: ReadonlyMap<string, readonly MeshInterfaceDraft[]>,
   peersByInterface: PeersByInterface,
 ): void {
-  const keyless = interfaces.filter(iface => iface.publicKey === undefined)
+  // A playbook may derive the public key of a known private key at run time.
+  const keyless = interfaces.filter(iface => iface.publicKey === undefined || getInventoryHost(iface))
   if (keyless.length === 0) return
   const pending = [...peersByInterface.values()].flat().filter(peer => {
     const key = knownValue(peer.section.publicKey)
@@ -175,7 +200,11 @@ function pickCandidate(
   const key = knownValue(peer.section.publicKey)
   const isTaken = (keys: ReadonlySet<string | undefined> | undefined) => keys && (keys.size > 1 || !keys.has(key))
   const plausible = [...new Set(candidates)].filter(
-    other => other !== iface && !isTaken(resolvedKeys.get(other)) && couldBePeers(iface, other),
+    other =>
+      other !== iface &&
+      (key === undefined || other.publicKey === undefined) &&
+      !isTaken(resolvedKeys.get(other)) &&
+      couldBePeers(iface, other),
   )
   if (plausible.length <= 1) return plausible[0]
   const named = peer.section.name === undefined ? [] : createNameLookup(plausible)(peer.section.name)
@@ -252,6 +281,9 @@ function matchBySharedKey(pending: readonly MeshPeerDraft[]): PeerHeuristic {
  * tree and have a network in common.
  */
 function couldBePeers(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
+  const [hostA, hostB] = [getInventoryHost(a), getInventoryHost(b)]
+  if (hostA && hostB && !(a.node && b.node && areInSameCluster(a.node, b.node)))
+    return hostA.inventory === hostB.inventory && hostA.name !== hostB.name
   if (a.node && b.node) return areInSameCluster(a.node, b.node) || countSharedFolders(a, b) > 0
   const sharesNetwork = a.addresses.some(assigned =>
     b.addresses.some(other => isShareableSubnet(assigned.network) && isSamePrefix(assigned.network, other.network)),

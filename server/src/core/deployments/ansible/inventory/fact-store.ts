@@ -8,6 +8,8 @@ import { type AnsibleVariableSet, findVariable } from './variables-file.ts'
 
 export interface FactStore {
   readonly get: (host: string, name: string) => JinjaValue | undefined
+  /** Returns all variables of a host, from highest to lowest precedence. */
+  readonly list: (host: string) => readonly AnsibleVariableSet[]
   readonly set: (host: string, name: string, value: JinjaValue) => void
   /** Adds included variables. They override earlier includes, but never a fact. */
   readonly include: (host: string, variables: AnsibleVariableSet) => void
@@ -44,6 +46,10 @@ export function createFactStore(key: string, cache: GenerationalCache): FactStor
   }
   return {
     get,
+    list(host) {
+      const facts = hosts.get(host)
+      return facts ? [facts, ...facts.included] : []
+    },
     set: (host, name, value) => void startChange(host).values.set(name, value),
     include: (host, variables) => void startChange(host).included.unshift(variables),
     getChangeToken(name, inventoryToken) {

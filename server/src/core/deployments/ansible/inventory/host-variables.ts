@@ -68,7 +68,7 @@ export function createAnsibleHostContext(scope: AnsibleHostScope): JinjaEvaluati
   let depth = 0
   const resolve = (name: string): JinjaValue => {
     const value = scope.locals.get(name) ?? readRawVariable(scope, name)
-    if (value === undefined) return resolveUnsetVariable(scope, name)
+    if (value === undefined || value === jinjaUndefinedValue) return resolveUnsetVariable(scope, name)
     if (value.kind === 'unknown') budget.gaps.push(...(value.gaps ?? []))
     if (depth > maxLookupDepth || --budget.steps < 0) return exhaustJinjaBudget(budget)
     depth++
@@ -129,7 +129,8 @@ export function areVariableReadsUnchanged(
 function resolveUnsetVariable({ host, task }: AnsibleHostScope, name: string): JinjaValue {
   // Through `hostvars`, `ansible_host` is only what the inventory sets.
   if (name === 'ansible_host' && task) return createJinjaString(host.name, host.span)
-  return isRuntimeVariable(name) ? { ...jinjaUnknownValue, maybeUndefined: 'fact' } : jinjaUndefinedValue
+  if (isRuntimeVariable(name)) return { ...jinjaUnknownValue, maybeUndefined: 'fact' }
+  return { kind: 'undefined', variable: { name, host: host.name } }
 }
 
 const isRuntimeVariable = (name: string): boolean =>
@@ -204,9 +205,11 @@ function createHostvars(scope: AnsibleHostScope): JinjaValue {
     get(name) {
       const host = hosts.get(name)
       if (!host) return jinjaUndefinedValue
-      return createVariablesObject(
-        createAnsibleHostContext({ ...scope, host, task: undefined, locals: noLocals }).lookup,
-      )
+      const { lookup } = createAnsibleHostContext({ ...scope, host, task: undefined, locals: noLocals })
+      return createVariablesObject(variable => {
+        const value = lookup(variable)
+        return value.kind === 'unknown' && !/priv/i.test(variable) ? { owner: name, ...value } : value
+      })
     },
   }
 }

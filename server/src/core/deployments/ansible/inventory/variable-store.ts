@@ -14,6 +14,8 @@ export interface AnsibleVariableStore {
    * Returns the unrendered value. Host variables take precedence over group variables. Undefined if neither sets it.
    */
   readonly getVariable: (host: InventoryHost, name: string) => JinjaValue | undefined
+  /** Returns the variables of the host itself, and those of its groups. */
+  readonly getLayers: (host: InventoryHost) => readonly AnsibleVariableSet[]
   /** The magic variable `groups`. */
   readonly groups: JinjaValue
   /** Returns a token that stays the same object until the named variable changes for any host. */
@@ -68,6 +70,7 @@ export function createAnsibleVariableStore(
   return {
     inventory,
     getVariable,
+    getLayers: getHostLayers,
     groups,
     getChangeToken(variableName) {
       const cached = changeTokens.get(variableName)

@@ -30,14 +30,16 @@ export interface AnsibleVariableSet {
   readonly values: ReadonlyMap<string, JinjaValue>
   /** The value of every other variable, if the source cannot be read and so may set any variable. */
   readonly fallback?: JinjaUnknownValue | undefined
+  /** Limits `fallback` to the variables with this prefix. */
+  readonly fallbackPrefix?: string
 }
 
 export const noVariables: AnsibleVariableSet = { values: new Map() }
 
 /** Looks up a variable in sets that are ordered from highest to lowest precedence. */
 export function findVariable(sets: readonly AnsibleVariableSet[], name: string): JinjaValue | undefined {
-  for (const { values, fallback } of sets) {
-    const value = values.get(name) ?? fallback
+  for (const { values, fallback, fallbackPrefix = '' } of sets) {
+    const value = values.get(name) ?? (name.startsWith(fallbackPrefix) ? fallback : undefined)
     if (value) return value
   }
   return undefined

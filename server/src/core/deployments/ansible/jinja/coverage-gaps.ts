@@ -5,9 +5,10 @@
  * Evaluation appends gaps to a log, and removes them again when the enclosing expression has a known result anyway.
  */
 import type { Span } from '../../../source/span.ts'
+import type { SkippedInput } from '../../skipped-input.ts'
 import type { JinjaEvaluationBudget } from './evaluation-context.ts'
 import type { JinjaExpression } from './expression-ast.ts'
-import { containsUnknownJinjaValue, type JinjaValue, jinjaUnknownValue } from './value.ts'
+import { containsUnknownJinjaValue, type JinjaUndefinedValue, type JinjaValue, jinjaUnknownValue } from './value.ts'
 
 const secretNamePattern = /pass(?:word|wd|phrase)|_pass\b|secret|(?:priv(?:ate)?|pub(?:lic)?|preshared)_?key|\bpsk\b/i
 
@@ -35,13 +36,30 @@ export function settleGaps(
 ): void {
   if (gaps.length > count) {
     if (!containsUnknownJinjaValue(value)) gaps.length = count
-  } else if (value.kind === 'undefined') {
-    const subject = 'name' in expression ? `\`${expression.name}\`` : 'a value that this expression reads'
-    gaps.push({
-      span: expression.span,
-      reason: `No file defines ${subject} for every host. Unless it is passed on the command line, the task will fail.`,
-    })
+  } else if (value.kind === 'undefined') gaps.push(describeUndefined(expression, value))
+  else if (value.kind === 'list' && expression.kind === 'filter')
+    for (const item of value.items)
+      if (item.kind === 'undefined' && item.variable) gaps.push(describeUndefined(expression, item))
+}
+
+function describeUndefined(expression: JinjaExpression, { variable }: JinjaUndefinedValue): SkippedInput {
+  const name = variable?.name ?? ('name' in expression ? expression.name : undefined)
+  const subject = name === undefined ? 'a value that this expression reads' : `\`${name}\``
+  const isLocalAlias = expression.kind === 'name' && expression.name !== name
+  return {
+    span: expression.span,
+    reason: `No file defines ${subject} for every host. Unless it is passed on the command line, the task will fail.`,
+    undefinedVariable: isLocalAlias ? undefined : variable,
   }
+}
+
+/** Marks the gap of an expression that Ansible may never evaluate, or whose undefined result may be replaced. */
+export const toUncertainGap = (gap: SkippedInput): SkippedInput =>
+  gap.undefinedVariable ? { ...gap, undefinedVariable: undefined } : gap
+
+/** Applies `toUncertainGap` to the log from an index on. */
+export function markGapsUncertain({ gaps }: JinjaEvaluationBudget, start: number): void {
+  for (let i = start; i < gaps.length; i++) gaps[i] = toUncertainGap(gaps[i]!)
 }
 
 /** Records a gap if an operation has an unknown result although all its operands are known. */

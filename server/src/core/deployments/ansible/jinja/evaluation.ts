@@ -4,7 +4,7 @@
  * throws.
  */
 
-import { reportIfUnsupported, settleGaps } from './coverage-gaps.ts'
+import { markGapsUncertain, reportIfUnsupported, settleGaps } from './coverage-gaps.ts'
 import { chargeForJinjaValueSize, exhaustJinjaBudget, type JinjaEvaluationContext } from './evaluation-context.ts'
 import type { JinjaArgument, JinjaExpression } from './expression-ast.ts'
 import { jinjaFilters } from './filters.ts'
@@ -120,8 +120,10 @@ function computeTruth(expression: JinjaExpression, context: JinjaEvaluationConte
       const left = evaluateJinjaCondition(expression.left, context)
       // Short-circuit, so that `x is defined and x.y` does not evaluate `x.y` when `x` is undefined.
       if (left === (operator === 'or')) return left
+      const gapCount = context.budget.gaps.length
       const right = evaluateJinjaCondition(expression.right, context)
       if (left !== undefined) return right
+      markGapsUncertain(context.budget, gapCount)
       return right === (operator === 'or') && !isUndefined(expression.left, context) ? right : undefined
     }
     case 'test':
@@ -217,7 +219,7 @@ function evaluateCall(
   const args = evaluateJinjaArguments(argumentExpressions, context)
   const gapCount = budget.gaps.length
   const callee = evaluateJinjaExpression(target, context)
-  if (callee.kind === 'unknown') return jinjaUnknownValue
+  if (callee.kind === 'unknown') return callee.owner ? { kind: 'unknown', owner: callee.owner } : jinjaUnknownValue
   // A function that Foretell does not know is not an undefined variable.
   budget.gaps.length = gapCount
   const result = callee.kind === 'routine' ? callee.call(args) : jinjaUnknownValue
@@ -227,6 +229,9 @@ function evaluateCall(
 
 /** Strips the prefix of a fully qualified name, which Ansible's built-in filters and tests may be called by. */
 const stripBuiltinPrefix = (name: string): string => name.replace(/^ansible\.builtin\./, '')
+
+/** Filters that are applied to a key after it was read from a file or a command. The key keeps its owner. */
+const decodingFilters: ReadonlySet<string> = new Set(['b64decode', 'trim', 'string', 'first', 'replace'])
 
 function applyFilter(
   expression: JinjaExpression & { readonly kind: 'filter' },
@@ -239,6 +244,10 @@ function applyFilter(
   const value = evaluateJinjaExpression(expression.target, context)
   if (value.kind === 'undefined' && filter === jinjaFilters.default) budget.gaps.length = gapCount
   const args = evaluateJinjaArguments(expression.arguments, context)
+  const isFallbackUncertain = filter === jinjaFilters.default && value.kind !== 'undefined'
+  if (isFallbackUncertain || name === 'ternary' || !filter) markGapsUncertain(budget, gapCount)
+  if (value.kind === 'unknown' && value.owner && decodingFilters.has(name))
+    return { kind: 'unknown', owner: value.owner }
   const result = filter?.(value, args, context) ?? jinjaUnknownValue
   const source = { span: expression.span, feature: `the filter \`${name}\` here` }
   return reportIfUnsupported(result, [value, ...listOperands(args)], source, budget)
@@ -250,7 +259,9 @@ function applyTest(
 ): boolean | undefined {
   const name = stripBuiltinPrefix(expression.name)
   const test = Object.hasOwn(jinjaTests, name) ? jinjaTests[name] : undefined
+  const gapCount = context.budget.gaps.length
   const value = evaluateJinjaExpression(expression.target, context)
+  if (value.kind !== 'undefined') markGapsUncertain(context.budget, gapCount)
   const args = evaluateJinjaArguments(expression.arguments, context)
   const result = test?.(value, args)
   const source = { span: expression.span, feature: `the test \`${name}\` here` }

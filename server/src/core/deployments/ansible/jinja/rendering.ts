@@ -3,7 +3,7 @@
  * output verbatim, so that parsers of the output know that its content may or may not be present.
  */
 import type { Span } from '../../../source/span.ts'
-import { describeUnsupported, evaluateNamedValue, isSecretName } from './coverage-gaps.ts'
+import { describeUnsupported, evaluateNamedValue, isSecretName, markGapsUncertain } from './coverage-gaps.ts'
 import { evaluateJinjaCondition, evaluateJinjaExpression, toJinjaOutputString } from './evaluation.ts'
 import { chargeForJinjaValueSize, type JinjaEvaluationContext } from './evaluation-context.ts'
 import type { JinjaExpression } from './expression-ast.ts'
@@ -32,8 +32,8 @@ export interface JinjaOutputSink {
   data(range: JinjaTemplateRange): void
   /** Receives the value of an expression, with the span of that expression. */
   value(value: JinjaStringValue, expressionSpan: Span): void
-  /** Receives a part of the template that the files do not determine. */
-  undecided(range: JinjaTemplateRange): void
+  /** Receives a part of the template that the files do not determine, and the `owner` of an unknown value. */
+  undecided(range: JinjaTemplateRange, owner?: string): void
 }
 
 type Scope = Map<string, JinjaValue>
@@ -96,7 +96,8 @@ function renderStatement(statement: JinjaStatement, context: RenderContext): voi
     case 'for':
       renderLoop(statement, context)
       return
-    case 'set':
+    case 'set': {
+      const gapCount = context.budget.gaps.length
       assign(
         context,
         statement.names,
@@ -106,7 +107,9 @@ function renderStatement(statement: JinjaStatement, context: RenderContext): voi
           () => applyMutations(statement.value, context) ?? evaluateJinjaExpression(statement.value, context),
         ),
       )
+      markGapsUncertain(context.budget, gapCount)
       return
+    }
     case 'set-attribute':
       setAttribute(context, statement.iterable, statement.name, evaluateJinjaExpression(statement.value, context))
       return
@@ -129,11 +132,12 @@ function renderExpression(
   if (expression && applyMutations(expression, context)) return
   const { gaps } = context.budget
   const gapCount = gaps.length
-  const value = expression && toJinjaOutputString(evaluateJinjaExpression(expression, context))
+  const result = expression && evaluateJinjaExpression(expression, context)
+  const value = result && toJinjaOutputString(result)
   if (!expression) reportUnsupported(range, 'this Jinja expression', context)
   if (gaps.length > gapCount && isCommentOrSecret(context.source.text, range.start)) gaps.length = gapCount
   if (value) context.output.value(value, expression.span)
-  else context.output.undecided(range)
+  else context.output.undecided(range, result?.kind === 'unknown' ? result.owner : undefined)
 }
 
 /**
@@ -178,6 +182,7 @@ function applyMutations(expression: JinjaExpression, context: RenderContext): Ji
 
 function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange, context: RenderContext): void {
   const candidates: JinjaIfBranch[] = []
+  let certainGapCount = 0
   for (const branch of branches) {
     if (branch.test && applyMutations(branch.test, context)) continue
     const result = branch.test ? evaluateJinjaCondition(branch.test, context) : true
@@ -186,6 +191,7 @@ function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange,
       renderStatements(branch.body, context)
       return
     }
+    if (candidates.length === 0) certainGapCount = context.budget.gaps.length
     candidates.push(branch)
     if (result) break
   }
@@ -200,6 +206,7 @@ function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange,
     context.scopes[context.scopes.length - 1] = savedScope
   }
   output.undecided(close)
+  markGapsUncertain(context.budget, certainGapCount)
   markUnknown(
     context,
     candidates.flatMap(({ body }) => listJinjaAssignedNames(body)),

@@ -75,6 +75,8 @@ export interface JinjaFunctionValue extends BaseValue {
 }
 export interface JinjaUndefinedValue extends BaseValue {
   readonly kind: 'undefined'
+  /** Set if the value is a variable of a host, not a missing attribute or item. */
+  readonly variable?: SkippedInput['undefinedVariable']
 }
 export interface JinjaUnknownValue extends BaseValue {
   readonly kind: 'unknown'
@@ -82,6 +84,8 @@ export interface JinjaUnknownValue extends BaseValue {
   readonly maybeUndefined?: 'fact' | 'file'
   /** Reported when the variable with this value is read. */
   readonly gaps?: readonly SkippedInput[]
+  /** The host whose variable the value is, if it was read through `hostvars`. */
+  readonly owner?: string
 }
 
 export type JinjaValue =

@@ -35,7 +35,7 @@ export function renderFileContent(
       : 'Its `content` is not a text'
   }
   if (isTrue(readArgument('remote_src'))) return 'This task copies a file that is only on the host'
-  const source = findSourceFile(task, sourcePath, iteration)
+  const source = task.builtInTemplate ?? findSourceFile(task, sourcePath, iteration)
   if (!source) return describeMissingSource(task, iteration)
   if (detectFileEncryption(source.text)) return 'The source file of this task is encrypted'
   if (task.module === 'copy') return copyFile(source, location)
@@ -82,7 +82,7 @@ function selectByVersion(paths: readonly string[], context: JinjaEvaluationConte
  * `41x`.
  */
 export function findAnsibleCassandraVersion({ lookup }: JinjaEvaluationContext): JinjaStringValue | undefined {
-  for (const name of ['cassandra_version', 'cassandra_release']) {
+  for (const name of ['cassandra_version', 'cassandra_release', 'cassandra_repo_apache_release']) {
     const value = lookup(name)
     const version = value.kind === 'fraction' ? { ...value, kind: 'text' as const, text: String(value.value) } : value
     if (version.kind !== 'text') continue

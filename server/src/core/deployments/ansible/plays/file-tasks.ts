@@ -6,6 +6,7 @@ import { isSameRenderedFile } from '../../../source/rendered-file.ts'
 import { baseName } from '../../../source/source-file.ts'
 import { getSpanText } from '../../../source/span.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
+import { toUncertainGap } from '../jinja/coverage-gaps.ts'
 import type { JinjaStringValue } from '../jinja/value.ts'
 import { renderJinjaText } from '../jinja/value-rendering.ts'
 import { computeFileEdit, isTrue } from './file-edits.ts'
@@ -142,16 +143,17 @@ function applyChange(change: FileChange): AnsibleHostFile {
   const { task, iteration, target, previous } = change
   const { value: result, gaps } = withGaps(iteration, task.span, () => {
     const file = computeContent(change)
-    return target.kind === 'yaml' && !file.node ? { ...file, node: readNodeVariables(iteration) } : file
+    const describesHost = target.kind === 'yaml' || target.kind === 'wireguard'
+    return describesHost && !file.node ? { ...file, node: readNodeVariables(iteration) } : file
   })
-  const current = { ...result, gaps: [...result.gaps, ...gaps] }
+  const { uncertainty } = iteration
+  const current = { ...result, gaps: [...result.gaps, ...(uncertainty ? gaps.map(toUncertainGap) : gaps)] }
   const hasUnknownLocation =
     target.kind === 'rackdc' && /^[ \t]*(?:dc|rack)\b.*\{[{%]|^\{%/m.test(current.file?.text ?? '')
   if (hasUnknownLocation && current.gaps.length === 0) {
     const reason = 'The datacenter or rack that this task writes depends on a value that is only known at run time.'
     current.gaps.push({ span: task.span, reason })
   }
-  const { uncertainty } = iteration
   if (!uncertainty) return current
   const explain = (effect: string): readonly SkippedInput[] =>
     uncertainty.gaps.length > 0
@@ -195,7 +197,8 @@ function computeContent(change: FileChange): AnsibleHostFile {
       : createUnknown('This task keeps a file that is already on the host')
   const content = renderFileContent(task, sourcePath, iteration, location)
   if (typeof content === 'string') return createUnknown(content)
-  const source = task.args.has('content') ? undefined : content.segments[0]?.origins[0].file.path
+  const source =
+    task.args.has('content') || task.builtInTemplate ? undefined : content.segments[0]?.origins[0].file.path
   return { target, span, origin, source, file: content, gaps: [] }
 }
 

@@ -24,7 +24,7 @@ export interface AnsibleHostFile {
   /** The path of the template or copied file. */
   readonly source?: string | undefined
   readonly gaps: readonly SkippedInput[]
-  /** For cassandra.yaml, the variables that describe the node when the file is written. */
+  /** For cassandra.yaml and WireGuard files, the variables that describe the host when the file is written. */
   readonly node?: { readonly version: JinjaStringValue | undefined; readonly address: string | undefined } | undefined
 }
 

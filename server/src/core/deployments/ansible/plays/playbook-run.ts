@@ -53,6 +53,8 @@ export interface PlaybookRun {
   readonly writingPlays: Set<Play>
   /** A task writes a file whose name may depend on the inventory. */
   mayWriteFiles: boolean
+  /** Something that was not read, such as a missing role, may define any variable. */
+  mayDefineVariables: boolean
   taskCount: number
   stepCount: number
 }
@@ -70,6 +72,7 @@ export function createPlaybookRun(
     matchedPlays: new Set(),
     writingPlays: new Set(),
     mayWriteFiles: false,
+    mayDefineVariables: false,
     taskCount: 0,
     stepCount: 0,
   }
@@ -81,7 +84,7 @@ export function extendInventory(run: PlaybookRun, entries: readonly InventoryEnt
   run.stores.clear()
 }
 
-function getVariableStore(run: PlaybookRun, playbookFolder: string): AnsibleVariableStore {
+export function getVariableStore(run: PlaybookRun, playbookFolder: string): AnsibleVariableStore {
   const { source, repository, stores } = run
   const cached = stores.get(playbookFolder)
   if (cached) return cached

@@ -3,6 +3,7 @@
  * recur are created once and shared.
  */
 import { memoizeWithKey } from '../../../cache/memoize.ts'
+import { createKeyPlaceholder } from '../../../source/placeholder.ts'
 import type { RenderedFile, RenderedFileSegment } from '../../../source/rendered-file.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
@@ -74,7 +75,11 @@ function createFileOutput(source: SourceFile, builder: FileBuilder): JinjaOutput
   }
   return {
     data: copy,
-    undecided(range) {
+    undecided(range, owner) {
+      if (owner !== undefined && isPublicKeyValue(source, range)) {
+        append(builder, createKeyPlaceholder(owner), 'made', originOfLiteral(source, range))
+        return
+      }
       // Parsers recognize a placeholder in a value only if it is short and on one line.
       const text = source.text.slice(range.start, range.end)
       if (!text.startsWith('{{') || (text.length < 900 && !text.includes('\n'))) copy(range)
@@ -85,6 +90,12 @@ function createFileOutput(source: SourceFile, builder: FileBuilder): JinjaOutput
     },
   }
 }
+
+const isPublicKeyValue = memoizeWithKey(
+  ({ text }: SourceFile, { start }: JinjaTemplateRange): boolean =>
+    /PublicKey[ \t]{0,30}=[ \t]{0,30}$/i.test(text.slice(Math.max(0, start - 70), start)),
+  (_source, range) => [range],
+)
 
 /** Copies text with its line endings normalized to `\n`. */
 function copyLines(source: SourceFile, builder: FileBuilder, { start, end }: JinjaTemplateRange): void {

@@ -2,6 +2,7 @@
 
 import { memoize } from '../../../cache/memoize.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
+import type { Span } from '../../../source/span.ts'
 import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
@@ -17,7 +18,13 @@ export interface AnsibleRole {
 }
 
 /** The names of the files that a role starts from, by subfolder. The default is `main`. */
-export type RoleEntryPoints = { readonly [subfolder in 'tasks' | 'defaults' | 'vars']?: string | undefined }
+type RoleEntryPoints = { readonly [subfolder in 'tasks' | 'defaults' | 'vars']?: string | undefined }
+
+export interface RoleUse {
+  readonly name: string
+  readonly span: Span
+  readonly entryPoints: RoleEntryPoints
+}
 
 /**
  * Finds the folder of a role by its name or path. If it is not on the search path, any role of the repository with that

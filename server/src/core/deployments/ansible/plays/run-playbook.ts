@@ -59,6 +59,7 @@ function runPlays(playbook: SourceFile, scope: TaskScope): void {
       continue
     }
     const imported = findImportedPlaybook(entry, run.repository)
+    run.mayDefineVariables ||= !imported
     if (imported) runPlays(imported, inherit(descend(scope, entry.span), entry))
     else if (mayConfigureNodes(entry.name) || entry.name.includes('{{')) {
       const reason =
@@ -74,6 +75,7 @@ function runPlay(play: Play, imports: TaskScope): void {
   const { hosts, isGuessed } = resolvePlayHosts(play, playVariables, run)
   if (hosts.length === 0) return
   run.matchedPlays.add(play)
+  run.mayDefineVariables ||= isGuessed
   const scope: TaskScope = {
     ...createRootScope(run, dirName(play.playbook.path)),
     play,

@@ -2,6 +2,8 @@
 
 import { dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../../source/span.ts'
+import { checkKnownRoleVariables } from '../galaxy/known-role-variables.ts'
+import { exposeKnownRole, findKnownRole, type KnownRole } from '../galaxy/known-roles.ts'
 import { createUncertainValue, noVariables } from '../inventory/variables-file.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 import { runFileTask } from './file-tasks.ts'
@@ -17,7 +19,7 @@ import {
 } from './playbook-run.ts'
 import type { RoleReference } from './playbooks.ts'
 import { findFile, findMatchingFiles, toFilePattern } from './repository.ts'
-import { type AnsibleRole, findRoleFiles, findRoleFolder, type RoleEntryPoints, readAnsibleRole } from './roles.ts'
+import { type AnsibleRole, findRoleFiles, findRoleFolder, type RoleUse, readAnsibleRole } from './roles.ts'
 import { mayConfigureNodes, mentionsNodeSoftware } from './target-file.ts'
 import { isKnownPath, iterateTask } from './task-iterations.ts'
 import { type AnsibleTask, type AnsibleTaskContext, parseAnsibleTaskFile } from './tasks.ts'
@@ -53,6 +55,7 @@ export function runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, target
     const active = playState.endedHosts.size === 0 ? targets : targets.flatMap(target => excludeEnded(target, scope))
     if (active.length === 0) return
     startTask(run, task.span)
+    run.mayDefineVariables ||= /_facts$|(?:load|merge)_var|^add_host$/.test(task.module)
     const runner = taskRunners.get(task.module)
     if (runner) runner(task, inherit(scope, task), active)
     else runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
@@ -110,6 +113,7 @@ function runTaskInclude(task: AnsibleTask, scope: TaskScope, targets: readonly T
       ? [findFile(name, folders, repository)]
       : findMatchingFiles(toFilePattern(name), folders, repository)
     const files = candidates.filter(file => file !== undefined)
+    scope.run.mayDefineVariables ||= files.length === 0
     if (files.length === 0 && mayConfigureNodes(`${name} ${task.span.file.path}`))
       skipMissing(task.span, 'The task file that is included here is not in the workspace', scope, inclusion.targets)
     for (const file of files) {
@@ -197,12 +201,6 @@ export function runRoles(references: readonly RoleReference[], scope: TaskScope,
   }
 }
 
-interface RoleUse {
-  readonly name: string
-  readonly span: Span
-  readonly entryPoints: RoleEntryPoints
-}
-
 function findRole(
   { name, entryPoints }: RoleUse,
   { run, playbookFolder, roleFolders }: TaskScope,
@@ -237,7 +235,9 @@ export function exposeRole(use: RoleUse, scope: TaskScope): void {
   const roles = role ? listWithDependencies(role, scope) : []
   playState.defaults.unshift(...roles.flatMap(({ defaults }) => defaults))
   playState.roleVariables.unshift(...roles.flatMap(({ variables }) => variables))
-  if (role || !mayConfigureNodes(use.name)) return
+  const known = role ? undefined : findKnownRole(use, scope)
+  if (known) exposeKnownRole(known, playState)
+  if (role || known || !mayConfigureNodes(use.name)) return
   // The missing role is reported when it runs, so its defaults need no gap of their own.
   playState.defaults.push({ values: new Map(), fallback: createUncertainValue([]) })
 }
@@ -245,6 +245,11 @@ export function exposeRole(use: RoleUse, scope: TaskScope): void {
 export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTarget[]): void {
   const { run, playState, variables } = scope
   const role = findRole(use, scope)
+  const known = role ? undefined : findKnownRole(use, scope)
+  if (known) {
+    runKnownRole(known, scope, targets)
+    return
+  }
   const files = role
     ? findRoleFiles(joinPath(role.folder, `tasks/${use.entryPoints.tasks ?? 'main'}`), run.repository)
     : []
@@ -268,12 +273,23 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
     playState.handlers.push(() => runHandlers(parseAnsibleTaskFile(file) ?? [], roleScope, targets))
 }
 
+/** Runs the tasks that stand in for a role from Ansible Galaxy. */
+function runKnownRole(role: KnownRole, scope: TaskScope, targets: readonly TaskTarget[]): void {
+  const { variables } = scope
+  const { gaps, blockedHosts } = checkKnownRoleVariables(role, scope, targets)
+  scope.run.gaps.push(...gaps)
+  const defaults = [role.defaults, ...variables.defaults]
+  const supported = targets.filter(({ host }) => !blockedHosts.has(host))
+  runTasks(role.tasks, { ...scope, variables: { ...variables, defaults } }, supported)
+}
+
 function skipMissingRole(
   { name, span }: RoleUse,
   isFound: boolean,
   scope: TaskScope,
   targets: readonly TaskTarget[],
 ): void {
+  scope.run.mayDefineVariables = true
   if (!(isKnownPath(name) ? mayConfigureNodes(name) : mentionsNodeSoftware(span.file.text))) return
   startTask(scope.run, span)
   const affected = listInclusions({ span, module: 'role' }, undefined, scope, targets).flatMap(

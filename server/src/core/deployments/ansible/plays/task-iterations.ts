@@ -5,7 +5,7 @@ import { baseName, dirName } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
 import { createAnsibleHostContext } from '../inventory/host-variables.ts'
-import { describeUnsupported } from '../jinja/coverage-gaps.ts'
+import { describeUnsupported, toUncertainGap } from '../jinja/coverage-gaps.ts'
 import { evaluateJinjaCondition } from '../jinja/evaluation.ts'
 import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
@@ -69,7 +69,9 @@ export function withGaps<T>({ variables: { budget } }: HostEvaluation, span: Spa
   const gaps = budget.gaps.splice(count)
   const reason =
     'The templates of this task are too large, too deeply nested or recursive, so some of their values are unknown.'
-  const distinct = new Map(gaps.map(gap => [`${gap.span.file.path} ${gap.span.start} ${gap.reason}`, gap]))
+  const distinct = new Map(
+    gaps.map(gap => [`${gap.span.file.path} ${gap.span.start} ${gap.reason} ${gap.undefinedVariable?.host}`, gap]),
+  )
   return { value, gaps: budget.steps < 0 ? [{ span, reason }] : [...distinct.values()] }
 }
 
@@ -86,7 +88,10 @@ function evaluateConditions(iteration: TaskIteration, span: Span): Uncertainty |
     const { value, gaps } = withGaps(iteration, span, () => evaluateCondition(condition, iteration.context))
     if (value === false) return false
     if (value === undefined)
-      uncertainty = combineUncertainty(uncertainty, { gaps, isPlatformOnly: mentionsPlatformFact(condition) })
+      uncertainty = combineUncertainty(uncertainty, {
+        gaps: uncertainty ? gaps.map(toUncertainGap) : gaps,
+        isPlatformOnly: mentionsPlatformFact(condition),
+      })
   }
   return uncertainty
 }

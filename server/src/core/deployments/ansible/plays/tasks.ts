@@ -43,6 +43,8 @@ export interface AnsibleTask extends AnsibleTaskContext {
   readonly loop?: AnsibleLoop | undefined
   readonly register?: string | undefined
   readonly runsOnce?: boolean
+  /** Replaces `src` in a task that stands in for a role from Ansible Galaxy. */
+  readonly builtInTemplate?: SourceFile | undefined
 }
 
 /** Parses the tasks of a file, in order. Returns undefined if the file is not a list of tasks. */
