@@ -59,7 +59,9 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
   const allEntities = [...entities, ...relatedEntities]
   const node = allEntities.find(entity => entity.kind === 'node' && entity.deployed?.settingsLocation !== undefined)
   if (node?.kind !== 'node') return finding
-  const settings = allEntities.flatMap(entity => (entity.kind === 'setting' ? [entity.name] : []))
+  const settings = allEntities.flatMap(entity =>
+    entity.kind === 'setting' && entity.owner.kind !== 'wireguard' ? [entity.name] : [],
+  )
   // If there are several settings, prefer the one that is missing.
   const lines = node.deployed?.cassandraYaml?.text.split('\n') ?? []
   const setting = settings.find(name => !lines.some(line => line.startsWith(`${name}:`))) ?? settings[0]

@@ -3,7 +3,7 @@
  * nodes, and files that are not read.
  */
 import type { Deployment } from '../deployments/deployment.ts'
-import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
+import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
@@ -54,9 +54,7 @@ export function listOmittedFiles(
   )
   const helpers = deployments.flatMap(listHelpers)
   // A file that nodes are rendered from is already listed among the files of those nodes.
-  const usedPaths = deployments.flatMap(deployment =>
-    deployment.nodes.length > 0 ? listDeploymentPaths(deployment) : [],
-  )
+  const usedPaths = deployments.flatMap(deployment => (hasHosts(deployment) ? listDeploymentPaths(deployment) : []))
   const listedPaths = new Set([...notNodes.map(({ file }) => file), ...usedPaths])
   const templates = files.flatMap(file =>
     'template' in file && file.template && !file.encryption && !file.file.readError && !listedPaths.has(file.file.path)

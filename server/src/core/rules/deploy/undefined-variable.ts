@@ -3,7 +3,6 @@ import type { UndefinedVariable } from '../../deployments/deployment.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { settingEntity } from '../../model/entity.ts'
-import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
@@ -96,7 +95,7 @@ function createFixes({ name, span, isDefinedForOthers, similar }: UndefinedVaria
   const replaceUse = {
     title: `Replace ${name} with ${similar.name}`,
     safe: false,
-    edits: offset < 0 || isDefinedForOthers || isDeploymentDefault(span) ? [] : [{ span: use, newText: similar.name }],
+    edits: offset < 0 || isDefinedForOthers ? [] : [{ span: use, newText: similar.name }],
   }
   return [replaceUse, renameDefinition].filter(({ edits }) => edits.length > 0)
 }

@@ -1,4 +1,4 @@
-/** Finds the variables that a project sets for a role from Ansible Galaxy, and that the role's stand-in does not read. */
+/** Finds the variables that a project sets for a role from Ansible Galaxy, and that its stand-in does not read. */
 
 import { memoize } from '../../../cache/memoize.ts'
 import type { SourceFile } from '../../../source/source-file.ts'

@@ -89,7 +89,7 @@ const createKnownRole = memoizeWithKey(
     const { prefix, defaults, tasks = '', templates = {} } = definition
     const createFile = (path: string, text: string): SourceFile => {
       const builder = createRenderedFileBuilder()
-      builder.appendDefault(text, span)
+      builder.appendComputed(text, span)
       return builder.build(`${name}/${path}`, span)
     }
     const withTemplate = (task: AnsibleTask): AnsibleTask => {

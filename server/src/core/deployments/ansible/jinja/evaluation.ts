@@ -220,6 +220,7 @@ function evaluateCall(
   const gapCount = budget.gaps.length
   const callee = evaluateJinjaExpression(target, context)
   if (callee.kind === 'unknown') return callee.owner ? { kind: 'unknown', owner: callee.owner } : jinjaUnknownValue
+  if (callee.kind === 'undefined' && callee.variable && target.kind === 'attribute') return jinjaUnknownValue
   // A function that Foretell does not know is not an undefined variable.
   budget.gaps.length = gapCount
   const result = callee.kind === 'routine' ? callee.call(args) : jinjaUnknownValue

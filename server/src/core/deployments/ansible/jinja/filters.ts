@@ -2,6 +2,7 @@
 
 import { dictFilters } from './dict-filters.ts'
 import { chargeForJinjaValueSize, defineJinjaFilter, getJinjaArgument, type JinjaFilter } from './evaluation-context.ts'
+import { ipFilters } from './ip-filters.ts'
 import {
   defineJinjaListFilter,
   dropJinjaArguments,
@@ -171,5 +172,6 @@ export const jinjaFilters: { readonly [name: string]: JinjaFilter } = {
   ...jinjaStringFilters,
   ...jinjaListFilters,
   ...dictFilters,
+  ...ipFilters,
   map: defineJinjaListFilter(mapFilter),
 }

@@ -12,6 +12,7 @@ import {
   isJinjaTruthy,
   type JinjaStringValue,
   type JinjaValue,
+  jinjaNoneValue,
   jinjaUnknownValue,
   maxJinjaStringLength,
   replaceJinjaSubstring,
@@ -96,17 +97,13 @@ const regexReplaceFilter = defineJinjaFilter((value, args) => {
   return createJinjaString(replacePythonRegexMatches(regex, input.text, expandReplacement), input.span)
 })
 
-/** Extracts the address or the prefix length from CIDR notation. Other `ipaddr` queries are not supported. */
-const ipaddrFilter = defineJinjaFilter((value, args) => {
-  const query = args.positional.length === 1 ? getKnownString(args.positional[0]) : ''
-  if (value.kind !== 'text' || query === undefined) return jinjaUnknownValue
-  const parts = /^((?:\d{1,3}\.){3}\d{1,3})(?:\/(\d{1,2}))?$/.exec(value.text)
-  if (!parts) return jinjaUnknownValue
-  if (query === '') return value
-  if (query === 'address') return createJinjaString(parts[1]!, value.span)
-  return query === 'prefix' && parts[2]
-    ? { kind: 'whole', value: BigInt(parts[2]), span: value.span }
-    : jinjaUnknownValue
+/** Returns the matched text, or None. Selecting groups is not supported. */
+const regexSearchFilter = defineJinjaFilter((value, { positional, named }) => {
+  const [input, pattern] = [toJinjaString(value), getKnownString(positional[0])]
+  if (!input || pattern === undefined || positional.length > 1 || named.size > 0) return jinjaUnknownValue
+  const matcher = compilePythonRegexForText(pattern, input.text)?.matcher(input.text)
+  if (!matcher || input.text.includes('\n')) return jinjaUnknownValue
+  return matcher.find() ? createJinjaString(matcher.group() ?? '', input.span) : jinjaNoneValue
 })
 
 const getBasename = (value: string): string => value.slice(value.lastIndexOf('/') + 1)
@@ -122,6 +119,7 @@ export const jinjaStringFilters: { readonly [name: string]: JinjaFilter } = {
   quote: quoteFilter,
   comment: commentFilter,
   regex_replace: regexReplaceFilter,
+  regex_search: regexSearchFilter,
   basename: createStringFilter(getBasename),
   dirname: createStringFilter(
     value => value.slice(0, Math.max(0, value.lastIndexOf('/'))) || (value[0] === '/' ? '/' : ''),
@@ -129,8 +127,4 @@ export const jinjaStringFilters: { readonly [name: string]: JinjaFilter } = {
   split: defineJinjaFilter((value, args) =>
     value.kind === 'text' ? splitJinjaString(value, args) : jinjaUnknownValue,
   ),
-  ipaddr: ipaddrFilter,
-  'ansible.utils.ipaddr': ipaddrFilter,
-  'ansible.netcommon.ipaddr': ipaddrFilter,
-  ipv4: ipaddrFilter,
 }
