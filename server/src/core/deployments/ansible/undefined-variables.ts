@@ -49,7 +49,8 @@ export function listUndefinedVariables(
     )
     if (!isDefinedForOthers && mayBeDefinedElsewhere(name, search)) return []
     const hosts = [...new Set(reads.map(read => read.undefinedVariable!.host))]
-    return { name, span, hosts, isDefinedForOthers, similar: findSimilarVariable(name, hosts, store, search) }
+    const similar = findSimilarVariable(name, hosts, store, search)
+    return { name, span: resolveOrigin(span), hosts, isDefinedForOthers, similar }
   })
 }
 

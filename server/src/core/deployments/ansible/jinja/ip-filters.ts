@@ -70,9 +70,10 @@ function evaluateQuery(cidr: Cidr, query: JinjaValue | undefined): JinjaValue | 
 }
 
 const createFamilyFilter = (family: 4 | 6): JinjaFilter =>
-  defineIpFilter((cidr, query) =>
-    cidr.address.family === family ? evaluateQuery(cidr, query) : query ? undefined : jinjaBooleanValue(false),
-  )
+  defineIpFilter((cidr, query) => {
+    if (cidr.address.family === family) return evaluateQuery(cidr, query)
+    return query ? undefined : jinjaBooleanValue(false)
+  })
 
 const filters: { readonly [name: string]: JinjaFilter } = {
   ipaddr: defineIpFilter(evaluateQuery),
