@@ -1,12 +1,14 @@
 /**
  * Conformance runner for Ansible: `npm run conformance:deployments -- ansible`.
  *
- * Renders random repositories with ansible-core and compares every file with Foretell's rendering. The default options
- * are `--count 500 --seed 1`. With UPDATE=1, the results for the first seeds are recorded.
+ * Renders random templates and runs random playbooks with ansible-core, and compares every file with Foretell's. The
+ * default options are `--count 500 --playbooks 24 --seed 1`.
+ * With UPDATE=1, the results for the first templates are recorded.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { comparePlaybook, type PlaybookComparison, sumComparisons } from './compare-playbook.ts'
 import { compareSite, type RecordedSite } from './compare-site.ts'
 import type { RecordedText } from './compare-text.ts'
 import { generateSite } from './random-site.ts'
@@ -82,4 +84,19 @@ if (process.env.UPDATE) {
   mkdirSync('test/conformance/deployments', { recursive: true })
   writeFileSync('test/conformance/deployments/ansible.json', `${JSON.stringify(recorded)}\n`)
 }
-process.exitCode = mismatches.length > 0 ? 1 : 0
+
+const playbookSeeds = Array.from({ length: readOption('playbooks', 24) }, (_, i) => firstSeed + i).values()
+const playbookComparisons: PlaybookComparison[] = []
+const runWorker = async () => {
+  for (const seed of playbookSeeds)
+    playbookComparisons.push(await comparePlaybook(seed, join(folder, `playbook-${seed}`), python))
+}
+await Promise.all([runWorker(), runWorker()])
+const { values, unknown, wrong } = sumComparisons(playbookComparisons)
+for (const problem of wrong.slice(0, Number(process.env.SHOW ?? 5))) console.log(problem)
+const unknownShare = unknown / Math.max(1, values)
+console.log(
+  `${playbookComparisons.length} playbooks write ${values} values: ${wrong.length} wrong, ${unknown} unknown (${(100 * unknownShare).toFixed(1)} %)`,
+)
+const maxUnknownShare = 0.1
+process.exitCode = mismatches.length + wrong.length > 0 || unknownShare >= maxUnknownShare ? 1 : 0

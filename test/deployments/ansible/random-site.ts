@@ -16,7 +16,7 @@ export interface RandomSite {
 
 type Random = () => number
 
-function createRandom(seed: number): Random {
+export function createRandom(seed: number): Random {
   let state = seed * 2654435761
   return () => {
     state = (state + 0x6d2b79f5) | 0
