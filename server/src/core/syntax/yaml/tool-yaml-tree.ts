@@ -13,6 +13,7 @@ import {
 } from 'yaml'
 import type { Span } from '../../source/span.ts'
 import { type AliasExpansion, findExceededAliasLimit } from './alias-expansion.ts'
+import type { ComposedBlock } from './tool-yaml-blocks.ts'
 import type { ToolYamlScan } from './tool-yaml-lexer.ts'
 import { isMergeEntry, resolveMergeKeys } from './yaml-merge-keys.ts'
 import type { YamlErrorDetail } from './yaml-problem.ts'
@@ -45,6 +46,31 @@ export function buildToolYamlTrees(
 ): readonly (YamlNode | undefined)[] {
   const builder: TreeBuilder = { ...scan, toSpan, anchors: new Map(), expansion: { size: 0 }, end: 0 }
   return documents.map(({ contents }) => convertNode(builder, contents))
+}
+
+/** Converts the blocks of a document. Returns undefined if there is a problem, which only a full parse can locate. */
+export function buildTreeFromBlocks(
+  blocks: readonly ComposedBlock[],
+  scan: ToolYamlScan,
+  toSpan: SpanFactory,
+): YamlMapping | undefined {
+  const builder: TreeBuilder = { ...scan, problems: [], toSpan, anchors: new Map(), expansion: { size: 0 }, end: 0 }
+  const root = convertBlocks(builder, blocks)
+  return builder.problems.length === 0 ? root : undefined
+}
+
+function convertBlocks(builder: TreeBuilder, blocks: readonly ComposedBlock[]): YamlMapping {
+  const written = blocks.flatMap(({ offset, text, mapping, children }): readonly YamlEntry[] => {
+    const toSpan: SpanFactory = (start, end) => builder.toSpan(offset + start, offset + end)
+    const blockBuilder = { ...builder, text, toSpan, end: 0 }
+    const entries = mapping.items.flatMap(pair => convertPair(blockBuilder, pair, false) ?? [])
+    builder.end = offset + blockBuilder.end
+    if (!children) return entries
+    const value = convertBlocks(builder, children)
+    return entries.map(({ key, span }) => ({ key, value, span: { ...span, end: value.span.end } }))
+  })
+  const span = builder.toSpan(blocks[0]!.offset + blocks[0]!.mapping.range[0], builder.end)
+  return { kind: 'mapping', entries: resolveEntries(builder, written), flow: false, span }
 }
 
 function report({ problems }: TreeBuilder, detail: YamlErrorDetail, start: number, end: number): undefined {
@@ -132,20 +158,8 @@ function convertSequence(builder: TreeBuilder, node: YAMLSeq.Parsed): YamlSequen
 
 function convertMapping(builder: TreeBuilder, node: YAMLMap.Parsed): YamlMapping {
   const [start, end] = node.range
-  const offset = builder.toSpan(0, 0).start
-  const reportAt = (kind: 'duplicate-key' | 'merge-without-block', { key: { span } }: YamlEntry) =>
-    report(builder, { kind }, span.start - offset, span.end - offset)
   const written = node.items.flatMap(pair => convertPair(builder, pair, node.flow === true) ?? [])
-  if (!builder.dialect.allowsDuplicateKeys) {
-    const keys = new Set<string>()
-    const duplicate = written.find(({ key }) => keys.size === keys.add(key.text).size)
-    if (duplicate) reportAt('duplicate-key', duplicate)
-  }
-  const entries = resolveMergeKeys(
-    builder.dialect.mergeOverridesEarlierKeys ? dropKeysOverriddenByMerge(written) : written,
-    // An alias that could not be resolved has been reported already.
-    entry => builder.problems.length === 0 && reportAt('merge-without-block', entry),
-  )
+  const entries = resolveEntries(builder, written)
   if (node.flow) builder.end = end
   return {
     kind: 'mapping',
@@ -153,6 +167,24 @@ function convertMapping(builder: TreeBuilder, node: YAMLMap.Parsed): YamlMapping
     flow: node.flow === true,
     span: builder.toSpan(start, Math.max(start, builder.end)),
   }
+}
+
+/** Checks the entries of a mapping for duplicate keys, and resolves its merge keys. */
+function resolveEntries(builder: TreeBuilder, written: readonly YamlEntry[]): readonly YamlEntry[] {
+  const reportAt = (kind: 'duplicate-key' | 'merge-without-block', { key: { span } }: YamlEntry) => {
+    const offset = builder.toSpan(0, 0).start
+    return report(builder, { kind }, span.start - offset, span.end - offset)
+  }
+  if (!builder.dialect.allowsDuplicateKeys) {
+    const keys = new Set<string>()
+    const duplicate = written.find(({ key }) => keys.size === keys.add(key.text).size)
+    if (duplicate) reportAt('duplicate-key', duplicate)
+  }
+  return resolveMergeKeys(
+    builder.dialect.mergeOverridesEarlierKeys ? dropKeysOverriddenByMerge(written) : written,
+    // An alias that could not be resolved has been reported already.
+    entry => builder.problems.length === 0 && reportAt('merge-without-block', entry),
+  )
 }
 
 function dropKeysOverriddenByMerge(entries: readonly YamlEntry[]): readonly YamlEntry[] {

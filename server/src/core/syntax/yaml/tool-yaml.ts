@@ -4,15 +4,15 @@
  * The package implements YAML 1.2, whereas those tools use descendants of libyaml. This adapter accepts and rejects
  * what each tool does. As with cassandra.yaml, scalars stay text, and the reader of each tool resolves their types.
  */
-import { Composer, type Document, Parser } from 'yaml'
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
-import { inputLimits } from '../../source/limits.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { composeBlocks } from './tool-yaml-blocks.ts'
+import { composeDocuments } from './tool-yaml-composer.ts'
 import { type YamlDialect, yamlDialects } from './tool-yaml-dialects.ts'
-import { lexToolYaml, type ToolYamlScan } from './tool-yaml-lexer.ts'
+import type { ToolYamlScan } from './tool-yaml-lexer.ts'
 import { selectFirstProblem, toLexerProblem } from './tool-yaml-problems.ts'
-import { buildToolYamlTrees } from './tool-yaml-tree.ts'
+import { buildToolYamlTrees, buildTreeFromBlocks } from './tool-yaml-tree.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import type { YamlProblem } from './yaml-problem.ts'
 import type { YamlNode } from './yaml-tree.ts'
@@ -71,32 +71,16 @@ export function parseToolYaml(
   const text = source.replace(/\r(?!\n)/g, '\n')
   const scan: ToolYamlScan = { text, dialect, problems: [], multilineValues: [] }
   const toSpan = (start: number, end: number) => createSpan(file, offset + start, offset + end)
+  const controlCharacter = findControlCharacter(text)
+  const blocks = controlCharacter ? undefined : composeBlocks(text)
+  const root = blocks && buildTreeFromBlocks(blocks, scan, toSpan)
+  if (root) return { root, problem: undefined }
   const documents = composeDocuments(scan)
   const roots = buildToolYamlTrees(documents, scan, toSpan)
   const errors = documents.flatMap(({ errors }) => errors.flatMap(error => toLexerProblem(error, scan) ?? []))
   const secondStart = dialect.allowsSeveralDocuments ? undefined : documents[1]?.range[0]
   if (secondStart !== undefined)
     scan.problems.push({ detail: { kind: 'several-documents' }, start: secondStart, end: secondStart + 3 })
-  const controlCharacter = findControlCharacter(text)
   const first = controlCharacter ?? selectFirstProblem([...scan.problems, ...errors], scan)
   return { root: roots[0], problem: first && { ...first.detail, span: toSpan(first.start, first.end) } }
-}
-
-function composeDocuments(scan: ToolYamlScan): readonly Document.Parsed[] {
-  const parser = new Parser()
-  // The package's own check for duplicate keys takes quadratic time.
-  const composer = new Composer({ schema: 'failsafe', uniqueKeys: false, strict: false })
-  const documents: Document.Parsed[] = []
-  const compose = (tokens: ReturnType<Parser['end']>) => {
-    for (const token of tokens) documents.push(...composer.next(token))
-  }
-  for (const lexeme of lexToolYaml(scan)) {
-    compose(parser.next(lexeme))
-    if (parser.stack.length <= inputLimits.yamlDepth.max + 2) continue
-    const detail = { kind: 'over-limit', limit: inputLimits.yamlDepth } as const
-    scan.problems.push({ detail, start: parser.offset - 1, end: parser.offset })
-    return documents
-  }
-  compose(parser.end())
-  return [...documents, ...composer.end(true, scan.text.length)]
 }
