@@ -1,10 +1,12 @@
 /** Code actions for findings: their fixes, and comments that suppress them. */
 
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
+import { findNextCodeLine } from '../model/project-config/suppression-comment.ts'
 import type { Fix } from '../rules/rule.ts'
-import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
+import { getLineStarts, offsetToPosition } from '../source/line-index.ts'
 import { createSpan } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
+import { findCommentSlot } from '../syntax/comments/comment-syntax.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { QuickFix } from './editor-types.ts'
 
@@ -61,7 +63,7 @@ export const suppressionReasonPlaceholder = 'because …'
 
 /**
  * Returns two actions for each rule that has a finding in the file: a suppression comment above the line, and one at
- * the top for the whole file.
+ * the top for the whole file. A file that cannot have comments, such as JSON, gets neither.
  */
 export function getSuppressionActions(
   snapshot: Snapshot,
@@ -69,42 +71,32 @@ export function getSuppressionActions(
   findings: readonly Finding[],
 ): readonly QuickFix[] {
   const parsed = snapshot.parsed.get(path)
-  if (!parsed || parsed.kind === 'unrecognised') return []
-  const commentMarker = parsed.kind === 'cql' ? '--' : '#'
+  if (!parsed) return []
   const { file } = parsed
   const findingsByRule = new Map<string, Finding>()
   for (const finding of findings) {
     // Findings about suppressions cannot be suppressed.
-    if (finding.span.file === file && !finding.rule.startsWith('suppressions/') && !findingsByRule.has(finding.rule))
+    if (
+      finding.span.file.path === path &&
+      !finding.rule.startsWith('suppressions/') &&
+      !findingsByRule.has(finding.rule)
+    )
       findingsByRule.set(finding.rule, finding)
   }
-  return [...findingsByRule].flatMap(([rule, finding]): QuickFix[] => {
-    const { line } = offsetToPosition(file, finding.span.start)
-    const lineStart = getLineStarts(file)[line]!
-    const indentation = /^[ \t]*/.exec(getLineText(file, line))![0]
-    const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
-    const formatComment = (directive: string) =>
-      `${commentMarker} foretell: ${directive} ${rule} ${suppressionReasonPlaceholder}${lineBreak}`
-    // A shebang or a YAML directive must stay on the first line.
-    const top = /^(?:#!|%YAML)/.test(file.text) ? (getLineStarts(file)[1] ?? file.text.length) : 0
-    return [
-      {
-        title: `Suppress ${rule} for this line`,
-        edits: [{ span: createSpan(file, lineStart, lineStart), newText: indentation + formatComment('ignore') }],
-        rule,
-        preferred: false,
-        span: finding.span,
-        purpose: 'suppress',
-      },
-      {
-        title: `Suppress ${rule} for this file`,
-        edits: [{ span: createSpan(file, top, top), newText: formatComment('ignore-file') }],
-        rule,
-        preferred: false,
-        span: finding.span,
-        purpose: 'suppress',
-      },
-    ]
+  const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
+  return [...findingsByRule].flatMap(([rule, { span }]) => {
+    const createAction = (scope: string, directive: string, line: number): readonly QuickFix[] => {
+      const slot = findCommentSlot(parsed, line)
+      const offset = slot && getLineStarts(file)[slot.line]
+      if (!slot || offset === undefined) return []
+      const comment = `${slot.prefix}foretell: ${directive} ${rule} ${suppressionReasonPlaceholder}${slot.suffix}`
+      const edits = [{ span: createSpan(file, offset, offset), newText: comment + lineBreak }]
+      return [{ title: `Suppress ${rule} for this ${scope}`, edits, rule, preferred: false, span, purpose: 'suppress' }]
+    }
+    const { line } = offsetToPosition(file, span.start)
+    // A comment covers the next line that has code, so it cannot cover a finding on a comment or an empty line.
+    const canCoverLine = findNextCodeLine(file, line - 1) === line
+    return [...(canCoverLine ? createAction('line', 'ignore', line) : []), ...createAction('file', 'ignore-file', 0)]
   })
 }
 

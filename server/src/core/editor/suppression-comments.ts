@@ -30,7 +30,7 @@ export function getSuppressionCompletions(
   const { line, column } = offsetToPosition(file, offset)
   const text = getLineText(file, line).slice(0, column)
   const markerIndex = text.indexOf(marker)
-  if (markerIndex < 0 || !/^\s*(?:#|--|\/\/|!)/.test(text)) return undefined
+  if (markerIndex < 0 || !/^\s*(?:#|--|\/\/|[!;]|\{#)/.test(text)) return undefined
   const directive = text.slice(markerIndex + marker.length)
   const prefix = directive.slice(directive.lastIndexOf(' ') + 1)
   const before = directive.slice(0, directive.length - prefix.length).trim()

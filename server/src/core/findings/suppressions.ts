@@ -5,7 +5,11 @@
 
 import { fileEntity } from '../model/entity.ts'
 import type { ProjectConfig, SuppressionConfig } from '../model/project-config/project-config.ts'
-import { getSuppressionComments, type SuppressionComment } from '../model/project-config/suppression-comment.ts'
+import {
+  getSuppressionComments,
+  isSpanCovered,
+  type SuppressionComment,
+} from '../model/project-config/suppression-comment.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
 import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'
@@ -13,7 +17,6 @@ import invalidDate from '../rules/suppressions/invalid-date.ts'
 import needless, { reportAmbiguousSuppression, reportUnusedSuppression } from '../rules/suppressions/needless.ts'
 import unknownRule, { reportUnknownRule, reportWildcardErrorSuppression } from '../rules/suppressions/unknown-rule.ts'
 import withoutReason from '../rules/suppressions/without-reason.ts'
-import { offsetToPosition } from '../source/line-index.ts'
 import type { Span } from '../source/span.ts'
 import { findClosestName } from '../strings/closest-name.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -157,12 +160,13 @@ const noFindings: ReadonlySet<RawFinding> = new Set()
 
 function collectSuppressions(
   findings: readonly RawFinding[],
-  { files, config, listEntityNames }: SuppressionContext,
+  { files, config, isolated, listEntityNames }: SuppressionContext,
 ): readonly Suppression[] {
   const suppressions: Suppression[] = []
-  for (const { kind, file } of files)
-    if (kind !== 'unrecognised')
-      for (const comment of getSuppressionComments(file)) suppressions.push(fromComment(comment))
+  // Deployments are not read in isolation, so their suppressions would only seem unused.
+  for (const parsed of files)
+    if (!isolated || parsed.kind !== 'unrecognised')
+      for (const comment of getSuppressionComments(parsed.file)) suppressions.push(fromComment(parsed, comment))
   const nameIndex = config.suppress.some(({ entity }) => entity !== undefined)
     ? indexByLastSegment(findings, listEntityNames)
     : new Map<string, ReadonlySet<string>>()
@@ -170,7 +174,7 @@ function collectSuppressions(
   return suppressions
 }
 
-function fromComment(comment: SuppressionComment): Suppression {
+function fromComment(parsed: ParsedFile, comment: SuppressionComment): Suppression {
   return {
     rule: comment.rule,
     until: comment.until,
@@ -179,9 +183,7 @@ function fromComment(comment: SuppressionComment): Suppression {
     removal: comment.lineSpan,
     isInSource: true,
     reason: comment.reason,
-    covers: ({ span }) =>
-      span.file === comment.file &&
-      (comment.wholeFile || offsetToPosition(span.file, span.start).line === comment.targetLine),
+    covers: ({ span }) => isSpanCovered(parsed, comment, span),
   }
 }
 

@@ -3,9 +3,11 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { getLineStarts, getLineText } from '../../source/line-index.ts'
+import { getLineStarts, getLineText, offsetToPosition } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
+import { listEnclosingLines } from '../../syntax/comments/comment-syntax.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type ExpiryDate, parseExpiryDate } from './expiry-date.ts'
 
 export interface DateProblem {
@@ -36,8 +38,8 @@ export interface SuppressionComment {
 }
 
 const marker = 'foretell:'
-const directivePattern = /^([ \t]*)(?:#+|--|\/\/|!)[ \t]*foretell:[ \t]*ignore(-file)?/
-const emptyOrCommentPattern = /^[ \t]*(?:#|--|\/\/|!|$)/
+const directivePattern = /^([ \t]*)(?:#+|--|\/\/|[!;]|\{#-?)[ \t]*foretell:[ \t]*ignore(-file)?/
+const emptyOrCommentPattern = /^[ \t]*(?:#|--|\/\/|[!;]|\{#|$)/
 
 /** Returns every suppression comment of a file, in order. */
 export const getSuppressionComments = memoize((file: SourceFile): readonly SuppressionComment[] => {
@@ -59,11 +61,24 @@ export const getSuppressionComments = memoize((file: SourceFile): readonly Suppr
   return comments
 })
 
+/**
+ * Checks whether a comment in a file applies to a span. A comment above a multiline string or a continued line covers
+ * all of it, because no comment can stand inside.
+ */
+export function isSpanCovered(parsed: ParsedFile, { wholeFile, targetLine }: SuppressionComment, span: Span): boolean {
+  // A finding in source code points into a redacted copy of the file, which has the same lines.
+  if (span.file.path !== parsed.file.path) return false
+  if (wholeFile) return true
+  const { line } = offsetToPosition(span.file, span.start)
+  if (targetLine === undefined || targetLine >= line) return targetLine === line
+  return listEnclosingLines(parsed, line).some(first => findNextCodeLine(parsed.file, first - 1) === targetLine)
+}
+
 function parseComment(file: SourceFile, lineNumber: number, lineSpan: Span): SuppressionComment | undefined {
   const text = getLineText(file, lineNumber).slice(0, 2000)
   const directive = directivePattern.exec(text)
   if (!directive) return undefined
-  const afterDirective = text.slice(directive[0].length)
+  const afterDirective = text.slice(directive[0].length).replace(/-?#\}.*/, '')
   const rule = /^[ \t]+(\S+)/.exec(afterDirective)
   const rest = afterDirective.slice(rule?.[0].length ?? 0)
   const ruleEnd = lineSpan.start + directive[0].length + (rule?.[0].length ?? 0)
@@ -105,7 +120,7 @@ function parseDateAndReason(text: string): Pick<SuppressionComment, 'until' | 'd
 }
 
 /** Finds the next line that is neither empty nor a comment. */
-function findNextCodeLine(file: SourceFile, line: number): number | undefined {
+export function findNextCodeLine(file: SourceFile, line: number): number | undefined {
   const { length } = getLineStarts(file)
   for (let next = line + 1; next < length; next++) if (!emptyOrCommentPattern.test(getLineText(file, next))) return next
   return undefined

@@ -5,6 +5,7 @@ import { fileEntity } from '../../model/entity.ts'
 import { parseExpiryDate } from '../../model/project-config/expiry-date.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import { type DateProblem, getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { isRendered } from '../../source/rendered-file.ts'
 import { defineRule } from '../rule.ts'
 
 const problemDescriptions: Readonly<Record<DateProblem['kind'], string>> = {
@@ -43,7 +44,8 @@ dc=dc1 # the first
 rack=r1
 `,
   *check({ parsed }) {
-    if (parsed.kind === 'unrecognised') return
+    // The comments in a rendered file are checked in the files that it comes from.
+    if (isRendered(parsed.file)) return
     for (const { dateProblem, span } of getSuppressionComments(parsed.file))
       if (dateProblem)
         yield {

@@ -4,6 +4,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { isRendered } from '../../source/rendered-file.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -37,7 +38,8 @@ dc=dc1 # the first
 rack=r1
 `,
   *check({ parsed }) {
-    if (parsed.kind === 'unrecognised') return
+    // The comments in a rendered file are checked in the files that it comes from.
+    if (isRendered(parsed.file)) return
     for (const comment of getSuppressionComments(parsed.file))
       if (comment.reason === '')
         yield {
