@@ -4,7 +4,7 @@
  * every name is unambiguous.
  */
 
-import { memoize } from '../cache/memoize.ts'
+import { lazy, memoize } from '../cache/memoize.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
@@ -52,7 +52,7 @@ const defaultNameProvider: EntityNameProvider = {
  * in.
  */
 export function createEntityResolver(
-  model: Pick<Model, 'clusters' | 'nodes' | 'templates'>,
+  model: Pick<Model, 'clusters' | 'nodes' | 'templates'> & Partial<Pick<Model, 'meshes'>>,
   provider: EntityNameProvider = defaultNameProvider,
 ): EntityResolver {
   const clusterByNode = new Map<Node, Cluster>()
@@ -86,7 +86,8 @@ export function createEntityResolver(
   const getClusterNodes = (node: Node) => clusterByNode.get(node)?.nodes ?? []
   const findCluster = (entity: Entity) => findEntityCluster(entity, findOwnerCluster)
   const listNames = memoize((entities: readonly Entity[]) => entities.flatMap(entity => getName(entity) ?? []))
-  return { getName, listNames, resolveLocation, getClusterNodes, listOwners, findCluster, ...trackFailedFixes() }
+  const fixContext = { getClusterNodes, findRemoteInterface: createRemoteFinder(model.meshes), ...trackFailedFixes() }
+  return { getName, listNames, resolveLocation, listOwners, findCluster, ...fixContext }
 }
 
 /** The model-specific lookups that supply the parent segments of a name. */
@@ -151,6 +152,14 @@ function formatTunnelPath(
     .map(end => (end.kind === 'node' ? clusterByNode.get(end) : undefined))
     .find(candidate => candidate !== undefined)
   return `${cluster ? `${escapeEntityNameSegment(provider.cluster(cluster))}/` : ''}${names.join('|')}`
+}
+
+function createRemoteFinder(meshes: Model['meshes'] = []): FixContext['findRemoteInterface'] {
+  const getRemotes = lazy(() => {
+    const peers = meshes.flatMap(({ interfaces }) => interfaces.flatMap(iface => iface.peers))
+    return new Map(peers.map(({ section, remote, matchedBy }) => [section, matchedBy === 'key' ? remote : undefined]))
+  })
+  return section => getRemotes().get(section)
 }
 
 function trackFailedFixes(): Pick<EntityResolver, 'failedFixes' | 'onFixError'> {

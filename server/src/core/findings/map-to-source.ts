@@ -5,23 +5,21 @@
 
 import { joinSentences, msg } from '../format/message-template.ts'
 import type { Node } from '../model/node/node.ts'
-import type { Fix, RelatedLocation } from '../rules/rule.ts'
+import type { RelatedLocation } from '../rules/rule.ts'
 import { redactAroundEmbeddedCql } from '../source/redacted-source.ts'
-import { isDeploymentDefault, isRendered, mapEditToSource, resolveOrigin } from '../source/rendered-file.ts'
+import { isDeploymentDefault, isRendered, resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import { isInUnresolvedBranch } from '../source/unresolved-branches.ts'
 import type { RawFinding } from './finding.ts'
 
 /**
- * Maps a finding and its fixes to workspace files. Returns an empty list if the text that it is about was not written
- * in the workspace, unless `keepDefaults` is set.
+ * Maps the locations of a finding to workspace files. Returns an empty list if the text that it is about was not
+ * written in the workspace, unless `keepDefaults` is set.
  */
 export function mapFindingToSource(original: RawFinding, keepDefaults: boolean): readonly RawFinding[] {
   const finding = addSettingLocationHint(original)
-  const { span, related, fixes } = finding
-  if (!isRendered(span.file) && !related.some(({ span }) => isRendered(span.file))) {
-    return [{ ...finding, fixes: context => fixes(context).flatMap(mapFixToSource) }]
-  }
+  const { span, related } = finding
+  if (!isRendered(span.file) && !related.some(({ span }) => isRendered(span.file))) return [finding]
   // Text in a template branch that may not be taken is not a problem yet.
   if (
     (!keepDefaults && isDeploymentDefault(span) && !conflictsWithWorkspaceFile(finding)) ||
@@ -29,14 +27,7 @@ export function mapFindingToSource(original: RawFinding, keepDefaults: boolean):
   )
     return []
   const sourceSpan = toSourceSpan(span)
-  return [
-    {
-      ...finding,
-      span: sourceSpan,
-      related: mapRelatedLocations(related, sourceSpan),
-      fixes: context => fixes(context).flatMap(mapFixToSource),
-    },
-  ]
+  return [{ ...finding, span: sourceSpan, related: mapRelatedLocations(related, sourceSpan) }]
 }
 
 /**
@@ -123,18 +114,4 @@ function toSourceSpan(span: Span): Span {
   if (isRendered(span.file) && span.file.embedding)
     return { ...resolveOrigin(span), file: redactAroundEmbeddedCql(span.file) }
   return resolveOrigin(isRendered(span.file) && isDeploymentDefault(span) ? span.file.declaration : span)
-}
-
-/**
- * Maps a fix to the source. Returns an empty list if any of its edits changes text that does not appear verbatim in a
- * source file.
- */
-function mapFixToSource(fix: Fix): readonly Fix[] {
-  const edits = fix.edits.map(mapEditToSource).filter(edit => edit !== undefined)
-  if (edits.length < fix.edits.length) return []
-  // The files of several nodes can come from one template, which needs the edit only once.
-  const distinct = new Map(
-    edits.map(edit => [`${edit.span.start} ${edit.span.end} ${edit.span.file.path}\n${edit.newText}`, edit]),
-  )
-  return [{ ...fix, edits: [...distinct.values()] }]
 }

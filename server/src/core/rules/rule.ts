@@ -7,11 +7,12 @@ import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import type { Entity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
-import type { Mesh } from '../model/mesh/mesh.ts'
+import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
+import type { WireGuardPeer } from '../syntax/wireguard/syntax-tree.ts'
 
 /** Ordered from most to least severe. */
 export const severities = ['error', 'warning', 'info', 'hint'] as const
@@ -118,6 +119,8 @@ export interface FixContext {
    * value of these nodes to the default.
    */
   readonly getClusterNodes: (node: Node) => readonly Node[]
+  /** Finds the interface that a [Peer] section refers to, if its file is in the workspace. */
+  readonly findRemoteInterface: (section: WireGuardPeer) => MeshInterface | undefined
   /** Called with the id of a rule whose fixes are missing because creating them threw. */
   readonly onFixError: (ruleId: string) => void
 }

@@ -25,6 +25,7 @@ import {
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
 import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
+import type { FixSources } from './source-fixes/source-fixes.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface CheckedModel extends CheckResult {
@@ -42,7 +43,7 @@ export function* checkModel(
   model: Model,
   files: readonly ParsedFile[],
   options: WorkspaceOptions,
-  subjectCache: GenerationalCache,
+  { subjectCache, withTexts }: { readonly subjectCache: GenerationalCache } & Pick<FixSources, 'withTexts'>,
 ): Task<CheckedModel> {
   const isolated = options.isolated === true
   const rawFindings: RawFinding[] = []
@@ -78,7 +79,7 @@ export function* checkModel(
     names,
     today: options.today,
     isolated,
-    hasRenderedFiles: renderedFiles.length > 0,
+    sources: { nodes: model.nodes, renderedFiles, withTexts },
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     assumedPaths: collectAssumedPaths(model),
   }

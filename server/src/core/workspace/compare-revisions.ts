@@ -53,7 +53,7 @@ export function compareRevisions(
   const { configs } = after
   return {
     comparison,
-    added: finalizeChangeFindings(changeFindings, stateFindings, { files, configs, names: resolver, today }),
+    added: finalizeChangeFindings(changeFindings, stateFindings, { files, configs, names: resolver, today }, after),
     fixed: subtractFindings(current, previous),
   }
 }

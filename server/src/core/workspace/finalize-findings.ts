@@ -25,6 +25,7 @@ import { dirName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
 import { deduplicateInternalErrors } from './internal-error-findings.ts'
+import { type FixSources, mapFixesToSources } from './source-fixes/source-fixes.ts'
 
 export interface CheckResult {
   readonly findings: readonly Finding[]
@@ -42,8 +43,8 @@ export interface FinalizeFindingsContext {
   readonly today: string | undefined
   /** Each file is checked as if it were the only one. */
   readonly isolated: boolean
-  /** Some findings may be in rendered files. */
-  readonly hasRenderedFiles: boolean
+  /** Required if some findings may be in rendered files. */
+  readonly sources?: FixSources
   /**
    * Paths of rendered files that are based on assumptions. They are good enough to model the cluster, but not to report
    * findings in.
@@ -58,13 +59,15 @@ export function finalizeFindings(
   rawFindings: readonly RawFinding[],
   finalizeContext: FinalizeFindingsContext,
 ): CheckResult {
-  const { files, configs, names, today, isolated, hasRenderedFiles, assumedPaths } = finalizeContext
+  const { files, configs, names, today, isolated, sources, assumedPaths } = finalizeContext
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
   const relevant = filterUnexecutedSchemas(allFindings, files).filter(
     finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names),
   )
   const readable = dropFindingsInUnreadableFiles(relevant)
-  const mapped = hasRenderedFiles ? mapToWorkspaceFiles(readable, assumedPaths) : readable
+  const mapped = sources?.renderedFiles.length
+    ? mapToWorkspaceFiles(mapFixesToSources(readable, sources), assumedPaths)
+    : readable
   const unsuperseded = removeSupersededFindings(deduplicateFindings(mapped), names)
   const scopes = listConfigScopes(files, configs)
   const context = {
@@ -105,6 +108,7 @@ export function finalizeChangeFindings(
   rawFindings: readonly RawFinding[],
   stateFindings: readonly Finding[],
   { files, configs, names, today }: Pick<FinalizeFindingsContext, 'files' | 'configs' | 'names' | 'today'>,
+  sources: FixSources,
 ): readonly Finding[] {
   const rules = new Set(rawFindings.map(({ rule }) => rule))
   const unsuperseded = new Set<RawFinding>(
@@ -113,7 +117,7 @@ export function finalizeChangeFindings(
   const remaining = rawFindings.filter(
     finding => unsuperseded.has(finding) && getEmbedding(finding.span.file) !== 'notes',
   )
-  const mapped = remaining.flatMap(finding => mapFindingToSource(finding, true))
+  const mapped = mapFixesToSources(remaining, sources).flatMap(finding => mapFindingToSource(finding, true))
   const relevant = mapped.filter(finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names))
   const context = {
     today,

@@ -98,7 +98,6 @@ export function checkIncrementally(
     names,
     today,
     isolated,
-    hasRenderedFiles: false,
     assumedPaths: new Set(),
   })
   const occurrences = findings.flatMap(expandOccurrences)

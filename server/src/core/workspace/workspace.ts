@@ -208,9 +208,11 @@ function takeSnapshot(
   const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
   // A duplicate is not checked, but it keeps its editor features.
   const filesByPath = indexByPath([...workspaceFiles, ...duplicateFiles])
+  const withTexts: Snapshot['withTexts'] = texts =>
+    takeForkedSnapshot(files, replaceTexts(files, texts), options, caches)
   function* check(): Task<CheckedModel> {
     if (checked) return checked
-    checked = yield* checkModel(model, checkedFiles, options, caches.subjects)
+    checked = yield* checkModel(model, checkedFiles, options, { subjectCache: caches.subjects, withTexts })
     yield 'sorting findings by file'
     getFindingsByPath()
     onChecked({ model, checked, parsed: filesByPath, options, getFileFindings })
@@ -250,7 +252,7 @@ function takeSnapshot(
       yield* after.check()
       return after
     },
-    withTexts: texts => takeForkedSnapshot(files, replaceTexts(files, texts), options, caches),
+    withTexts,
     withDeployments: reviseDeployment => takeForkedSnapshot(files, files, { ...options, reviseDeployment }, caches),
     withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), options, caches),
     *check() {

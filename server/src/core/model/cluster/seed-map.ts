@@ -131,13 +131,29 @@ export function rewriteSeedLists(
   return [...edits.values()]
 }
 
-/** Formats a node as a seed list entry: its broadcast address, with the port unless it is the default. */
+/**
+ * Formats a node as a seed list entry: its broadcast address or else its container's name, with the port unless it is
+ * the default.
+ */
 export function formatSeedAddress(node: Node): string | undefined {
-  const address = knownValue(node.addresses.effectiveBroadcast)
+  const address = knownValue(node.addresses.effectiveBroadcast) ?? findContainerHost(node)
   const port = knownValue(node.storagePort)
   if (address === undefined || isLoopback(address) || port === undefined) return undefined
   if (port === 7000) return address
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
+}
+
+/**
+ * Finds how other containers reach a node, in the form of its seeds. A pod's name resolves only within its Service's
+ * domain, which is taken from a seed of the same StatefulSet.
+ */
+function findContainerHost({ name, deployed, deployment, seeds }: Node): string | undefined {
+  if (!deployed?.container || !deployed.hostNames?.includes(name)) return undefined
+  const listsAddresses = knownValue(seeds)?.every(({ value }) => value.address !== undefined)
+  if (deployment?.kind === 'compose') return listsAddresses ? deployed.addresses?.[0] : name
+  const statefulSet = deployed.container.statefulSet?.name.value
+  const seedPod = knownValue(seeds)?.find(({ value }) => value.host.replace(/-\d+\..*/, '') === statefulSet)
+  return seedPod && name + seedPod.value.host.slice(seedPod.value.host.indexOf('.'))
 }
 
 /**

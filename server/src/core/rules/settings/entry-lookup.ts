@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 import {
   createYamlEntrySearch,
@@ -14,11 +15,13 @@ import {
 
 export interface YamlEntryWithSiblings {
   readonly entry: YamlEntry
-  /** The keys of the mapping that contains the entry. */
+  /** The keys of the mapping that contains the entry, without the defaults that an image or operator supplies. */
   readonly siblings: readonly string[]
 }
 
-const getMappingKeys = memoize((mapping: YamlMapping): readonly string[] => mapping.entries.map(({ key }) => key.text))
+const getMappingKeys = memoize((mapping: YamlMapping): readonly string[] =>
+  mapping.entries.flatMap(({ key }) => (isDeploymentDefault(key.span) ? [] : key.text)),
+)
 
 /**
  * Finds the last entry at a dotted path. A key may itself contain dots.

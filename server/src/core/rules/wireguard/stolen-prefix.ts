@@ -11,9 +11,10 @@ import {
 } from '../../ip/ip-network.ts'
 import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { replaceSpan } from '../line-edits.ts'
-import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
 
 export default defineRule({
   id: 'wireguard/stolen-prefix',
@@ -139,7 +140,8 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
     entities: [ipPrefixEntity(parsed, prefix)],
     ...(hostClaims.length > 0 ? { cause: 'host bits' } : {}),
     relatedEntities: claims.map(({ peer }) => peerEntity(parsed, peer)),
-    fixes: () => (hostClaims.length >= losers.length ? [buildSingleAddressFix(hostClaims)] : []),
+    fixes: context =>
+      hostClaims.length >= losers.length ? [buildSingleAddressFix(hostClaims)] : buildOwnAddressFixes(claims, context),
   }
 }
 
@@ -155,4 +157,22 @@ function buildSingleAddressFix(hostClaims: readonly PrefixClaim[]): Fix {
       replaceSpan(prefix.span, `${formatIpAddress(prefix)}/${getAddressWidth(prefix.family)}`),
     ),
   }
+}
+
+/** Corrects a copied [Peer] section, which still has the address of the peer that it was copied from. */
+function buildOwnAddressFixes(claims: readonly PrefixClaim[], { findRemoteInterface }: FixContext): readonly Fix[] {
+  const { prefix: shared } = claims[0]!
+  if (shared.length !== getAddressWidth(shared.family)) return []
+  const edits: TextEdit[] = []
+  for (const { peer, prefix } of claims) {
+    const addresses = (findRemoteInterface(peer)?.addresses ?? [])
+      .filter(({ address }) => address.family === shared.family)
+      .map(({ address }) => formatIpAddress(address))
+    if (addresses.includes(formatIpAddress(shared))) continue
+    if (addresses.length !== 1 || peer.allowedIps.some(other => formatIpAddress(other) === addresses[0])) return []
+    edits.push(replaceSpan(prefix.span, `${addresses[0]}/${shared.length}`))
+  }
+  if (edits.length < claims.length - 1) return []
+  const title = edits.length === 1 ? `Use the peer's own address, ${edits[0]!.newText}` : "Use each peer's own address"
+  return [{ title, safe: false, edits }]
 }

@@ -1,0 +1,168 @@
+/**
+ * Turns the fixes that rules write for rendered files into edits of the files that the user maintains.
+ *
+ * One line of a template, an anchor or a group variable reaches many nodes, and may feed other settings too. So each
+ * proposal is tried: the deployments are rendered again, and every file must either stay as it is or change exactly as
+ * a fix of the same rule asks. A fix without such a proposal is not offered.
+ */
+import { lazy, memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import type { RawFinding } from '../../findings/finding.ts'
+import { indexNodesByFile } from '../../model/node/node.ts'
+import type { Fix, FixContext } from '../../rules/rule.ts'
+import { getEmbedding, mapEditToSource, resolveOrigin } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
+import { runNodeRules } from '../check-subjects.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { isSameConfiguration, omitRestoredDefaults } from './rendered-settings.ts'
+import { proposeSettingEdits } from './setting-proposals.ts'
+import { proposeTextEdits } from './text-proposals.ts'
+
+export type FixSources = Pick<Snapshot, 'nodes' | 'renderedFiles' | 'withTexts'>
+
+/** Limits the text that is rendered again for the findings of one rule, and so the number of those that get fixes. */
+const maxRenderedCharacters = 5_000_000
+
+interface Mapper {
+  readonly sources: FixSources
+  readonly renderedByPath: ReadonlyMap<string, SourceFile>
+  /** The rendered files that a list of edits changes, or undefined if it adds or removes a file. */
+  readonly previews: Map<string, ReadonlyMap<string, SourceFile> | undefined>
+}
+
+/** The fixes of all findings of one rule, by the paths of the files that they edit. */
+type RuleFixes = () => ReadonlyMap<string, readonly { readonly fix: Fix }[]>
+
+/** Returns the findings with fixes that edit only workspace files. The fixes are still computed on demand. */
+export function mapFixesToSources(findings: readonly RawFinding[], sources: FixSources): readonly RawFinding[] {
+  const getMapper = lazy((): Mapper => {
+    const renderedByPath = new Map(sources.renderedFiles.map(({ file }) => [file.path, file]))
+    return { sources, renderedByPath, previews: new Map() }
+  })
+  const getFindingsByRule = lazy(() => groupBy(findings, ({ rule }) => rule))
+  const getFixableSpans = memoize((ruleFindings: readonly RawFinding[]) => selectFixableSpans(ruleFindings, sources))
+  const getRuleFixes = memoize((context: FixContext) =>
+    memoize((ruleFindings: readonly RawFinding[]) => lazy(() => indexFixesByPath(ruleFindings, context))),
+  )
+  const mapFixes = (finding: RawFinding, context: FixContext): readonly Fix[] =>
+    finding.fixes(context).flatMap(fix => {
+      const ruleFindings = getFindingsByRule().get(finding.rule)!
+      const isRendered = fix.edits.some(({ span }) => getMapper().renderedByPath.has(span.file.path))
+      if (!isRendered) return mapVerbatimFix(fix)
+      if (!getFixableSpans(ruleFindings).has(getSpanKey(resolveOrigin(finding.span)))) return []
+      return mapRenderedFix(finding, fix, getMapper(), getRuleFixes(context)(ruleFindings))
+    })
+  return findings.map(finding => ({ ...finding, fixes: context => mapFixes(finding, context) }))
+}
+
+const getSpanKey = ({ file, start, end }: Span): string => `${start} ${end} ${file.path}`
+const getEditKey = ({ span, newText }: TextEdit): string => `${getSpanKey(span)}\n${newText}`
+const deduplicate = (edits: readonly TextEdit[]) => [...new Map(edits.map(edit => [getEditKey(edit), edit])).values()]
+
+function selectFixableSpans(findings: readonly RawFinding[], { renderedFiles }: FixSources): ReadonlySet<string> {
+  const size = renderedFiles.reduce((sum, { file }) => sum + file.text.length, 0)
+  const keys = new Set(findings.map(({ span }) => getSpanKey(resolveOrigin(span))))
+  return new Set([...keys].slice(0, Math.max(1, maxRenderedCharacters / size)))
+}
+
+function indexFixesByPath(findings: readonly RawFinding[], context: FixContext): ReturnType<RuleFixes> {
+  const entries = findings
+    .flatMap(finding => finding.fixes(context))
+    .flatMap(fix => [...new Set(fix.edits.map(({ span }) => span.file.path))].map(path => ({ path, fix })))
+  return groupBy(entries, ({ path }) => path)
+}
+
+/** Maps a fix that edits a declaration itself. Its spans are in workspace files or in excerpts of them. */
+function mapVerbatimFix(fix: Fix): readonly Fix[] {
+  const edits = fix.edits.flatMap(edit => mapEditToSource(edit) ?? [])
+  return edits.length < fix.edits.length ? [] : [{ ...fix, edits: deduplicate(edits) }]
+}
+
+function mapRenderedFix(finding: RawFinding, fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): readonly Fix[] {
+  const editsByFile = [...groupBy(fix.edits, ({ span }) => span.file.path).values()]
+  const asText = editsByFile.map(edits => proposeEditsOfText(edits, mapper))
+  const findEffective = (parts: readonly Alternatives[]) =>
+    combineAlternatives(parts).find(edits => {
+      const effect = checkEffect(edits, fix, mapper, getRuleFixes)
+      return effect === 'intended' || (effect === 'restores-default' && resolvesFinding(edits, finding, mapper.sources))
+    })
+  const edits =
+    findEffective(asText) ??
+    findEffective(editsByFile.map((fileEdits, index) => proposeNewSettings(fileEdits, mapper) ?? asText[index]!))
+  // `--fix --diff` would print the code around a statement, which may contain a password.
+  const isInSourceCode = fix.edits.some(({ span }) => getEmbedding(span.file))
+  return edits ? [{ ...fix, safe: fix.safe && !isInSourceCode, edits }] : []
+}
+
+/** Lists of edits that may each have the same effect, best first. */
+type Alternatives = readonly (readonly TextEdit[])[]
+
+function proposeEditsOfText(fileEdits: readonly TextEdit[], { renderedByPath }: Mapper): Alternatives {
+  const propose = (edit: TextEdit) =>
+    renderedByPath.has(edit.span.file.path) ? proposeTextEdits(edit) : [mapEditToSource(edit) ?? []].flat()
+  return combineAlternatives(fileEdits.map(edit => deduplicate(propose(edit)).map(proposal => [proposal])))
+}
+
+function proposeNewSettings(fileEdits: readonly TextEdit[], { sources }: Mapper): Alternatives | undefined {
+  const { file } = fileEdits[0]!.span
+  const node = indexNodesByFile(sources.nodes)(file.path)[0]
+  const proposals = node ? proposeSettingEdits(node, file, { path: file.path, text: applyEdits(file, fileEdits) }) : []
+  return proposals.length > 0 ? proposals.map(edit => [edit]) : undefined
+}
+
+/** Combines the first alternative of every part, then the second, and so on. A part that has run out keeps its last. */
+function combineAlternatives(parts: readonly Alternatives[]): Alternatives {
+  if (parts.some(({ length }) => length === 0)) return []
+  const length = parts.reduce((max, part) => Math.max(max, part.length), 0)
+  return Array.from({ length }, (_, index) => deduplicate(parts.flatMap(part => part[index] ?? part.at(-1)!)))
+}
+
+/** `restores-default`: a removed setting comes back with the value of the image or operator. */
+type Effect = 'intended' | 'restores-default' | 'other'
+
+function checkEffect(edits: readonly TextEdit[], fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Effect {
+  const key = edits.map(getEditKey).join('\n')
+  if (!mapper.previews.has(key)) mapper.previews.set(key, listChangedFiles(edits, mapper))
+  const changed = mapper.previews.get(key)
+  if (!changed) return 'other'
+  let effect: Effect = 'intended'
+  for (const path of new Set([...fix.edits.map(({ span }) => span.file.path), ...changed.keys()])) {
+    const file = mapper.renderedByPath.get(path)
+    if (!file) continue
+    const actual = changed.get(path) ?? file
+    const applyFixes = (fixes: readonly Fix[]) => ({
+      path,
+      text: applyEdits(file, deduplicate(fixes.flatMap(part => part.edits))),
+    })
+    if (isSameConfiguration(actual, applyFixes([fix]))) continue
+    // The same fix may be offered for other nodes, or for every peer that a loop of the template writes.
+    const equalFixes = (getRuleFixes().get(path) ?? []).map(other => other.fix)
+    const desired = applyFixes(equalFixes.filter(({ title, safe }) => title === fix.title && safe === fix.safe))
+    if (isSameConfiguration(actual, desired)) continue
+    if (!isSameConfiguration(omitRestoredDefaults(actual, desired), desired)) return 'other'
+    effect = 'restores-default'
+  }
+  return effect
+}
+
+function applyToSources(edits: readonly TextEdit[], { withTexts }: FixSources): Snapshot {
+  const files = new Map(edits.map(({ span }) => [span.file.path, span.file]))
+  return withTexts(new Map([...files].map(([path, file]) => [path, applyEdits(file, edits)])))
+}
+
+function listChangedFiles(edits: readonly TextEdit[], { sources, renderedByPath }: Mapper) {
+  const files = applyToSources(edits, sources).renderedFiles.map(({ file }) => file)
+  if (files.length !== sources.renderedFiles.length || !files.every(({ path }) => renderedByPath.has(path)))
+    return undefined
+  return new Map(
+    files.filter(({ path, text }) => text !== renderedByPath.get(path)!.text).map(file => [file.path, file]),
+  )
+}
+
+/** A finding about a default is not shown, so this asks the rules themselves. */
+function resolvesFinding(edits: readonly TextEdit[], { rule, message }: RawFinding, sources: FixSources): boolean {
+  const { nodes } = applyToSources(edits, sources)
+  return !nodes.some(node => runNodeRules(node).some(other => other.rule === rule && other.message === message))
+}
