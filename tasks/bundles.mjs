@@ -1,5 +1,6 @@
 /** The bundles that are shipped: where each starts, where it goes, and what it runs on. */
 
+import { join } from 'node:path'
 import { coreFolder, coreFrom, coreOf, coreVariable } from './shared-core.mjs'
 import { tablesOnDemand } from './tables-on-demand.mjs'
 
@@ -12,6 +13,16 @@ const node = {
   alias: { yaml: './node_modules/yaml/browser/index.js' },
 }
 const browser = { platform: 'browser', target: 'es2023', mainFields: ['browser', 'module', 'main'] }
+
+/** The extension uses a few tests of file names from the core. This drops the parsers that their modules import. */
+const dropUnusedCore = {
+  name: 'drop-unused-core',
+  setup({ onResolve }) {
+    onResolve({ filter: /^\..*\.ts$/ }, ({ path, resolveDir }) =>
+      /server[\\/]src[\\/]core/.test(resolveDir) ? { path: join(resolveDir, path), sideEffects: false } : undefined,
+    )
+  },
+}
 
 const servers = { node: 'server/src/entry/node.ts', browser: 'server/src/entry/browser.ts' }
 
@@ -48,7 +59,13 @@ export const bundles = {
     ...browser,
     format: 'esm',
   },
-  client: { entry: 'client/src/node.ts', outfile: 'dist/client.cjs', ...node, external: ['vscode'] },
+  client: {
+    entry: 'client/src/node.ts',
+    outfile: 'dist/client.cjs',
+    ...node,
+    external: ['vscode'],
+    plugins: [dropUnusedCore],
+  },
   'web-server': {
     entry: servers.browser,
     outfile: 'dist/web/server.js',
@@ -64,5 +81,6 @@ export const bundles = {
     ...browser,
     format: 'cjs',
     external: ['vscode'],
+    plugins: [dropUnusedCore],
   },
 }

@@ -16,6 +16,10 @@ interface BundleLimits {
 }
 
 const nodeBuiltinPattern = /^(?:node:)?[a-z_/]+8?$/
+/** The extension contains the tests of file names, but no parser of YAML, no catalog and no analysis. */
+const analysisInputPattern =
+  /node_modules\/(?:yaml|zod)\/|server\/src\/core\/(?!(?:cache|collections|format|source|strings|syntax)\/|catalog\/versions\/version-series\.ts)/
+
 const bundles: Readonly<Record<string, BundleLimits>> = {
   cli: {
     file: 'dist/cli.cjs',
@@ -49,8 +53,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   client: {
     file: 'dist/client.cjs',
-    forbiddenInputs:
-      /server\/src\/core\/(?!format\/text-format\.ts|source\/(?:file-encoding|limits)\.ts|catalog\/versions\/version-series\.ts)/,
+    forbiddenInputs: analysisInputPattern,
     allowedExternals: nodeBuiltinPattern,
     maxKilobytes: 483,
   },
@@ -62,8 +65,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   'web-client': {
     file: 'dist/web/client.cjs',
-    forbiddenInputs:
-      /server\/src\/core\/(?!format\/text-format\.ts|source\/(?:file-encoding|limits)\.ts|catalog\/versions\/version-series\.ts)/,
+    forbiddenInputs: analysisInputPattern,
     allowedExternals: /^vscode$/,
     maxKilobytes: 446,
   },
@@ -72,7 +74,10 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
 interface Metafile {
   readonly inputs: Readonly<Record<string, unknown>>
   readonly outputs: Readonly<
-    Record<string, { readonly imports: readonly { readonly path: string; readonly external?: boolean }[] }>
+    Record<
+      string,
+      Pick<Metafile, 'inputs'> & { readonly imports: readonly { readonly path: string; readonly external?: boolean }[] }
+    >
   >
 }
 
@@ -85,7 +90,8 @@ describe.each(Object.entries(bundles))('%s', (name, limits) => {
   })
 
   test('contains no forbidden inputs', () => {
-    expect(Object.keys(meta.inputs).filter(input => limits.forbiddenInputs.test(input))).toEqual([])
+    const bundled = Object.values(meta.outputs).flatMap(({ inputs }) => Object.keys(inputs))
+    expect(bundled.filter(input => limits.forbiddenInputs.test(input))).toEqual([])
   })
 
   test('imports only modules that its runtime provides', () => {

@@ -6,6 +6,7 @@ import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
 import { describeLimit, inputLimits } from '../../server/src/core/source/limits.ts'
+import { shouldReadFile } from '../../server/src/core/syntax/workspace-evidence.ts'
 import type { ListFilesParams, ReadFileParams } from '../../server/src/lsp/custom-requests.ts'
 import type { FileText } from '../../server/src/lsp/host.ts'
 import { listFilesMethod, readFileMethod } from './server-requests.ts'
@@ -17,10 +18,8 @@ export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.
       const uris = await vscode.workspace.findFiles(
         new vscode.RelativePattern(base, include),
         new vscode.RelativePattern(base, exclude),
-        // The server reports the limit when it gets one file more.
-        inputLimits.editorConfigFiles.max + 1,
       )
-      return uris.map(uri => uri.toString())
+      return uris.filter(({ path }) => shouldReadFile(path)).map(uri => uri.toString())
     }),
     client.onRequest<FileText | string | null, unknown>(readFileMethod, async ({ uri, isNamed }: ReadFileParams) => {
       try {

@@ -6,6 +6,7 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
+import { documentNamesGlob } from '../../server/src/lsp/file-globs.ts'
 import { registerFileRequestHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
@@ -18,19 +19,22 @@ import { createStatusItem } from './status-item.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
 import { watchForRelevantFiles } from './workspace-detection.ts'
 
-/** The files that are sent to the server. The server decides which of them really are configuration files. */
-const documentSelector = [
-  { language: 'wireguard' },
-  { language: 'cql' },
-  {
-    pattern:
-      '**/{*cassandra*,jvm*.options*,*.conf,*.conf.*,*.cql,*.cql.*,*.cqlsh,*.ddl,foretell.yaml,foretell.yml,docker-compose*,compose*.yml,compose*.yaml}',
-  },
-]
+/** The files that are always sent to the server. It registers the other files that it reads, by their content. */
+const documentSelector = [{ language: 'wireguard' }, { language: 'cql' }, { pattern: documentNamesGlob }]
+
+/** A file that the user switches to one of our languages matches two selectors, and would send each edit twice. */
+const sentChanges = new WeakSet<vscode.TextDocumentChangeEvent>()
 
 export const languageClientOptions: LanguageClientOptions = {
   documentSelector,
-  initializationOptions: { clientCommands: true, clientFiles: true, rulePageScheme },
+  initializationOptions: { clientCommands: true, clientFiles: true, registerDocuments: true, rulePageScheme },
+  middleware: {
+    async didChange(event, next) {
+      if (sentChanges.has(event)) return
+      sentChanges.add(event)
+      await next(event)
+    },
+  },
   diagnosticCollectionName: 'foretell',
   // Trusted Markdown is never needed, because reports contain only text and tables.
   markdown: { isTrusted: false, supportHtml: false },

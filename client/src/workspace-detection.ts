@@ -1,22 +1,29 @@
 /**
  * Detects whether a workspace has anything to do with Cassandra or WireGuard.
  *
- * The extension is activated by file names that other tools also use (compose.yaml, *.conf, *.cql), so it stays idle
- * until a file proves to be relevant.
+ * Manifests and inventories can have any name, so the extension is activated in every workspace. It shows nothing and
+ * starts no server until a file proves to be relevant.
  */
 import * as vscode from 'vscode'
+import { groupBy } from '../../server/src/core/collections/group-by.ts'
+import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
+import {
+  isEvidenceOfClusterOrMesh,
+  selectEvidenceCandidates,
+  shouldReadFile,
+} from '../../server/src/core/syntax/workspace-evidence.ts'
+import { allFilesGlob, documentNamesGlob } from '../../server/src/lsp/file-globs.ts'
 
-const candidateGlob =
-  '**/{*cassandra*,foretell.yaml,foretell.yml,*.conf,*.conf.*,*.cql,*.cqlsh,docker-compose*,compose*.yml,compose*.yaml}'
-const excludeGlob = '**/{.git,node_modules}/**'
-const excludedPathPattern = /\/(?:\.git|node_modules)(?:\/|$)/
-const maxFiles = 400
+const excludedFolders = ['.git', 'node_modules', '.venv', 'venv', 'site-packages', 'vendor']
+const excludeGlob = `**/{${excludedFolders.join(',')}}/**`
+const maxListedFiles = 50_000
 const maxFileBytes = 2 ** 20
 
-const conclusiveNamePattern =
-  /(?:^|\/)(?:foretell\.ya?ml|[^/]*cassandra-(?:rackdc|topology)\.properties|cassandra\.yaml)$/
-const relevantTextPattern =
-  /cassandra|scylla|^[ \t]*\[(?:Interface|Peer)\]|\b(?:CREATE|ALTER)\s+(?:KEYSPACE|TABLE|TYPE|MATERIALIZED)\b/im
+const toPath = (uri: vscode.Uri): string => vscode.workspace.asRelativePath(uri, false).replaceAll('\\', '/')
+const isExcluded = (uri: vscode.Uri): boolean =>
+  toPath(uri)
+    .split('/')
+    .some(name => excludedFolders.includes(name))
 
 /**
  * Calls `onDetected` once: right away if the workspace has a relevant file, or else when one is created, changed or
@@ -32,45 +39,39 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
     onDetected()
   }
   const checkDocument = (document: vscode.TextDocument) => {
-    if (/^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && isRelevantText(document.uri, document.getText()))
-      notify()
+    const path = toPath(document.uri)
+    const isCandidate = /^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && shouldReadFile(path)
+    if (isCandidate && isEvidenceOfClusterOrMesh({ path, text: document.getText() })) notify()
   }
   const checkFile = async (uri: vscode.Uri) => {
-    if (!isDone && (await isRelevantFile(uri))) notify()
+    if (!isDone && !isExcluded(uri) && (await isRelevantFile(uri))) notify()
   }
-  const watcher = vscode.workspace.createFileSystemWatcher(candidateGlob, false, false, true)
-  // When a folder appears with files in it, as after `git checkout`, only the folder itself is sure to be reported.
-  const folderWatcher = vscode.workspace.createFileSystemWatcher('**/*', false, true, true)
+  const scanFiles = async (glob: vscode.GlobPattern) => {
+    const uris = isDone ? [] : await vscode.workspace.findFiles(glob, excludeGlob, maxListedFiles)
+    const urisByPath = groupBy(uris, toPath)
+    for (const path of selectEvidenceCandidates([...urisByPath.keys()]))
+      for (const uri of urisByPath.get(path)!) await checkFile(uri)
+  }
+  const watcher = vscode.workspace.createFileSystemWatcher(allFilesGlob, false, false, true)
   subscriptions.push(
     watcher,
-    watcher.onDidCreate(checkFile),
     watcher.onDidChange(checkFile),
-    folderWatcher,
-    folderWatcher.onDidCreate(async uri => {
-      if (!isDone && !excludedPathPattern.test(uri.path) && (await isFolder(uri)))
-        await scanFiles(checkFile, new vscode.RelativePattern(uri, candidateGlob))
+    watcher.onDidCreate(async uri => {
+      // When a folder appears with files in it, as after `git checkout`, only the folder itself is sure to be reported.
+      if (!isExcluded(uri) && (await isFolder(uri))) await scanFiles(new vscode.RelativePattern(uri, allFilesGlob))
+      else await checkFile(uri)
     }),
+    vscode.workspace.onDidChangeWorkspaceFolders(() => scanFiles(allFilesGlob)),
     vscode.workspace.onDidOpenTextDocument(checkDocument),
     vscode.workspace.onDidChangeTextDocument(({ document }) => checkDocument(document)),
   )
   vscode.workspace.textDocuments.forEach(checkDocument)
-  void scanFiles(checkFile)
+  // Typical names come first, because the list of all files is cut in a large repository.
+  void scanFiles(documentNamesGlob).then(() => scanFiles(allFilesGlob))
   return new vscode.Disposable(() => {
     isDone = true
     for (const subscription of subscriptions.splice(0)) subscription.dispose()
   })
-}
-
-/** Checks the files that match a glob. Files with conclusive names come first, because one of them is enough. */
-async function scanFiles(
-  checkFile: (uri: vscode.Uri) => Promise<void>,
-  glob: vscode.GlobPattern = candidateGlob,
-): Promise<void> {
-  const files = await vscode.workspace.findFiles(glob, excludeGlob, maxFiles)
-  const [conclusive, others] = [true, false].map(isConclusive =>
-    files.filter(({ path }) => conclusiveNamePattern.test(path) === isConclusive),
-  )
-  for (const uri of [...conclusive!, ...others!]) await checkFile(uri)
 }
 
 async function isFolder(uri: vscode.Uri): Promise<boolean> {
@@ -82,18 +83,12 @@ async function isFolder(uri: vscode.Uri): Promise<boolean> {
 }
 
 async function isRelevantFile(uri: vscode.Uri): Promise<boolean> {
-  if (conclusiveNamePattern.test(uri.path)) return true
+  const path = toPath(uri)
   try {
-    if ((await vscode.workspace.fs.stat(uri)).size > maxFileBytes) return false
-    return isRelevantText(uri, new TextDecoder().decode(await vscode.workspace.fs.readFile(uri)))
+    if (!shouldReadFile(path) || (await vscode.workspace.fs.stat(uri)).size > maxFileBytes) return false
+    const bytes = await vscode.workspace.fs.readFile(uri)
+    return isEvidenceOfClusterOrMesh({ path, text: new TextDecoder(detectEncoding(bytes)?.charset).decode(bytes) })
   } catch {
     return false
   }
-}
-
-function isRelevantText({ path }: vscode.Uri, text: string): boolean {
-  return (
-    conclusiveNamePattern.test(path) ||
-    (/\.(?:cql|cqlsh|conf|ya?ml|j2|tmpl)\b/.test(path) && relevantTextPattern.test(text))
-  )
 }

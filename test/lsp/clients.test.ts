@@ -66,30 +66,17 @@ describe('workspace folders', () => {
 
 describe('file watching', () => {
   const capabilities = { workspace: { didChangeWatchedFiles: { dynamicRegistration: true } } }
-  const createConfig = (name: string) => `version: 1\nnodes:\n  db11: { tokens: "${name}" }\n`
 
   test('is registered if the client supports it, and covers deleted folders', async () => {
     const lsp = await connect(createTwoDcFiles(), { capabilities })
-    expect(listWatchedGlobs(lsp)).toEqual([
-      expect.stringContaining('*cassandra*'),
-      expect.stringContaining('java'),
-      '**/*',
-    ])
-  })
-  test('follows the files that foretell.yaml references, even with glob characters in their names', async () => {
-    const files = { ...createTwoDcFiles(), 'ring[1].log': '', 'foretell.yaml': createConfig('ring[1].log') }
-    const lsp = await connect(files, { capabilities })
-    expect(listWatchedGlobs(lsp)).toContain('**/ring?1?.log')
-    await lsp.open('foretell.yaml')
-    await lsp.edit('foretell.yaml', 'version: 1\n')
-    expect(listMethods(lsp)).toContain('client/unregisterCapability')
+    expect(listWatchedGlobs(lsp)).toEqual(['**/*'])
   })
   test('is skipped if the client rejects the registration', async () => {
     const lsp = await connect(createTwoDcFiles(), { capabilities, rejectsRegistrations: true })
     expect((await lsp.open('dc1/db11/cassandra.yaml')).nodes).toBe(6)
   })
   test('is not registered if the client does not support it', async () => {
-    const lsp = await connect({ ...createTwoDcFiles(), 'ring.log': '', 'foretell.yaml': createConfig('ring.log') })
+    const lsp = await connect(createTwoDcFiles())
     expect(listMethods(lsp)).not.toContain('client/registerCapability')
   })
 })

@@ -3,9 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { sourceCodeExtensions } from '../../server/src/core/syntax/source-code/languages.ts'
 import { listFiles } from '../../server/src/entry/disk-files.ts'
-import { schemaCandidatesGlob } from '../../server/src/lsp/file-globs.ts'
 import { createTempFolder } from '../entry/temp-folder.ts'
 import { healthyCluster } from '../fixture.ts'
 import { startLspSession } from '../lsp/lsp-session.ts'
@@ -75,9 +73,4 @@ test('the language server follows a source file on disk', async () => {
   ])
   expect(await save('run()\n')).toEqual([])
   await server.end()
-})
-
-test('the watched file extensions match the extensions that are read', () => {
-  const watched = schemaCandidatesGlob.slice('**/*.{'.length, -1).split(',')
-  expect(watched.toSorted()).toEqual(['sql', 'txt', ...sourceCodeExtensions].toSorted())
 })

@@ -4,10 +4,11 @@
 import type { Connection } from 'vscode-languageserver'
 import { describeLimit, type InputLimit, inputLimits } from '../core/source/limits.ts'
 import { fileNotFoundError } from '../core/source/source-file.ts'
-import { isLikelyConfigPath } from '../core/syntax/file-kind.ts'
+import { isContentCandidate, isLikelyConfigPath, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
-import { configFilesGlob, excludedFoldersGlob, schemaCandidatesGlob } from '../lsp/file-globs.ts'
+import { allFilesGlob, excludedFoldersGlob } from '../lsp/file-globs.ts'
 import type { FileText, LanguageServerHost } from '../lsp/host.ts'
+import { canonicalizeUri } from '../lsp/uri-paths.ts'
 
 export function createClientFileAccess(
   connection: Connection,
@@ -20,8 +21,8 @@ export function createClientFileAccess(
       return undefined
     }
   }
-  const list = async (folder: string, include: string): Promise<readonly string[]> => {
-    const params: ListFilesParams = { folder, include, exclude: excludedFoldersGlob }
+  const list = async (folder: string): Promise<readonly string[]> => {
+    const params: ListFilesParams = { folder, include: allFilesGlob, exclude: excludedFoldersGlob }
     try {
       const uris: unknown = await connection.sendRequest(listFilesRequest, params)
       return Array.isArray(uris) ? uris.filter(uri => typeof uri === 'string') : []
@@ -40,11 +41,11 @@ export function createClientFileAccess(
   }
   return {
     async listFiles(folder, scope = folder) {
-      // Two requests, so that source files cannot push configuration files over the client's limit.
-      const [configuration, candidates] = await Promise.all([
-        list(scope, configFilesGlob),
-        list(scope, schemaCandidatesGlob),
-      ])
+      const toPath = (uri: string) => canonicalizeUri(uri).slice(canonicalizeUri(folder).length + 1)
+      const uris = (await list(scope)).filter(uri => shouldReadFile(toPath(uri)))
+      // Two limits, so that source files cannot push out configuration files.
+      const configuration = uris.filter(uri => !isContentCandidate(toPath(uri)))
+      const candidates = uris.filter(uri => isContentCandidate(toPath(uri)))
       return [
         ...new Set([
           ...(scope === folder ? [] : [scope]),
@@ -73,7 +74,7 @@ function parseReadFileResponse(response: unknown): FileText | undefined {
   return typeof (response as Partial<FileText> | null)?.text === 'string' ? (response as FileText) : undefined
 }
 
-const likelySchemaPathPattern = /cassandra|scylla|cql|schema|keyspace|migrat|database|\bdb\b/i
+const likelySchemaPathPattern = /cassandra|scylla|cql|schema|keyspace|nodetool|migrat|database|\bdb\b/i
 
 function sortCandidates(uris: readonly string[], folder: string): readonly string[] {
   const isLikely = (uri: string) => likelySchemaPathPattern.test(uri.slice(folder.length))

@@ -233,6 +233,8 @@ export interface InitializationOptions {
   readonly rulePageScheme?: string | undefined
   /** The client handles `foretell/listFiles` and `foretell/readFile`. */
   readonly clientFiles?: boolean
+  /** The client selects documents by name, and accepts registrations for the other files that the server reads. */
+  readonly registerDocuments?: boolean
   /** The client pulls diagnostics, even though it also supports published ones. */
   readonly pullDiagnostics?: boolean
 }

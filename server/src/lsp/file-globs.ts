@@ -1,13 +1,20 @@
 /**
- * Glob patterns for clients that search for files themselves. They match more names than the parsers accept, and the
- * parsers make the final decision.
+ * Glob patterns for clients. No pattern decides which files are analyzed: clients list and watch every file, and
+ * `shouldReadFile` selects among them, as it does for the command line.
  */
 
-export const configFilesGlob =
-  '**/{*cassandra*,jvm*.options*,*.conf,*.conf.*,*.cql,*.cql.*,*.cqlsh,*.ddl,foretell.yaml,foretell.yml,docker-compose*,*.sh,*ockerfile*,*ontainerfile*,compose*.yml,compose*.yaml}'
-
-/** Files that are relevant only if they contain a schema. */
-export const schemaCandidatesGlob = '**/*.{sql,txt,py,java,kt,kts,scala,sc,go,cs,js,mjs,cjs,jsx,ts,mts,cts,tsx}'
+export const allFilesGlob = '**/*'
 
 /** Folders whose files a client need not list. */
 export const excludedFoldersGlob = '**/{.git,node_modules}/**'
+
+/**
+ * The names that the extension sends to the server in any case, even if the file is new or outside the workspace. They
+ * get all features. The server asks for the other files that it reads (see document-registration.ts).
+ */
+export const documentNamePatterns: readonly string[] = [
+  ...['*cassandra*', 'jvm*.options*', '*.conf', '*.conf.*', '*.cql', '*.cql.*', '*.cqlsh', '*.ddl'],
+  ...['foretell.yaml', 'foretell.yml', 'docker-compose*', 'compose*.yml', 'compose*.yaml'],
+]
+
+export const documentNamesGlob = `**/{${documentNamePatterns.join(',')}}`

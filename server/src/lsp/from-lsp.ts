@@ -28,6 +28,7 @@ export function parseInitializationOptions(value: unknown): InitializationOption
     clientCommands: isTrue('clientCommands'),
     rulePageScheme: findJsonStringProperty(value, 'rulePageScheme'),
     clientFiles: isTrue('clientFiles'),
+    registerDocuments: isTrue('registerDocuments'),
     pullDiagnostics: isTrue('pullDiagnostics'),
   }
 }

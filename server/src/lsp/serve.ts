@@ -7,22 +7,22 @@ import {
   type Connection,
   DidChangeConfigurationNotification,
   DidChangeWatchedFilesNotification,
-  type Disposable,
   ErrorCodes,
+  FileChangeType,
   type InitializeParams,
   type InitializeResult,
+  RegistrationRequest,
   ResponseError,
   TextDocuments,
-  WatchKind,
   type WorkDoneProgressReporter,
   type WorkspaceFolder,
 } from 'vscode-languageserver'
-import { baseName } from '../core/source/source-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { parseEditorSettings } from './client-settings.ts'
 import { registerCustomHandlers } from './custom-handlers.ts'
 import { type InitializationOptions, statusNotification } from './custom-requests.ts'
-import { configFilesGlob, schemaCandidatesGlob } from './file-globs.ts'
+import { createDocumentRegistrar, type DocumentRegistrar } from './document-registration.ts'
+import { allFilesGlob } from './file-globs.ts'
 import { parseInitializationOptions } from './from-lsp.ts'
 import type { LanguageServerHost } from './host.ts'
 import { registerLanguageFeatures } from './language-features.ts'
@@ -41,6 +41,7 @@ import {
   handleDiskChanges,
   handleDocumentChange,
   handleDocumentClose,
+  mayAffectAnalysis,
   setClientSettings,
   setWorkspaceFolders,
   stopLspSession,
@@ -72,8 +73,8 @@ interface Server {
   /** The progress that the client shows until the first diagnostics are ready. */
   startupProgress: Promise<WorkDoneProgressReporter> | undefined
   folders: readonly WorkspaceFolder[]
-  /** The watcher registration for the files that foretell.yaml references. */
-  referencedFilesWatcher: Disposable | undefined
+  /** Set if the client wants to be told which further documents to synchronize. */
+  registerDocuments: DocumentRegistrar | undefined
 }
 
 /** Registers all handlers on a connection and starts listening. */
@@ -93,7 +94,7 @@ export function serveLsp(
     session: undefined,
     startupProgress: undefined,
     folders: [],
-    referencedFilesWatcher: undefined,
+    registerDocuments: undefined,
   }
   const runner = createLspRequestRunner(connection, () => ({
     session: server.session,
@@ -133,14 +134,10 @@ function registerLifecycleHandlers(server: Server): void {
       debounce,
       getDocsUrl: createRuleUrlResolver(server.client, host),
     })
-    return {
-      serverInfo: { name: 'foretell', ...(version ? { version } : {}) },
-      capabilities: buildServerCapabilities({
-        ...server,
-        capabilities,
-        hasCommands: server.client.clientCommands === true,
-      }),
-    }
+    const hasCommands = server.client.clientCommands === true
+    const serverCapabilities = buildServerCapabilities({ ...server, capabilities, hasCommands })
+    if (server.client.registerDocuments) server.registerDocuments = createDocumentRegistrar(serverCapabilities)
+    return { serverInfo: { name: 'foretell', ...(version ? { version } : {}) }, capabilities: serverCapabilities }
   })
   connection.onInitialized(() => runInBackground(server, 'starting', () => start(server)))
   connection.onShutdown(() => {
@@ -171,11 +168,13 @@ function registerChangeHandlers(server: Server): void {
   })
   connection.onDidChangeWatchedFiles(({ changes }) => {
     runInBackground(server, 'reading files', async () => {
-      if (!server.session) return
-      await handleDiskChanges(
-        server.session,
-        changes.map(({ uri, type }) => ({ uri, isDeleted: type === 3 })),
-      )
+      const { session } = server
+      if (!session) return
+      const relevant: { uri: string; isDeleted: boolean }[] = []
+      for (const { uri, type } of changes)
+        if (type !== FileChangeType.Changed || (await mayAffectAnalysis(session, uri)))
+          relevant.push({ uri, isDeleted: type === FileChangeType.Deleted })
+      if (relevant.length > 0) await handleDiskChanges(session, relevant)
     })
   })
 }
@@ -199,7 +198,6 @@ function createSessionOutput(server: Server): LspSessionOutput {
       void connection.sendDiagnostics({ uri, diagnostics: encoded })
     },
     onRefreshed: snapshot => notifyRefreshed(server, snapshot),
-    watch: paths => runInBackground(server, 'watching files', () => watchReferencedFiles(server, paths)),
     onError: (label, error) => logError(connection, label, error),
   }
 }
@@ -209,6 +207,11 @@ function notifyRefreshed(server: Server, snapshot: Snapshot): void {
   const { connection } = server
   void server.startupProgress?.then(progress => progress.done()).catch(() => undefined)
   server.startupProgress = undefined
+  const registrations = (server.session && server.registerDocuments?.(snapshot, server.session.main.toUri)) ?? []
+  if (registrations.length > 0)
+    runInBackground(server, 'registering documents', () =>
+      connection.sendRequest(RegistrationRequest.type, { registrations }),
+    )
   const { codeLens, inlayHint, diagnostics } = getWorkspaceCapabilities(server)
   void connection.sendNotification(statusNotification, computeWorkspaceStatus(snapshot))
   if (codeLens?.refreshSupport) void connection.sendRequest(CodeLensRefreshRequest.type).catch(() => undefined)
@@ -233,12 +236,7 @@ async function start(server: Server): Promise<void> {
       .catch(() => undefined)
   if (didChangeWatchedFiles?.dynamicRegistration) {
     const registration = connection.client.register(DidChangeWatchedFilesNotification.type, {
-      watchers: [
-        { globPattern: configFilesGlob, kind: WatchKind.Change },
-        { globPattern: schemaCandidatesGlob, kind: WatchKind.Change },
-        // When a folder is created or deleted, only the folder's own name is reported.
-        { globPattern: '**/*', kind: WatchKind.Create | WatchKind.Delete },
-      ],
+      watchers: [{ globPattern: allFilesGlob }],
     })
     // Emacs rejects some patterns, but it should still get diagnostics.
     await registration.catch(() => undefined)
@@ -274,17 +272,4 @@ async function readConfiguration(server: Server): Promise<void> {
       settings: parseEditorSettings(globalSection),
       folderSettings: new Map(scopes.map(({ scopeUri }, i) => [scopeUri, parseEditorSettings(folderSections[i])])),
     })
-}
-
-/** Watches the files that foretell.yaml references and whose names would not otherwise be recognized. */
-async function watchReferencedFiles(server: Server, paths: readonly string[]): Promise<void> {
-  server.referencedFilesWatcher?.dispose()
-  server.referencedFilesWatcher = undefined
-  if (paths.length === 0 || !getWorkspaceCapabilities(server).didChangeWatchedFiles?.dynamicRegistration) return
-  // Replace glob metacharacters with `?`, which matches any one character.
-  const names = new Set(paths.map(path => baseName(path).replace(/[^\w. -]/g, '?')))
-  const watchers = [...names].map(name => ({ globPattern: `**/${name}`, kind: WatchKind.Create | WatchKind.Change }))
-  server.referencedFilesWatcher = await server.connection.client.register(DidChangeWatchedFilesNotification.type, {
-    watchers,
-  })
 }

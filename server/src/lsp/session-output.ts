@@ -7,11 +7,6 @@ export interface LspSessionOutput {
   /** Called after every full pass, whether or not any diagnostics were published. */
   onRefreshed(snapshot: Snapshot): void
   /**
-   * Called when the set of files that foretell.yaml references changes. It receives the workspace paths of those whose
-   * names would not otherwise be recognized.
-   */
-  watch(paths: readonly string[]): void
-  /**
    * Called when a pass or a read fails. Only the error's name and stack frames may be logged, never the text of a file.
    */
   onError(label: string, error: unknown): void

@@ -116,6 +116,18 @@ export function handleDocumentClose(session: LanguageServerSession, uri: string)
   scheduleFullPass(session)
 }
 
+/**
+ * Checks whether a write to an existing file matters. Every file is watched, and a build or a growing log must not keep
+ * restarting the analysis.
+ */
+export async function mayAffectAnalysis(session: LanguageServerSession, uri: string): Promise<boolean> {
+  const { host, roots, main, referencedPaths } = session
+  const path = uriToPath(roots, uri)
+  if (path === undefined) return false
+  if (main.files.disk.has(path) || referencedPaths.has(path) || listLinkUris(main.files, path).length > 0) return true
+  return host.isRelevantPath(path) && (await host.listFiles(findRootUri(roots, uri)!, uri)).length > 0
+}
+
 /** Handles files or folders that were created, deleted or changed on disk. */
 export async function handleDiskChanges(
   session: LanguageServerSession,
@@ -263,7 +275,7 @@ function publishAll(session: LanguageServerSession, snapshot: Snapshot): void {
  * The pass restarts once they are read.
  */
 function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot): boolean {
-  const { host, referencedPaths, roots, folderGeneration } = session
+  const { referencedPaths, roots, folderGeneration } = session
   const requiredPaths = snapshot.configs.all.flatMap(listReferencedPaths)
   const namedPaths = [...snapshot.parsed.values()]
     .flatMap(({ file }) => listNamedPaths(file))
@@ -271,10 +283,7 @@ function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot)
   session.optionalPaths = new Set(namedPaths.filter(path => !requiredPaths.includes(path)))
   const paths = [...new Set([...requiredPaths, ...namedPaths])]
   const newPaths = paths.filter(path => !referencedPaths.has(path))
-  if (newPaths.length > 0 || paths.length !== referencedPaths.size) {
-    session.referencedPaths = new Set(paths)
-    session.output.watch(paths.filter(path => !host.isRelevantPath(path)))
-  }
+  session.referencedPaths = new Set(paths)
   if (newPaths.length === 0) return false
   const uris = newPaths.flatMap(path => pathToUri(roots, path) ?? [])
   void trackRead(session, () => readFiles(session, uris, folderGeneration)).then(() => runFullPass(session))

@@ -12,7 +12,7 @@ import { getCassandraYamlHover } from './cassandra-yaml/hover.ts'
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
 import { getCqlHover } from './cql/hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
-import { getDeploymentVariableHover } from './deployments/variable-hover.ts'
+import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
 import type { Hover } from './editor-types.ts'
 import { getProjectConfigHover } from './foretell-yaml/hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
@@ -41,7 +41,9 @@ function findHover(snapshot: Snapshot, path: string, offset: number): Hover | un
     findHoverInFile(snapshot, file, renderedOffset),
   )
   if (renderedHover) return { ...renderedHover, span: resolveOrigin(renderedHover.span) }
-  return parsed && getDeploymentVariableHover(snapshot, parsed.file, offset)
+  return (
+    parsed && (getDeploymentVariableHover(snapshot, parsed.file, offset) ?? getImageVariableHover(parsed.file, offset))
+  )
 }
 
 function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {

@@ -4,6 +4,7 @@
  */
 
 import { addToGroup } from '../../collections/group-by.ts'
+import { listImageVariables } from '../../deployments/image/image-variables.ts'
 import { escapeMarkdownText, formatCodeSpan } from '../../format/escape.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
@@ -11,7 +12,7 @@ import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { findDerivedOffsets, isRendered, isRenderedFrom, type RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import type { Span } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { findVariableAssignment } from './variable-assignment.ts'
@@ -43,6 +44,25 @@ export function getDeploymentVariableHover(snapshot: Snapshot, file: SourceFile,
       `Variable ${formatCodeSpan(assignment.name)} produces this configuration:`,
       [...items.slice(0, maxListedLines), ...(omittedCount > 0 ? [`- and ${omittedCount} more`] : [])].join('\n'),
     ].join('\n\n'),
+  }
+}
+
+/** Returns what a variable of a Cassandra image is for, where its value is unknown or reaches no rendered file. */
+export function getImageVariableHover(file: SourceFile, offset: number): Hover | undefined {
+  const start = offset - /\w{0,99}$/.exec(file.text.slice(Math.max(0, offset - 99), offset))![0].length
+  const name = /^\w*/.exec(file.text.slice(start, offset + 99))![0]
+  const images = (['official', 'bitnami'] as const).flatMap(entryPoint => {
+    const target = listImageVariables(entryPoint).find(variable => variable.name === name)?.target
+    return target ? [{ image: entryPoint === 'official' ? 'official' : 'Bitnami', target }] : []
+  })
+  const target = name.startsWith('CASSANDRA_') ? images[0]?.target : undefined
+  if (target === undefined) return undefined
+  const fileName = target === 'dc' || target === 'rack' ? 'cassandra-rackdc.properties' : 'cassandra.yaml'
+  const readers =
+    images.length === 1 ? `Only the ${images[0]!.image} image reads it.` : 'The official and Bitnami images read it.'
+  return {
+    span: createSpan(file, start, start + name.length),
+    markdown: `Variable ${formatCodeSpan(name)} sets ${formatCodeSpan(target)} in ${fileName}. ${readers}`,
   }
 }
 

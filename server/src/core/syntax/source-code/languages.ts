@@ -14,8 +14,6 @@ const languageByExtension: ReadonlyMap<string, ProgrammingLanguage> = new Map([
   ...['js', 'mjs', 'cjs', 'jsx', 'ts', 'mts', 'cts', 'tsx'].map(extension => [extension, 'javascript'] as const),
 ])
 
-export const sourceCodeExtensions: readonly string[] = [...languageByExtension.keys()]
-
 export function detectProgrammingLanguage(path: string): ProgrammingLanguage | undefined {
   return languageByExtension.get(path.slice(path.lastIndexOf('.') + 1))
 }

@@ -1,0 +1,44 @@
+/**
+ * Decides whether a file shows that its workspace has to do with Cassandra or WireGuard. The extension asks this before
+ * it starts a server, so the tests are text searches among the files that hosts read, and use no parser.
+ */
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { hasCqlTableOption, isSqlOrText, mentionsKeyspaceStatement } from './cql/schema-candidates.ts'
+import { detectFileKindByName, isContentCandidate, isSchemaCandidate, shouldReadFile } from './file-kind.ts'
+import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.ts'
+
+export { shouldReadFile }
+
+const conclusiveNamePattern = /^(?:foretell\.ya?ml|cassandra(?:\.yaml|-env\.sh|-(?:rackdc|topology)\.properties))$/
+/** Lock files and pipelines name the packages and services that a project uses. They configure no cluster. */
+const incidentalPathPattern = /lock\.(?:ya?ml|json)$|(?:^|\/)\.github\//
+const productPattern =
+  /cassandra|k8ssandra|scylla|datastax|cqlsh|wireguard|wg-quick|^[ \t]{0,99}\[(?:Interface|Peer)\]/im
+/** Cypher and Clinical Quality Language also use the extension `.cql`, but have none of these statements. */
+const cqlStatementPattern = /^[ \t]{0,99}(?:create|alter|drop)\s{1,99}(?:keyspace|table|type|materialized)\b/im
+
+/** `path` is relative to the workspace folder. */
+export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
+  if (!shouldReadFile(path) || incidentalPathPattern.test(path)) return false
+  if (conclusiveNamePattern.test(baseName(path))) return true
+  if (isSavedOutputCandidate(path) && outputMarkers.some(({ pattern }) => text.search(pattern) >= 0)) return true
+  if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text)
+  if (!isContentCandidate(path)) return productPattern.test(text.replace(/^[ \t]{0,99}#.*/gm, ''))
+  return isSchemaCandidate(path) && (mentionsKeyspaceStatement(text) || (isSqlOrText(path) && hasCqlTableOption(text)))
+}
+
+const likelyPathPattern =
+  /ssandra|scylla|cql|keyspace|schema|nodetool|status|wireguard|foretell|compose|inventor|_vars\/|\b(?:wg|db|hosts|ring|cluster)/i
+/** Every workspace is searched, so the cost for an unrelated one is bounded. */
+const maxSearchedFiles = { configuration: 1000, content: 100 }
+
+/** Selects the files that are worth reading in search of evidence, most promising first. */
+export function selectEvidenceCandidates(paths: readonly string[]): readonly string[] {
+  const rank = (path: string) => (conclusiveNamePattern.test(baseName(path)) ? 0 : likelyPathPattern.test(path) ? 1 : 2)
+  const candidates = paths.filter(shouldReadFile)
+  const sorted = [0, 1, 2].flatMap(value => candidates.filter(path => rank(path) === value))
+  return [
+    ...sorted.filter(path => !isContentCandidate(path)).slice(0, maxSearchedFiles.configuration),
+    ...sorted.filter(isContentCandidate).slice(0, maxSearchedFiles.content),
+  ]
+}
