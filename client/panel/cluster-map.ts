@@ -52,7 +52,11 @@ export function renderClusterMap(
       { width: layout.width, height: layout.height, class: 'lines', 'aria-hidden': 'true' },
       ...lines,
     ),
-    ...layout.sites.map(site => renderSite(site, layout.cell, findInternalLink(site.site), events)),
+    ...layout.sites.map(site =>
+      map.isMesh
+        ? renderHostGroup(site, layout.cell, findInternalLink(site.site), events)
+        : renderSite(site, layout.cell, findInternalLink(site.site), events),
+    ),
     ...layout.links.flatMap(({ link, x, y }) => {
       const style = `left:${x}px;top:${y}px`
       const usageLabel = createElement('div', {
@@ -118,21 +122,33 @@ function renderSite(
   )
 }
 
+/** Renders the hosts of a mesh that have one role. Only the hosts can be taken down, not the group. */
+function renderHostGroup(
+  box: SiteBox,
+  cell: MapNodeSize,
+  internalLink: ClusterMapLink | undefined,
+  events: ClusterMapEvents,
+): HTMLElement {
+  const { site, racks } = box
+  return createElement(
+    'div',
+    { class: 'site', style: toBoxStyle(box), role: 'group', 'aria-label': site.name },
+    createElement(
+      'div',
+      { class: 'head' },
+      createElement('strong', {}, site.name),
+      internalLink ? renderLinkButton(internalLink, events) : undefined,
+    ),
+    ...racks.map(rack =>
+      createElement('div', { class: 'rack hosts', style: toBoxStyle(rack) }, renderNodes(rack, cell, 'host')),
+    ),
+  )
+}
+
 function renderRack(box: RackBox, site: ClusterMapDatacenter, cell: MapNodeSize): HTMLElement {
-  const { rack, columns } = box
+  const { rack } = box
   const name = rack.name || 'unknown rack'
   const isSelectable = rack.name !== '' && site.name !== ''
-  const nodeButtons = rack.nodes.map(node => {
-    const label = `node ${node.name}${node.isGateway ? ', a gateway' : ''}${node.address ? `, ${node.address}` : ''}`
-    const button = renderTargetButton(
-      `node:${node.name}`,
-      `node${node.isGateway ? ' passes-on' : ''}`,
-      node.name,
-      label,
-    )
-    button.dataset.search = `${node.name} ${node.address}`.toLowerCase()
-    return button
-  })
   return createElement(
     'div',
     { class: 'rack', style: toBoxStyle(box), role: 'group', 'aria-label': `rack ${name}` },
@@ -142,15 +158,19 @@ function renderRack(box: RackBox, site: ClusterMapDatacenter, cell: MapNodeSize)
       name,
       `rack ${name} of ${site.name}`,
     ),
-    createElement(
-      'div',
-      {
-        class: 'nodes',
-        style: `grid-template-columns:repeat(${columns},${cell.width}px);grid-auto-rows:${cell.height}px`,
-      },
-      ...nodeButtons,
-    ),
+    renderNodes(box, cell, 'node'),
   )
+}
+
+function renderNodes({ rack, columns }: RackBox, cell: MapNodeSize, noun: 'node' | 'host'): HTMLElement {
+  const buttons = rack.nodes.map(({ name, address, isGateway }) => {
+    const label = `${noun} ${name}${isGateway ? ', a gateway' : ''}${address ? `, ${address}` : ''}`
+    const button = renderTargetButton(`node:${name}`, `node${isGateway ? ' passes-on' : ''}`, name, label)
+    button.dataset.search = `${name} ${address}`.toLowerCase()
+    return button
+  })
+  const style = `grid-template-columns:repeat(${columns},${cell.width}px);grid-auto-rows:${cell.height}px`
+  return createElement('div', { class: 'nodes', style }, ...buttons)
 }
 
 /** Renders a toggle button for a failure target. Without an id, the button is disabled. */

@@ -6,7 +6,7 @@
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { ClusterFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
-import type { PrecomputedSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
+import type { MeshSimulation, PrecomputedSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
 import type { SmallestFailure } from '../../server/src/core/reports/smallest-failure.ts'
 import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 
@@ -32,6 +32,8 @@ export interface WhatIfState {
   /** During `asking`, a simulation is running and `answer` is still the previous result. */
   readonly phase: 'loading' | 'asking' | 'ready' | 'cancelled' | 'failed'
   readonly answer?: WhatIfResult
+  /** Takes the place of `answer` for a WireGuard mesh without Cassandra. */
+  readonly meshAnswer?: MeshSimulation
   /** The reason why there is no result. */
   readonly problem?: string
   /** The smallest failing sets that the user asked for last. */

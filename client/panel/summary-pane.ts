@@ -1,7 +1,12 @@
 /** The summary above the map: what is down, and which workloads fail or succeed, failures first. */
 import { formatTruncatedList, pluralize } from '../../server/src/core/format/text-format.ts'
+import type { MeshSummaryLine } from '../../server/src/core/reports/mesh/mesh-summary.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
-import type { WhatIfResult } from './messages.ts'
+
+interface SummarizedResult {
+  readonly lose: readonly string[]
+  readonly failure: { readonly says: readonly MeshSummaryLine[] }
+}
 
 /**
  * Keeps the summary short, because a screen reader announces it after every change and the map must not move. Further
@@ -10,7 +15,11 @@ import type { WhatIfResult } from './messages.ts'
 const maxLines = 4
 
 /** Renders the summary. A saved page shows every line. */
-export function renderSummaryPane({ lose, failure: { says } }: WhatIfResult, isSaved: boolean): HTMLElement {
+export function renderSummaryPane(
+  { lose, failure: { says } }: SummarizedResult,
+  isSaved: boolean,
+  isMesh = false,
+): HTMLElement {
   const worstStatus = says.find(({ status }) => status !== 'NOTE')?.status ?? 'UNKNOWN'
   const shownCount = isSaved || says.length <= maxLines ? says.length : maxLines - 1
   const collapsedLines = says.slice(shownCount)
@@ -29,6 +38,8 @@ export function renderSummaryPane({ lose, failure: { says } }: WhatIfResult, isS
         ),
       ),
     )
+  const hint = `No failure selected. Click a ${isMesh ? 'host or tunnel' : 'node, rack or datacenter'}.`
+  const targets = isMesh ? lose.map(id => id.replace(/^node:/, 'host:')) : lose
   const moreLabel = `${collapsedLines.length} more${collapsedFailures > 0 ? `, including ${pluralize(collapsedFailures, 'failure')}` : ''}`
   return createElement(
     'div',
@@ -38,11 +49,7 @@ export function renderSummaryPane({ lose, failure: { says } }: WhatIfResult, isS
       'aria-live': 'polite',
       'aria-atomic': 'true',
     },
-    createElement(
-      'strong',
-      {},
-      lose.length === 0 ? 'No failure selected. Click a node, rack or datacenter.' : `Down: ${describeTargets(lose)}`,
-    ),
+    createElement('strong', {}, lose.length === 0 ? hint : `Down: ${describeTargets(targets)}`),
     renderLines(says.slice(0, shownCount)),
     collapsedLines.length > 0
       ? createElement('details', {}, createElement('summary', {}, moreLabel), renderLines(collapsedLines))

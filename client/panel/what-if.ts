@@ -5,6 +5,7 @@
  * The page uses plain elements and the editor's colors, so that themes, high contrast, the keyboard and screen readers
  * work.
  */
+
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type {
   PrecomputedSimulation,
@@ -12,6 +13,7 @@ import type {
 } from '../../server/src/core/reports/precomputed-simulations.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import { createClusterMapPane } from './map-pane.ts'
+import { renderMeshResultPane } from './mesh-result-pane.ts'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfResult, WhatIfState } from './messages.ts'
 import { createReplicationInputField } from './replication-field.ts'
 import { renderResultPane } from './result-pane.ts'
@@ -74,15 +76,17 @@ function showPrecomputedResult({
     ({ lose: [targetId], failure }) => failure.cluster === cluster && targetId === clickedId,
   )
   const { outcomes } = precomputed
-  const { problem: _, answer: previousResult, ...rest } = state
-  state = simulation
-    ? { ...rest, cluster, lose: simulation.lose, phase: 'ready', answer: expandSimulation(simulation, outcomes) }
-    : {
-        ...rest,
-        ...(previousResult ? { answer: previousResult } : {}),
-        phase: 'failed',
-        problem: `This report has no result for ${clickedId}. Run \`foretell simulate --lose ${clickedId}\`.`,
-      }
+  const meshAnswer = precomputed.meshAnswers.find(
+    ({ lose: [targetId], failure }) => failure.mesh === cluster && targetId === clickedId,
+  )
+  const { problem: _, answer: __, meshAnswer: ___, ...rest } = state
+  if (simulation)
+    state = { ...rest, cluster, lose: simulation.lose, phase: 'ready', answer: expandSimulation(simulation, outcomes) }
+  else if (meshAnswer) state = { ...rest, cluster, lose: meshAnswer.lose, phase: 'ready', meshAnswer }
+  else {
+    const problem = `This report has no result for ${clickedId}. Run \`foretell simulate --lose ${clickedId}\`.`
+    state = { ...state, phase: 'failed', problem }
+  }
   render()
 }
 
@@ -115,8 +119,10 @@ function render(): void {
   summaryContainer.replaceChildren(
     ...renderPhaseNotice(state),
     ...(state.answer ? [renderSummaryPane(state.answer, state.savedOn !== undefined)] : []),
+    ...(state.meshAnswer ? [renderSummaryPane(state.meshAnswer, state.savedOn !== undefined, true)] : []),
   )
   resultContainer.replaceChildren(
+    ...(state.meshAnswer ? renderMeshResultPane(state.meshAnswer.failure) : []),
     ...renderResultPane(state, {
       findSmallestFailure: request => host.postMessage({ kind: 'break', request }),
       setFailure: lose => updateSelection({ lose }),
@@ -138,9 +144,10 @@ function renderButton(
 }
 
 function renderHeader(
-  { cluster, lose, keyspace, replication, answer: result, savedOn }: WhatIfState,
+  { cluster, lose, keyspace, replication, answer, meshAnswer, savedOn }: WhatIfState,
   clusterMap: ClusterMap,
 ): readonly HTMLElement[] {
+  const result = answer ?? meshAnswer
   const renderSelect = (
     name: string,
     options: readonly (readonly [string, string])[],
@@ -179,7 +186,7 @@ function renderHeader(
           ),
         ]
       : []),
-    replicationInput.form,
+    ...(clusterMap.isMesh ? [] : [replicationInput.form]),
     createElement(
       'div',
       { class: 'actions' },
@@ -205,7 +212,7 @@ function renderEmptyState({ phase, problem }: WhatIfState): readonly HTMLElement
       renderButton('Try again', 'ask'),
     ]
   return [
-    createElement('h1', {}, 'No Cassandra cluster was found'),
+    createElement('h1', {}, 'No Cassandra cluster or WireGuard mesh was found'),
     createElement(
       'p',
       {},

@@ -18,6 +18,8 @@ const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   node: 'server',
   keyspace: 'database',
   file: 'file',
+  mesh: 'type-hierarchy',
+  host: 'vm',
 }
 
 export function createClusterTree(
@@ -44,7 +46,7 @@ export function createClusterTree(
 function getCollapsibleState({ kind, children }: ClusterTreeNode): vscode.TreeItemCollapsibleState {
   const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState
   if (children.length === 0) return None
-  return kind === 'cluster' || kind === 'datacenter' ? Expanded : Collapsed
+  return kind === 'cluster' || kind === 'mesh' || kind === 'datacenter' ? Expanded : Collapsed
 }
 
 function toTreeItem(node: ClusterTreeNode): vscode.TreeItem {

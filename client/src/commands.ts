@@ -104,7 +104,7 @@ async function simulateFailure(
   )
   if (targets.length === 0) {
     void vscode.window.showInformationMessage(
-      'No Cassandra nodes were found. Open a folder with cassandra.yaml files or a foretell.yaml.',
+      'No Cassandra nodes or WireGuard hosts were found. Open a folder with their configuration files.',
     )
     return
   }

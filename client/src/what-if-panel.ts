@@ -28,6 +28,7 @@ interface PanelState {
   selection: WhatIfSelection
   clusters: readonly ClusterMap[]
   result: WhatIfResult | undefined
+  meshResult: WhatIfState['meshAnswer']
   smallestFailure: WhatIfState['smallest']
   /** The result as Markdown. */
   markdown: string
@@ -45,6 +46,7 @@ export function createWhatIfPanel(
     selection: { lose: [] },
     clusters: [],
     result: undefined,
+    meshResult: undefined,
     smallestFailure: undefined,
     markdown: '',
     pendingRequest: undefined,
@@ -161,11 +163,13 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     const { lose, replication } = state.selection
     const response = await requestSimulation(server.client, { lose, cluster, replication }, request.token)
     if (state.pendingRequest !== request) return
-    const failure = (response.report as FailureReport | undefined)?.clusters[0]
+    const report = response.report as FailureReport | undefined
+    const [failure, meshFailure] = [report?.clusters[0], report?.meshes[0]]
     // The previous results must not stand in for those of a request that was rejected.
     state.result = failure && { lose, failure, advice: response.advice ?? [], compared: response.compared }
+    state.meshResult = meshFailure && { lose, failure: meshFailure }
     state.markdown = response.markdown
-    postState(failure ? 'ready' : 'failed', false, response.problem)
+    postState(failure || meshFailure ? 'ready' : 'failed', false, response.problem)
   } catch (error) {
     if (request.token.isCancellationRequested) postState('cancelled')
     else {
@@ -181,7 +185,7 @@ function buildHostMessage(
   includeMaps: boolean,
   problem?: string,
 ): MessageToWhatIfPage {
-  const { selection, clusters, result, smallestFailure } = state
+  const { selection, clusters, result, meshResult, smallestFailure } = state
   return {
     ...(includeMaps ? { clusters } : {}),
     now: {
@@ -191,6 +195,7 @@ function buildHostMessage(
       replication: selection.replication,
       phase,
       ...(result && result.failure.cluster === selection.cluster ? { answer: result } : {}),
+      ...(meshResult && meshResult.failure.mesh === selection.cluster ? { meshAnswer: meshResult } : {}),
       ...(smallestFailure ? { smallest: smallestFailure } : {}),
       ...(problem === undefined ? {} : { problem }),
     },

@@ -134,7 +134,8 @@ export const commandTable = {
     synopsis: '[PATH]',
     summary: 'List clusters, nodes and keyspaces',
     description:
-      'Lists the clusters, nodes and keyspaces in your files. Also lists everything that was skipped or not analyzed, with the reason.',
+      'Lists the clusters, nodes, keyspaces and WireGuard meshes in your files. ' +
+      'Also lists everything that was skipped or not analyzed, with the reason.',
     maxPositionals: 1,
     options: {
       settings: {
@@ -143,7 +144,7 @@ export const commandTable = {
       },
       verbose: flag('List every file of every node'),
       ...coverageOptions,
-      format: format('pretty', 'json'),
+      format: format('pretty', 'json', 'markdown'),
       ...workspaceOptions,
     },
     examples: ['foretell nodes --settings num_tokens,server_encryption_options.enabled'],
@@ -153,14 +154,15 @@ export const commandTable = {
     summary: 'Show which requests fail during an outage',
     description:
       'Shows which reads, writes and logins succeed during an outage, and what to do afterward. ' +
-      'Without a schema, it assumes a keyspace with RF 3 per datacenter.',
+      'Without a schema, it assumes a keyspace with RF 3 per datacenter. ' +
+      'For a WireGuard mesh without Cassandra, shows which hosts lose contact.',
     // Further targets of --lose are positional, so the command counts its paths itself.
     maxPositionals: Number.POSITIVE_INFINITY,
     options: {
       lose: {
         ...value(
           'TARGET',
-          'What is down: node:NAME, rack:DC/RACK, dc:NAME, gateway:NAME, or tunnel:A/B for the tunnel between ' +
+          'What is down: node:NAME, rack:DC/RACK, dc:NAME, gateway:NAME, host:NAME, or tunnel:A/B for the tunnel between ' +
             'hosts A and B. You can omit the prefix if the name is unique',
         ),
         multiple: true,
@@ -179,7 +181,8 @@ export const commandTable = {
     summary: 'Show how many failures each keyspace tolerates',
     description:
       'Shows how many node, rack and datacenter failures each keyspace tolerates at each consistency level, ' +
-      'and which nodes can be restarted together.',
+      'and which nodes can be restarted together. ' +
+      'For a WireGuard mesh without Cassandra, shows the single points of failure.',
     maxPositionals: 1,
     options: scenarioOptions,
     examples: ['foretell resilience --keyspace shop --replication east:3,west:3'],

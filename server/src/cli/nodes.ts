@@ -3,6 +3,8 @@
 import { listSeriesWithSetting, listTopLevelSettings } from '../core/catalog/settings-catalog.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import { renderMarkdown } from '../core/reports/document.ts'
+import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
 import { buildNodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import { parseCliArguments } from './arguments.ts'
@@ -21,7 +23,9 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const baseReport = buildNodesReport(snapshot, selectClusters(snapshot, values.cluster), settings)
+  const meshes = selectMeshes(snapshot, { cluster: values.cluster })
+  const clusters = values.cluster !== undefined && meshes.length > 0 ? [] : selectClusters(snapshot, values.cluster)
+  const baseReport = buildNodesReport(snapshot, clusters, settings, meshes)
   const unreadFiles = skipped.map(({ path, reason }) => ({ file: path, why: reason }))
   const report = prepareNodesReportForOutput(
     { ...baseReport, skipped: [...baseReport.skipped, ...unreadFiles] },
@@ -31,7 +35,11 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
     const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount })
-    host.write(renderTerminalDocument(document, createTerminalLayout(host.terminal)))
+    host.write(
+      format === 'markdown'
+        ? renderMarkdown(document)
+        : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
+    )
   }
   return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }

@@ -2,6 +2,7 @@
 
 import { buildCoverageBlocks } from '../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
+import { buildMeshResilienceBlocks } from '../core/reports/mesh/mesh-resilience-report.ts'
 import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -24,7 +25,10 @@ export async function runResilienceCommand(argv: readonly string[], host: CliHos
   if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)
   else {
     const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))
-    const document = [...buildResilienceDocument(pages, values.verbose), ...buildCoverageBlocks(coverage)]
+    const meshBlocks = report.meshes.flatMap(mesh => buildMeshResilienceBlocks(mesh, values.verbose))
+    const clusterBlocks =
+      pages.length === 0 && meshBlocks.length > 0 ? [] : buildResilienceDocument(pages, values.verbose)
+    const document = [...clusterBlocks, ...meshBlocks, ...buildCoverageBlocks(coverage)]
     host.write(
       format === 'markdown'
         ? renderMarkdown(document)

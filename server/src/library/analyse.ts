@@ -11,6 +11,7 @@ import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
+import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import {
   buildResilienceReport,
@@ -77,7 +78,11 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   const { clusters, findings } = snapshot
   return {
     check: buildCheckReport(findings, summarizeCheckScope(snapshot), toolVersion, path => path),
-    nodes: (settings = []) => prepareNodesReportForOutput(buildNodesReport(snapshot, clusters, settings), path => path),
+    nodes: (settings = []) =>
+      prepareNodesReportForOutput(
+        buildNodesReport(snapshot, clusters, settings, selectMeshes(snapshot, {})),
+        path => path,
+      ),
     simulate: request => unwrapReport(buildFailureReport(snapshot, request)),
     resilience: (request = {}) => unwrapReport(buildResilienceReport(snapshot, request)),
   }

@@ -1,21 +1,43 @@
 /**
  * Handler for `foretell/clusterTree`. The tree is cluster › datacenter › rack › node › files, with the keyspaces under
- * their cluster.
+ * their cluster. A WireGuard mesh without Cassandra is mesh › host › files.
  */
 
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
+import type { StandaloneMesh } from '../core/model/mesh/standalone-meshes.ts'
 import type { Node } from '../core/model/node/node.ts'
 import { describeNodeLocation } from '../core/reports/failure-target-list.ts'
 import { summarizeKeyspaceTolerance } from '../core/reports/keyspace-hover.ts'
+import { listHostFiles } from '../core/reports/mesh/mesh-hosts-report.ts'
+import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
+import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
+import { resolveOrigin } from '../core/source/rendered-file.ts'
+import { baseName, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { ClusterTreeNode, ClusterTreeResponse, LspFileLocation } from './custom-requests.ts'
 import { toLspLocation, type UriResolver } from './to-lsp.ts'
 
 export function buildClusterTree(snapshot: Snapshot, toUri: UriResolver): ClusterTreeResponse {
-  return { clusters: snapshot.clusters.map(cluster => buildClusterItem(cluster, toUri)) }
+  const meshes = selectMeshes(snapshot, {}).map(mesh => buildMeshItem(mesh, toUri))
+  return { clusters: [...snapshot.clusters.map(cluster => buildClusterItem(cluster, toUri)), ...meshes] }
+}
+
+function buildMeshItem({ name: cluster, hosts }: StandaloneMesh, toUri: UriResolver): ClusterTreeNode {
+  const children = hosts.map(
+    (host): ClusterTreeNode => ({
+      kind: 'host',
+      name: host.name,
+      detail: describeMeshHost(host),
+      loseId: `node:${host.name}`,
+      cluster,
+      ...toLocationField(resolveOrigin(host.span), toUri),
+      children: listHostFiles(host).map(file => buildFileItem(file, cluster, toUri)),
+    }),
+  )
+  return { kind: 'mesh', name: cluster, detail: `WireGuard · ${pluralize(hosts.length, 'host')}`, cluster, children }
 }
 
 function buildClusterItem(cluster: Cluster, toUri: UriResolver): ClusterTreeNode {
@@ -83,15 +105,13 @@ function buildNodeItem(node: Node, cluster: Cluster, toUri: UriResolver): Cluste
     loseId: `node:${node.name}`,
     ...clusterField,
     ...toLocationField(node.span, toUri),
-    children: node.files.map(file => ({
-      kind: 'file',
-      name: file.path.slice(file.path.lastIndexOf('/') + 1),
-      detail: file.path,
-      ...clusterField,
-      ...toLocationField({ file, start: 0, end: 0 }, toUri),
-      children: [],
-    })),
+    children: node.files.map(file => buildFileItem(file, cluster.name, toUri)),
   }
+}
+
+function buildFileItem(file: SourceFile, cluster: string, toUri: UriResolver): ClusterTreeNode {
+  const location = toLocationField({ file, start: 0, end: 0 }, toUri)
+  return { kind: 'file', name: baseName(file.path), detail: file.path, cluster, ...location, children: [] }
 }
 
 function toLocationField(span: Span, toUri: UriResolver): { readonly at?: LspFileLocation } {

@@ -183,7 +183,7 @@ export interface ExplainRuleResponse {
 }
 
 export interface ClusterTreeNode {
-  readonly kind: 'cluster' | 'datacenter' | 'rack' | 'node' | 'keyspace' | 'file'
+  readonly kind: 'cluster' | 'datacenter' | 'rack' | 'node' | 'keyspace' | 'file' | 'mesh' | 'host'
   readonly name: string
   readonly detail: string
   /** The id that simulates this item's failure. Not set for an item that cannot fail. */

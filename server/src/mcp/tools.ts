@@ -111,7 +111,7 @@ export const mcpTools: readonly ToolDefinition[] = [
     description:
       'Lists the clusters, datacenters, racks, nodes and keyspaces that were found, the files of each node, and ' +
       'which files were skipped and why. For each requested setting, also shows the effective value on each node ' +
-      'and the line that sets it.',
+      'and the line that sets it. Also lists the hosts of WireGuard meshes without Cassandra.',
     input: {
       path,
       settings: optionalStrings('cassandra.yaml settings to show for every node. Use dots for nested settings.'),
@@ -126,13 +126,17 @@ export const mcpTools: readonly ToolDefinition[] = [
     title: 'Simulate a failure',
     description:
       'Shows which reads, writes and logins succeed while nodes, racks, datacenters, tunnels or gateways are down, ' +
-      'and what to do afterward. Call it before a restart, a removal or a failover.',
+      'and what to do afterward. Call it before a restart, a removal or a failover. ' +
+      'For a WireGuard mesh without Cassandra, shows which hosts lose contact.',
     input: {
       path,
       lose: z
         .array(z.string())
         .check(
-          z.describe('What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME, or a unique name.'),
+          z.describe(
+            'What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME, ' +
+              'host:NAME, or a unique name.',
+          ),
         ),
       for: optionalString('How long the outage lasts: 90s, 30m, 6h, 10d.'),
       ...scenarioInputs,
@@ -147,7 +151,7 @@ export const mcpTools: readonly ToolDefinition[] = [
     description:
       'Shows how many node, rack, datacenter, tunnel and gateway failures each keyspace tolerates, by consistency ' +
       'level and client datacenter. Also shows the smallest failures that make it unavailable, and which nodes can ' +
-      'be restarted together.',
+      'be restarted together. For a WireGuard mesh without Cassandra, shows the single points of failure.',
     input: { path, ...scenarioInputs, ...workspaceInputs, format },
     toArgv: args => buildArgv('resilience', args),
   },

@@ -2,6 +2,7 @@
  * The data for the map of a cluster: its datacenters with their racks and nodes, and the tunnels of the mesh grouped by
  * pair of sites.
  */
+
 import {
   formatTunnelName,
   getTunnelEnds,
@@ -11,14 +12,18 @@ import {
 } from '../analysis/network/reachability.ts'
 import { filterUsedGroupRoutes } from '../analysis/network/route-table.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { buildMeshMap } from './mesh/mesh-map.ts'
 
 export interface ClusterMap {
   readonly cluster: string
+  /** Set for a WireGuard mesh without Cassandra. Its sites only group the hosts, and cannot fail. */
+  readonly isMesh?: true
   readonly sites: readonly ClusterMapDatacenter[]
   readonly links: readonly ClusterMapLink[]
   /** User keyspaces whose replication is known. */
@@ -57,7 +62,10 @@ export interface ClusterMapLink {
 const maxNamedTunnels = 1500
 
 export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
-  return snapshot.clusters.map(buildClusterMap)
+  return [
+    ...snapshot.clusters.map(buildClusterMap),
+    ...listStandaloneMeshes(snapshot).map(mesh => buildMeshMap(mesh, maxNamedTunnels)),
+  ]
 }
 
 function buildClusterMap(cluster: Cluster): ClusterMap {

@@ -2,11 +2,13 @@
  * The human-readable report of `simulate`: the results with failures first, followed by the tables, recovery advice,
  * timeline and assumptions.
  */
+
 import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { buildReportListBlock, buildStatusLinesBlock, noClusterText, type ReportBlock } from './document.ts'
 import type { ClusterFailureReport, FailureReport, FailureTextReportData } from './failure-report.ts'
+import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
 import { describeCluster, describeMissingFacts, sortLargestClusterFirst } from './scenario-lines.ts'
 import { buildReportFootnote } from './table-selection.ts'
@@ -19,10 +21,13 @@ export function buildFailureDocument(
   { report, pages }: { readonly report: FailureReport; readonly pages: readonly FailureTextReportData[] },
   verbose: boolean,
 ): readonly ReportBlock[] {
-  if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
-  return sortLargestClusterFirst(pages).flatMap(page =>
-    buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose),
-  )
+  if (pages.length + report.meshes.length === 0) return [{ kind: 'footnote', text: noClusterText }]
+  return [
+    ...sortLargestClusterFirst(pages).flatMap(page =>
+      buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose),
+    ),
+    ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, verbose)),
+  ]
 }
 
 function buildClusterBlocks(

@@ -28,6 +28,7 @@ import {
   resolveFailureTarget,
 } from '../simulation/failure-targets.ts'
 import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/failure-timeline.ts'
+import { findMeshTarget, resolveMeshFailure } from '../simulation/mesh-failure.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/representative-keyspaces.ts'
 import type { Scenario } from '../simulation/scenario.ts'
@@ -43,6 +44,8 @@ import {
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { describeMissingCluster } from './coverage-text.ts'
+import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
+import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
 import { describeScenario } from './scenario-lines.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
@@ -122,6 +125,8 @@ export interface FailureTextReportData {
 export interface FailureReport {
   readonly version: 1
   readonly clusters: readonly ClusterFailureReport[]
+  /** The WireGuard meshes that no cluster uses. */
+  readonly meshes: readonly MeshFailureReport[]
   readonly coverage: Coverage
 }
 
@@ -142,15 +147,24 @@ export function* buildFailureReportTask(
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const { selected, filter } = selection.value
-  if (selected.length === 0 && request.lose.length > 0) return err(describeMissingCluster(snapshot.coverage))
+  const { lose } = request
+  const selectedMeshes = selectMeshes(snapshot, request)
+  const isMeshTarget = (text: string) => selectedMeshes.some(mesh => findMeshTarget(mesh, text) !== undefined)
+  const unmatched = lose.find(text => !isMeshTarget(text))
+  if (selected.length === 0 && unmatched !== undefined)
+    return err(
+      selectedMeshes.length > 0
+        ? describeUnknownMeshTarget(unmatched, selectedMeshes)
+        : describeMissingCluster(snapshot.coverage),
+    )
   const getKnownTargets = lazy(() =>
     selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
   )
   const targets: string[] = []
-  for (const text of request.lose) {
-    const target = resolveFailureTarget(text, getKnownTargets)
-    if (!target.ok) return target
-    if (!targets.includes(target.value)) targets.push(target.value)
+  for (const text of lose) {
+    const target = resolveFailureTarget(text.replace(/^host:/, 'gateway:'), getKnownTargets)
+    if (!target.ok && !isMeshTarget(text)) return target
+    if (target.ok && !targets.includes(target.value)) targets.push(target.value)
   }
   const candidates = selected.map(({ scenario, unassigned, coverage }) => {
     const { named: namedFailure, unknownTargets } = parseFailure(targets, getClusterAnalysisInput(scenario.cluster))
@@ -165,16 +179,23 @@ export function* buildFailureReportTask(
       forSeconds: request.forSeconds,
     }
   })
-  const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
+  const missing = targets.find(
+    target => !isMeshTarget(target) && candidates.every(candidate => !candidate.targets.includes(target)),
+  )
   if (missing !== undefined) return err(describeUnknownFailureTarget(missing, getKnownTargets()))
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
-  for (const candidate of candidates.filter(entry => targets.length === 0 || entry.targets.length > 0)) {
+  for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
     const { failure, page } = yield* simulateCluster(candidate)
     clusters.push(failure)
     pages.push(page)
   }
-  return ok({ report: { version: 1, clusters, coverage: snapshot.coverage }, pages })
+  const meshes = selectedMeshes.flatMap(mesh => {
+    const failure = resolveMeshFailure(mesh, lose)
+    const isAffected = lose.length === 0 || failure.hosts.size + failure.tunnels.size > 0
+    return isAffected ? [buildMeshFailureReport(mesh, failure, snapshot.coverage)] : []
+  })
+  return ok({ report: { version: 1, clusters, meshes, coverage: snapshot.coverage }, pages })
 }
 
 interface ClusterRequest

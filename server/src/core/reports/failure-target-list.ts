@@ -1,4 +1,5 @@
 /** Lists the failure targets of a cluster, with their labels for a pick list and their ids for `simulate --lose`. */
+
 import {
   formatTunnelName,
   getNetworkHostNames,
@@ -7,12 +8,14 @@ import {
 } from '../analysis/network/reachability.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { listMeshFailureTargets } from './mesh/mesh-map.ts'
 
 /**
  * An entity that can fail, as shown in a pick list. `id` is the argument of `simulate --lose`: `node:db1`,
@@ -31,7 +34,10 @@ export interface FailureTarget {
  * Lists the failure targets cluster by cluster: datacenters, racks, nodes, tunnels and gateways, each sorted by name.
  */
 export function listFailureTargets(snapshot: Snapshot): readonly FailureTarget[] {
-  return snapshot.clusters.flatMap(listClusterFailureTargets)
+  return [
+    ...snapshot.clusters.flatMap(listClusterFailureTargets),
+    ...listStandaloneMeshes(snapshot).flatMap(listMeshFailureTargets),
+  ]
 }
 
 export function listClusterFailureTargets(cluster: Cluster): readonly FailureTarget[] {

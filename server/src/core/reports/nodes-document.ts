@@ -9,6 +9,7 @@ import type { OmittedFile } from '../model/omitted-files.ts'
 import { dirName } from '../source/source-file.ts'
 import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
+import { buildMeshHostsBlock } from './mesh/mesh-hosts-report.ts'
 import type { NodesReport, ReportedCluster, ReportedFact, ReportedNode, ReportedUnknownFact } from './nodes-report.ts'
 
 export interface NodesDocumentOptions {
@@ -35,9 +36,13 @@ export function buildNodesDocument(
     )
   }
   return [
-    ...(report.clusters.length === 0
+    ...(report.clusters.length + report.meshes.length === 0
       ? [{ kind: 'title', text: `No Cassandra nodes were found${onlyWireGuard}.` } as const]
       : report.clusters.flatMap(cluster => buildClusterBlocks(cluster, verbose))),
+    ...report.meshes.map(mesh => buildMeshHostsBlock(mesh, verbose)),
+    ...(report.clusters.length === 0 && report.meshes.length > 0
+      ? [{ kind: 'footnote', text: 'No Cassandra nodes were found.' } as const]
+      : []),
     ...buildLeftOutBlock('Templates for an unknown number of nodes', report.templates),
     ...buildLeftOutBlock('Not counted as nodes', report.notNodes),
     ...buildLeftOutBlock('Not used', report.skipped),

@@ -5,6 +5,7 @@
 
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
+import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
@@ -16,6 +17,7 @@ import { getOriginChain, resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { CqlReplication, CqlReplicationFactor } from '../validation/cql/replication.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { type ReportedMesh, toReportedMesh } from './mesh/mesh-hosts-report.ts'
 
 export interface ReportedUnknownFact {
   readonly unknown: string
@@ -66,6 +68,8 @@ export interface ReportedCluster {
 export interface NodesReport extends OmittedFiles {
   readonly version: 1
   readonly clusters: readonly ReportedCluster[]
+  /** The WireGuard meshes that no cluster uses. */
+  readonly meshes: readonly ReportedMesh[]
   readonly coverage: Coverage
 }
 
@@ -77,10 +81,12 @@ export function buildNodesReport(
   snapshot: Pick<Snapshot, 'omitted' | 'coverage'>,
   clusters: readonly Cluster[],
   settings: readonly string[],
+  meshes: readonly StandaloneMesh[] = [],
 ): NodesReport {
   return {
     version: 1,
     clusters: clusters.map(cluster => toReportedCluster(cluster, settings)),
+    meshes: meshes.map(toReportedMesh),
     ...snapshot.omitted,
     coverage: snapshot.coverage,
   }

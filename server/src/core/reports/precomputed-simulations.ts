@@ -3,16 +3,26 @@
  * and the failure of each single target, up to a limit. Most outcomes are identical, so the simulations share one list
  * of them.
  */
+import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
+import { resolveMeshFailure } from '../simulation/mesh-failure.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildFailureReport, type ClusterFailureReport, type ComparedOutcome } from './failure-report.ts'
 import { listClusterFailureTargets } from './failure-target-list.ts'
+import { buildMeshFailureReport, type MeshFailureSummary, summarizeMeshFailure } from './mesh/mesh-failure-report.ts'
+import { listMeshFailureTargets } from './mesh/mesh-map.ts'
 import { listOutageAdvice, type OutageAdvice } from './outage-advice.ts'
 
 export interface PrecomputedSimulations {
   readonly outcomes: readonly ComparedOutcome[]
   readonly answers: readonly PrecomputedSimulation[]
+  readonly meshAnswers: readonly MeshSimulation[]
   /** The number of failure targets that exceeded the limit. */
   readonly leftOut: number
+}
+
+export interface MeshSimulation {
+  readonly lose: readonly string[]
+  readonly failure: MeshFailureSummary
 }
 
 export interface PrecomputedSimulation {
@@ -52,5 +62,13 @@ export function precomputeSimulations(snapshot: Snapshot, maxTargets: number): P
         })
     }
   }
-  return { outcomes, answers: simulations, leftOut }
+  const meshAnswers = listStandaloneMeshes(snapshot).flatMap(mesh => {
+    const targets = listMeshFailureTargets(mesh).map(({ id }) => [id])
+    leftOut += Math.max(targets.length - maxTargets, 0)
+    return [[], ...targets.slice(0, maxTargets)].map(lose => ({
+      lose,
+      failure: summarizeMeshFailure(buildMeshFailureReport(mesh, resolveMeshFailure(mesh, lose), snapshot.coverage)),
+    }))
+  })
+  return { outcomes, answers: simulations, meshAnswers, leftOut }
 }

@@ -23,6 +23,8 @@ import {
 import { listLoginRequests } from '../simulation/summary-requests.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
+import { selectMeshes } from './mesh/select-meshes.ts'
 import { type ClusterRestartPlan, getRestartPlan } from './restart-plan.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
@@ -53,6 +55,8 @@ export interface ResilienceTextReportData extends Pick<ClusterResilience, 'workl
 export interface ResilienceReport {
   readonly version: 1
   readonly clusters: readonly ClusterResilience[]
+  /** The WireGuard meshes that no cluster uses. */
+  readonly meshes: readonly MeshResilience[]
   readonly coverage: Coverage
 }
 
@@ -83,7 +87,8 @@ export function buildResilienceReport(snapshot: Snapshot, request: ResilienceReq
       }
     },
   )
-  return ok({ report: { version: 1, clusters, coverage: snapshot.coverage }, pages })
+  const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot.coverage))
+  return ok({ report: { version: 1, clusters, meshes, coverage: snapshot.coverage }, pages })
 }
 
 function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResilienceTextReportData {

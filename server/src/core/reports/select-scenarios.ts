@@ -10,6 +10,7 @@ import { formatUnknownName } from '../help/unknown-name.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { UnassignedKeyspace } from '../model/keyspace/schema-assignment.ts'
+import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { parseReplicationOption } from '../simulation/replication-option.ts'
 import { buildScenario, type Scenario } from '../simulation/scenario.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
@@ -41,8 +42,8 @@ export function selectScenarios(
 ): Result<{ readonly selected: readonly SelectedScenario[]; readonly filter: SimulationFilter }> {
   const named = snapshot.clusters.filter(({ name }) => request.cluster === undefined || name === request.cluster)
   if (named.length === 0 && request.cluster !== undefined) {
-    const names = snapshot.clusters.map(({ name }) => name)
-    return err(formatUnknownName('cluster', request.cluster, names))
+    const names = [...snapshot.clusters, ...listStandaloneMeshes(snapshot)].map(({ name }) => name)
+    if (!names.includes(request.cluster)) return err(formatUnknownName('cluster', request.cluster, names))
   }
   const matching = request.replication === undefined ? ok(named) : selectByReplication(named, request.replication)
   if (!matching.ok) return matching

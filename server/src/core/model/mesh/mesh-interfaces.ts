@@ -15,7 +15,8 @@ import {
   toIpPrefix,
 } from '../../ip/ip-network.ts'
 import { getRenderedFileHost, type RenderedFileHost } from '../../source/rendered-file.ts'
-import { baseName, dirName } from '../../source/source-file.ts'
+
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { findPublicKey } from '../../syntax/wireguard/keys.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
@@ -38,6 +39,11 @@ export function getInterfaceName(path: string): string {
 /** Returns the inventory host that the file of an interface is rendered for. */
 export const getInventoryHost = ({ file }: Pick<MeshInterface, 'file'>): RenderedFileHost | undefined =>
   getRenderedFileHost(file.file)
+
+/** Lists the files that configure an interface. */
+export function listInterfaceSources({ file }: ParsedWireGuard): readonly SourceFile[] {
+  return [file]
+}
 
 const placeholderHost: MeshHost = { kind: 'host', name: '', node: undefined, interfaces: [] }
 

@@ -48,6 +48,14 @@ export function mayHaveCustomRouting(iface: MeshInterface): boolean {
   )
 }
 
+/**
+ * Checks whether an AllowedIPs entry is so wide that it is probably only a filter. On an interface that adds no routes
+ * for it, a routing daemon then decides what enters the tunnel.
+ */
+export function mayBeRoutedByDaemon({ family, length }: IpPrefix): boolean {
+  return length <= (family === 4 ? 16 : 48)
+}
+
 /** Returns the prefixes that hooks route to the interface. */
 export const getHookRoutes: (iface: MeshInterface) => readonly IpPrefix[] = memoize(iface => {
   const routes: IpPrefix[] = []

@@ -5,7 +5,7 @@
  * other sections with the same key.
  */
 
-import { memoize } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import {
   formatIpAddress,
@@ -20,6 +20,7 @@ import { knownValue } from '../../source/fact.ts'
 import { parseKeyPlaceholder } from '../../source/placeholder.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
+import { getHostFolder } from '../node/node-draft.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
 import {
   getInterfaceHostAlias,
@@ -27,6 +28,8 @@ import {
   isShareableSubnet,
   type MeshInterfaceDraft,
 } from './mesh-interfaces.ts'
+
+import { findPeerForAddress } from './mesh-routes.ts'
 
 export interface MeshPeerDraft extends MeshPeer {
   readonly iface: MeshInterfaceDraft
@@ -141,6 +144,7 @@ type PeerHeuristic = (peer: MeshPeerDraft) => readonly MeshInterfaceDraft[]
  * - other sections with the same key that are already resolved
  * - the endpoint
  * - the name in the comment
+ * - a section of the other interface that is already resolved to this one
  *
  * A match must be unique and within one folder tree, because two VPNs in one repository may both use 10.0.0.2.
  */
@@ -162,6 +166,7 @@ function resolveByHeuristics(
     matchByEndpoint(keyless),
     matchBySharedKey(pending),
     matchByName(keyless),
+    matchByReverseSection(keyless),
   ])
     applyHeuristic(pending, heuristic)
   applyHeuristic(pending, matchBySharedKey(pending))
@@ -252,6 +257,26 @@ function matchByName(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
   return ({ section: { name } }) => (name === undefined ? [] : findByName(name))
 }
 
+/**
+ * Matches the hub of a spoke, whose section lists a whole network instead of the hub's address. The hub must list the
+ * spoke, listen on the section's port, and not have the section's key among its own peers.
+ */
+function matchByReverseSection(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
+  const getListers = lazy(() => indexInterfaces(interfaces, ({ peers }) => peers.flatMap(({ remote }) => remote ?? [])))
+  const getPeerKeys = memoize(
+    ({ peers }: MeshInterface) => new Set(peers.map(peer => knownValue(peer.section.publicKey))),
+  )
+  return peer => {
+    const key = knownValue(peer.section.publicKey)
+    return (getListers().get(peer.iface) ?? []).filter(
+      hub =>
+        hub.addresses.some(({ address }) => findPeerForAddress(peer.iface, address) === peer) &&
+        (!peer.endpoint || (knownValue(hub.file.interface.listenPort) ?? peer.endpoint.port) === peer.endpoint.port) &&
+        (key === undefined || !getPeerKeys(hub).has(key)),
+    )
+  }
+}
+
 function createNameLookup(interfaces: readonly MeshInterfaceDraft[]): (name: string) => readonly MeshInterfaceDraft[] {
   const index = indexInterfaces(interfaces, iface => [getInterfaceHostAlias(iface).toLowerCase()])
   return name => index.get(name.trim().toLowerCase()) ?? []
@@ -290,9 +315,17 @@ function couldBePeers(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
   )
   return (
     (countSharedFolders(a, b) > 0 && (sharesNetwork || a.interfaceName === b.interfaceName)) ||
-    (sharesNetwork && haveParallelPaths(a, b))
+    (sharesNetwork && haveParallelPaths(a, b)) ||
+    (areInTopLevelHostFolders(a, b) && allowsAddressOf(a, b) && allowsAddressOf(b, a))
   )
 }
+
+function areInTopLevelHostFolders(...interfaces: readonly MeshInterface[]): boolean {
+  return interfaces.map(({ file }) => getHostFolder(file.file.path)).every(folder => /^[^/]+$/.test(folder))
+}
+
+const allowsAddressOf = (iface: MeshInterface, other: MeshInterface): boolean =>
+  other.addresses.some(({ address }) => findPeerForAddress(iface, address) !== undefined)
 
 /**
  * Checks whether two files are in top-level host folders with the same layout, such as `db1/etc/wg0.conf` and

@@ -1,0 +1,138 @@
+/** The summary lines and assumptions of the reports about a standalone mesh. */
+
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
+import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
+import { type ContactProblem, type HostPair, listHubs } from '../../simulation/mesh-contacts.ts'
+import { mayHaveOtherTunnels } from '../../simulation/mesh-failure.ts'
+import type { Coverage } from '../../source/not-analyzed.ts'
+import { formatCoverageWarning } from '../coverage-text.ts'
+import type { ReportStatus } from '../document.ts'
+
+export interface MeshSummaryLine {
+  readonly status: ReportStatus
+  readonly says: string
+}
+
+const maxNames = 6
+/** Grouping is quadratic, and nobody reads more lines about one cause. The JSON lists every pair. */
+const maxGroups = 20
+
+export function formatHosts(hosts: readonly StandaloneHost[]): string {
+  const names = hosts.map(({ name }) => name)
+  return `${names.length === 1 ? 'host' : 'hosts'} ${formatList(names, maxNames)}`
+}
+
+/**
+ * Covers pairs with few sentences: each takes the host that is in the most pairs, and every host that has the same
+ * partners. `describe` words one sentence.
+ */
+export function describePairs(
+  pairs: readonly HostPair[],
+  describe: (hosts: readonly StandaloneHost[], partners: readonly StandaloneHost[]) => string,
+): readonly string[] {
+  const sentences: string[] = []
+  let remaining = pairs
+  while (remaining.length > 0 && sentences.length < maxGroups) {
+    const partnersByHost = new Map<StandaloneHost, StandaloneHost[]>()
+    for (const { a, b } of remaining) {
+      addToGroup(partnersByHost, a, b)
+      addToGroup(partnersByHost, b, a)
+    }
+    const partners = new Set([...partnersByHost.values()].reduce((a, b) => (b.length > a.length ? b : a)))
+    const hosts = [...partnersByHost].flatMap(([host, others]) =>
+      others.length === partners.size && others.every(other => partners.has(other)) ? [host] : [],
+    )
+    sentences.push(describe(hosts, [...partners]))
+    remaining = remaining.filter(({ a, b }) => !hosts.includes(a) && !hosts.includes(b))
+  }
+  if (remaining.length === 0) return sentences
+  return [
+    ...sentences,
+    msg`${remaining.length} more [pair has|pairs have] no contact. Use \`--format json\` to list all.`,
+  ]
+}
+
+/** Returns the reason as a clause. */
+export function describeContactProblem(problem: ContactProblem): string {
+  const { host } = problem
+  switch (problem.kind) {
+    case 'rejected':
+      return msg`the WireGuard configuration of ${host} has an error that keeps its interface down`
+    case 'no-handshake':
+      return msg`the tunnel between ${[host.name, problem.peer.name].sort()} cannot come up`
+    case 'not-allowed':
+      return msg`no peer of ${host} has ${formatIpAddress(problem.address)} in its AllowedIPs`
+    case 'no-route':
+      return msg`${host} has no route that sends ${formatIpAddress(problem.address)} into the tunnel`
+    case 'duplicate-address':
+      return msg`${host} also has the address ${formatIpAddress(problem.address)}`
+    case 'loop':
+      return msg`${host} sends packets for ${formatIpAddress(problem.address)} back in a loop`
+    case 'source-not-allowed':
+      return msg`the AllowedIPs that ${host} has for ${problem.peer} do not include ${formatIpAddress(problem.address)}`
+  }
+}
+
+/** Describes the pairs that have no contact, or may have none, even without a failure. */
+export function describeExistingGaps(pairs: readonly HostPair[], coverage: Coverage): readonly MeshSummaryLine[] {
+  const broken = groupBy(pairs, ({ contact }) =>
+    contact.kind === 'broken' ? describeContactProblem(contact.problem) : '',
+  )
+  const failures = [...broken].flatMap(([reason, group]) =>
+    reason === ''
+      ? []
+      : describePairs(
+          group,
+          (hosts, partners) =>
+            `No contact between ${formatHosts(hosts)} and ${formatHosts(partners)}, because ${reason}.`,
+        ),
+  )
+  const describeKind = (kind: 'not-configured' | 'unknown', describe: (subject: string) => string) => {
+    const matching = pairs.filter(({ contact }) => contact.kind === kind)
+    if (matching.length === 0) return []
+    const example = `${matching[0]!.a.name} and ${matching[0]!.b.name}`
+    return [describe(matching.length === 1 ? example : `${matching.length} pairs of hosts, such as ${example}`)]
+  }
+  const notConfigured = describeKind(
+    'not-configured',
+    subject => `No contact between ${subject}. Their AllowedIPs do not include each other.`,
+  )
+  const unknown = describeKind('unknown', subject =>
+    joinSentences(
+      `Contact is unknown between ${subject}.`,
+      'It depends on addresses or routes that are not in these files.',
+    ),
+  )
+  const warning = formatCoverageWarning(coverage)
+  const toLines = (status: ReportStatus, texts: readonly string[]) => texts.map(says => ({ status, says }))
+  return [
+    ...toLines('NOTE', warning ? [warning] : []),
+    ...toLines('FAIL', failures),
+    ...toLines('WARN', notConfigured),
+    ...toLines('UNKNOWN', unknown),
+  ]
+}
+
+/** Lists the assumptions about the hosts that are up. */
+export function listMeshAssumptions(mesh: StandaloneMesh, downHosts?: ReadonlySet<StandaloneHost>): readonly string[] {
+  const hosts = mesh.hosts.filter(host => !downHosts?.has(host))
+  const hubs = hosts.filter(host => listHubs(mesh).has(host))
+  const peerOnly = hosts.filter(isPeerOnly)
+  const hasLikelyPeers = [...mesh.hostByPeer.keys()].some(({ matchedBy }) => matchedBy === 'likely')
+  return [
+    hubs.length > 0 && msg`IP forwarding is enabled on ${hubs}.`,
+    peerOnly.length > 0 &&
+      joinSentences(
+        msg`${peerOnly} [is|are] only known as [a peer|peers].`,
+        msg`${peerOnly.length === 1 ? 'Its' : 'Their'} configuration matches these files.`,
+        peerOnly.some(host => !mayHaveOtherTunnels(host)) && 'A peer without an endpoint has no other tunnels.',
+        peerOnly.length > 1 && 'Contact among these peers was not analyzed.',
+      ),
+    hasLikelyPeers &&
+      'Some private keys are not in these files, so peers were matched by address, endpoint or comment.',
+    'Endpoints are reachable, and no firewall blocks the traffic.',
+  ].filter(text => text !== false)
+}
