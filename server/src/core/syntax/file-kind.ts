@@ -86,7 +86,12 @@ export function isSchemaCandidate(path: string): boolean {
  * and discard it if it mentions neither.
  */
 export function isContentCandidate(path: string): boolean {
-  return isSchemaCandidate(path) || (isSavedOutputCandidate(path) && !isConfigCandidate(path))
+  return isSchemaCandidate(path) || isSearchedOnlyForOutput(path)
+}
+
+/** Returns whether only saved output can make a file relevant, as with `status` or `run.log`. */
+function isSearchedOnlyForOutput(path: string): boolean {
+  return isSavedOutputCandidate(path) && !hasSchemaCandidateExtension(path) && !isConfigCandidate(path)
 }
 
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
