@@ -85,7 +85,16 @@ export function createInvalidCliValueError(option: string, text: string, expecte
 
 export function toScenarioRequest(values: CliCommandOptions<'resilience'>): ScenarioRequest {
   const { cluster, keyspace, level, operation, replication } = values
-  return { cluster, keyspace, level, operation, replication, clientDatacenter: values['client-dc'] }
+  return {
+    cluster,
+    keyspace,
+    level,
+    operation,
+    replication,
+    clientDatacenter: values['client-dc'],
+    allUp: values['all-up'],
+    noAuth: values['no-auth'],
+  }
 }
 
 export function parseCassandraVersionOption(text: string | undefined): CassandraVersion | undefined {

@@ -51,6 +51,8 @@ export const scenarioOptions = {
     suggestions: ['read', 'write', 'lwt', 'counter', 'batch', 'scan'],
   },
   'client-dc': value('DC', 'Only clients in this datacenter'),
+  'all-up': flag('Treat the nodes that saved nodetool output shows as down as if they were up'),
+  'no-auth': flag('State that authentication is disabled, if the input does not show it'),
   verbose: flag('Show all consistency levels, keyspaces and clients'),
   format: format('pretty', 'json', 'markdown'),
   ...workspaceOptions,
@@ -154,6 +156,7 @@ export const commandTable = {
     summary: 'Show which requests fail during an outage',
     description:
       'Shows which reads, writes and logins succeed during an outage, and what to do afterward. ' +
+      'With saved nodetool output, it starts from the nodes that are down there. ' +
       'Without a schema, it assumes a keyspace with RF 3 per datacenter. ' +
       'For a WireGuard mesh without Cassandra, shows which hosts lose contact.',
     // Further targets of --lose are positional, so the command counts its paths itself.
@@ -168,10 +171,12 @@ export const commandTable = {
         multiple: true,
       },
       for: value('DURATION', 'How long the outage lasts, such as 90s, 30m, 6h or 10d'),
+      'fail-on-outage': flag('Exit with status 1 unless the workloads and logins are certain to succeed'),
       ...scenarioOptions,
     },
     examples: [
       'foretell simulate --lose db1',
+      'foretell simulate cluster.txt --lose node:10.1.0.13 --fail-on-outage',
       'foretell simulate --lose rack:east/r1 --lose tunnel:db1/db4 --for 4h',
       'foretell simulate --lose dc:east --replication east:3,west:2',
     ],

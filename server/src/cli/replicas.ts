@@ -46,7 +46,9 @@ const formatNodes = (names: readonly string[]): string => escapeControlCharacter
 function printReplicaReport(report: ReplicaReport, host: CliHost): string {
   if (report.clusters.length === 0) return 'No keyspace was found. Run `foretell nodes` to see which files were read.\n'
   const layout: TerminalLayout = { paint: createPainter(host.terminal.colors), width: host.terminal.columns }
-  return `${report.clusters.map(placement => printKeyspace(placement, layout).join('\n')).join('\n\n')}\n`
+  const keyspaces = report.clusters.map(placement => printKeyspace(placement, layout).join('\n'))
+  const notes = [...new Set(report.clusters.flatMap(({ assuming = [] }) => assuming))].map(escapeControlCharacters)
+  return `${[...keyspaces, ...notes].join('\n\n')}\n`
 }
 
 function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLayout): readonly string[] {

@@ -40,7 +40,14 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
     { paths, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const result = requireOk(buildFailureReport(snapshot, { ...toScenarioRequest(values), lose, forSeconds }))
+  const result = requireOk(
+    buildFailureReport(snapshot, {
+      ...toScenarioRequest(values),
+      lose,
+      forSeconds,
+      failOnOutage: values['fail-on-outage'],
+    }),
+  )
   if (format === 'json') host.write(`${printReportJson(result.report, path => host.formatPath(root, path))}\n`)
   else {
     const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))
@@ -51,5 +58,6 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
         : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
     )
   }
-  return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
+  if (incomplete) return 2
+  return result.report.gate?.passed === false ? 1 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }

@@ -55,6 +55,8 @@ export interface SimulateParams {
   readonly keyspace?: string
   /** A replication to try, in the syntax of `foretell simulate --replication`. */
   readonly replication?: string | undefined
+  /** Treats the nodes that saved output shows as down as if they were up. By default, `lose` adds to them. */
+  readonly allUp?: boolean
 }
 
 /** Either a report or, in `problem`, an error message for the user. */

@@ -35,12 +35,13 @@ export function parseInitializationOptions(value: unknown): InitializationOption
 
 export function parseSimulateParams(value: unknown): SimulateParams {
   if (!isRecord(value)) return { lose: [] }
-  const { lose, cluster, keyspace, replication } = value
+  const { lose, cluster, keyspace, replication, allUp } = value
   return {
     lose: Array.isArray(lose) ? lose.filter(item => typeof item === 'string') : [],
     ...(typeof cluster === 'string' ? { cluster } : {}),
     ...(typeof keyspace === 'string' ? { keyspace } : {}),
     ...(typeof replication === 'string' ? { replication } : {}),
+    ...(allUp === true ? { allUp } : {}),
   }
 }
 

@@ -17,7 +17,9 @@ export interface ToolDefinition {
 const optionalString = (description: string) => z.optional(z.string().check(z.describe(description)))
 const optionalStrings = (description: string) => z.optional(z.array(z.string()).check(z.describe(description)))
 
-const path = optionalString('Folder to analyze, relative to the workspace root. Defaults to the whole workspace.')
+const path = optionalString(
+  'Folder, or file of saved nodetool output, relative to the workspace root. Defaults to the whole workspace.',
+)
 const format = z.optional(
   z
     .enum(['text', 'json'])
@@ -37,6 +39,7 @@ const scenarioInputs = {
   operation: z.optional(z.enum(['read', 'write', 'lwt', 'counter', 'batch', 'scan'])),
   clientDatacenter: optionalString('Only clients in this datacenter.'),
   replication: optionalString('Override the replication in the schema, as dc1:3,dc2:2 or 3 or SimpleStrategy:3.'),
+  allUp: z.optional(z.boolean().check(z.describe('Ignore the down nodes in saved nodetool output.'))),
   verbose,
 }
 
@@ -68,7 +71,7 @@ function buildArgv(command: string, args: Readonly<Record<string, unknown>>): re
     return optionValues.map(value => `${option}=${value}`)
   })
   const format = args.format === 'json' ? 'json' : 'pretty'
-  const flags = args.verbose === true ? ['--verbose'] : []
+  const flags = [...(args.verbose === true ? ['--verbose'] : []), ...(args.allUp === true ? ['--all-up'] : [])]
   return [
     command,
     `--format=${format}`,
@@ -130,14 +133,10 @@ export const mcpTools: readonly ToolDefinition[] = [
       'For a WireGuard mesh without Cassandra, shows which hosts lose contact.',
     input: {
       path,
-      lose: z
-        .array(z.string())
-        .check(
-          z.describe(
-            'What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME, ' +
-              'host:NAME, or a unique name.',
-          ),
-        ),
+      lose: optionalStrings(
+        'What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME, host:NAME, or a unique name. ' +
+          'It adds to the nodes that saved nodetool output shows as down.',
+      ),
       for: optionalString('How long the outage lasts: 90s, 30m, 6h, 10d.'),
       ...scenarioInputs,
       ...workspaceInputs,

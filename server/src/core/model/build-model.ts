@@ -12,6 +12,7 @@ import { addToGroup } from '../collections/group-by.ts'
 import { collectDeployments } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { knownValue } from '../source/fact.ts'
+import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { isRendered } from '../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 import { substringBefore } from '../strings/trim.ts'
@@ -44,6 +45,8 @@ import { isTestResource } from './node/node-role.ts'
 import { findNonNodeConfigRoles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
+import { joinOutputs } from './observed/join-outputs.ts'
+import { createSnapshotDrafts, findObservedVersion } from './observed/observed-nodes.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
 import type { ProjectSubject } from './project-subject.ts'
@@ -62,6 +65,8 @@ export interface Model {
   readonly keyspaces: readonly Keyspace[]
   /** Keyspaces that were found and fit no cluster. */
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
+  /** Saved output that could not be matched to a cluster or to its nodes. */
+  readonly unassignedOutputs: readonly NotAnalyzed[]
   readonly omittedSchemas: SchemaClusterAssignment['omitted']
   /**
    * For each schema that several clusters share, the clusters whose findings in it are reported. The main cluster is
@@ -146,6 +151,7 @@ export function buildModel(
       ...models.flatMap(model => model.standaloneKeyspaces),
     ],
     ...mergeSchemaAssignments(models),
+    unassignedOutputs: provisional.flatMap(part => part.unassignedOutputs),
     meshes: models.flatMap(model => model.meshes),
     configs,
     deployments: parts.flatMap(part => part.deployments),
@@ -239,6 +245,7 @@ interface ProvisionalPart extends ProjectPart {
   /** The nodes, grouped by cluster. */
   readonly groups: readonly (readonly Node[])[]
   readonly draftByNode: ReadonlyMap<Node, NodeDraft>
+  readonly unassignedOutputs: readonly NotAnalyzed[]
 }
 
 function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, caches: ModelCaches): ProvisionalPart {
@@ -255,8 +262,19 @@ function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, c
     draftByNode.set(finalNode, draft)
     return finalNode
   })
-  const groups = groupNodesIntoClusters(nodes.filter(node => node.counted))
-  return { ...part, nodes, groups, draftByNode }
+  const declaredGroups = groupNodesIntoClusters(nodes.filter(node => node.counted))
+  const { clusters, notAnalyzed } = joinOutputs(part.files, declaredGroups, part.config, caches.observations)
+  const groups = clusters.map(cluster => {
+    const { declared, observed: observedCluster, matches } = cluster
+    if (!observedCluster) return declared
+    const drafts = declared.map(node => ({ ...draftByNode.get(node)!, observed: matches.get(node), observedCluster }))
+    return [...drafts, ...createSnapshotDrafts(cluster, part.config)].map(draft => {
+      const node = toNode(draft)
+      draftByNode.set(node, draft)
+      return node
+    })
+  })
+  return { ...part, nodes, groups, draftByNode, unassignedOutputs: notAnalyzed }
 }
 
 function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: ModelCaches): Node {
@@ -340,8 +358,8 @@ function nameUnnamedDrafts(drafts: readonly NodeDraft[]): void {
   }
 }
 
-function getPrimaryPath({ yaml, rackdc, wireguard }: NodeDraft): string {
-  return (yaml ?? rackdc ?? wireguard[0])?.file.path ?? ''
+function getPrimaryPath({ yaml, rackdc, wireguard, observed }: NodeDraft): string {
+  return (yaml ?? rackdc ?? wireguard[0] ?? observed?.span)?.file.path ?? ''
 }
 
 function resolveDraftVersion(draft: NodeDraft, config: ProjectConfig, getOverride: VersionOverride): CassandraVersion {
@@ -350,8 +368,14 @@ function resolveDraftVersion(draft: NodeDraft, config: ProjectConfig, getOverrid
     draft.config.release ??
     findImageVersion(draft) ??
     config.release ??
-    inferDraftVersion(draft)
+    inferRunningVersion(draft)
   )
+}
+
+/** Files that cannot be meant for the running version are being prepared for an upgrade, and keep their own version. */
+function inferRunningVersion(draft: NodeDraft): CassandraVersion {
+  const [observed, inferred] = [findObservedVersion(draft), inferDraftVersion(draft)]
+  return observed && inferred.candidates.includes(observed.series) ? observed : inferred
 }
 
 function findImageVersion({ deployed }: NodeDraft): CassandraVersion | undefined {
@@ -372,7 +396,8 @@ function inferDraftVersion({ yaml, jvmOptions }: NodeDraft): CassandraVersion {
 export const serializeVersion = memoize((version: CassandraVersion) => JSON.stringify(version))
 
 function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
-  return `${draft.name} ${draft.yaml?.file.path ?? ''} ${draft.rackdc?.file.path ?? ''} ${serializeVersion(version)}`
+  const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span].map(part => part?.file.path)
+  return `${draft.name} ${paths.join(' ')} ${serializeVersion(version)}`
 }
 
 function listNodeInputs(draft: NodeDraft): readonly unknown[] {
@@ -387,6 +412,8 @@ function listNodeInputs(draft: NodeDraft): readonly unknown[] {
     draft.role,
     draft.yamlIsShared,
     draft.tokenFile,
+    draft.observed,
+    draft.observedCluster,
     ...draft.jvmOptions,
     'wireguard',
     ...draft.wireguard,

@@ -30,6 +30,7 @@ export function buildIsolatedModel(
     ),
     unassignedKeyspaces: [],
     omittedSchemas: [],
+    unassignedOutputs: [],
     reportingClusters: new Map(),
     meshes: [],
     configs,

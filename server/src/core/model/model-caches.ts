@@ -10,6 +10,7 @@ export interface ModelCaches {
   readonly projects: GenerationalCache
   readonly deployments: GenerationalCache
   readonly nodeLists: GenerationalCache
+  readonly observations: GenerationalCache
 }
 
 export function createModelCaches(): ModelCaches {
@@ -20,12 +21,13 @@ export function createModelCaches(): ModelCaches {
     projects: new GenerationalCache(),
     deployments: new GenerationalCache(),
     nodeLists: new GenerationalCache(),
+    observations: new GenerationalCache(),
   }
 }
 
 /** Independent caches for a hypothetical snapshot, in which the files at the `changed` paths have other texts. */
 export function forkModelCaches(
-  { nodes, clusters, meshes, projects, deployments, nodeLists }: ModelCaches,
+  { nodes, clusters, meshes, projects, deployments, nodeLists, observations }: ModelCaches,
   changed: ReadonlySet<string>,
 ): ModelCaches {
   return {
@@ -35,5 +37,6 @@ export function forkModelCaches(
     projects: projects.fork(),
     deployments: deployments.fork(key => !isExcerptCacheKey(key, changed)),
     nodeLists: nodeLists.fork(),
+    observations: observations.fork(),
   }
 }

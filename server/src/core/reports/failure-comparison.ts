@@ -18,12 +18,12 @@ export function* compareFailureWithBase(
   base: NamedRevision,
   current: Snapshot,
   failure: ClusterFailureReport,
-  { lose, replication }: Pick<FailureRequest, 'lose' | 'replication'>,
+  { lose, replication, allUp }: Pick<FailureRequest, 'lose' | 'replication' | 'allUp'>,
 ): Task<{ readonly failure: ClusterFailureReport; readonly note: string }> {
   const changed = compareModels(base.snapshot, current).clusters.find(({ after }) => after.name === failure.cluster)
   if (!changed) return { failure, note: `This cluster does not exist in ${base.name}, so there is nothing to compare.` }
   const baseTargets = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))
-  const request = { cluster: changed.before.name, lose: lose.map(id => baseTargets.get(id) ?? id), replication }
+  const request = { cluster: changed.before.name, lose: lose.map(id => baseTargets.get(id) ?? id), replication, allUp }
   const result = yield* buildFailureReportTask(base.snapshot, request)
   const before = result.ok ? result.value.report.clusters[0] : undefined
   if (!before)

@@ -5,10 +5,12 @@
 
 import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
+import { msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { buildReportListBlock, buildStatusLinesBlock, noClusterText, type ReportBlock } from './document.ts'
 import type { ClusterFailureReport, FailureReport, FailureTextReportData } from './failure-report.ts'
 import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
+import { buildOutageGateBlocks } from './outage-gate.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
 import { describeCluster, describeMissingFacts, sortLargestClusterFirst } from './scenario-lines.ts'
 import { buildReportFootnote } from './table-selection.ts'
@@ -21,12 +23,14 @@ export function buildFailureDocument(
   { report, pages }: { readonly report: FailureReport; readonly pages: readonly FailureTextReportData[] },
   verbose: boolean,
 ): readonly ReportBlock[] {
-  if (pages.length + report.meshes.length === 0) return [{ kind: 'footnote', text: noClusterText }]
+  const gate = report.gate ? buildOutageGateBlocks(report.gate) : []
+  if (pages.length + report.meshes.length === 0) return [{ kind: 'footnote', text: noClusterText }, ...gate]
   return [
     ...sortLargestClusterFirst(pages).flatMap(page =>
       buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose),
     ),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, verbose)),
+    ...gate,
   ]
 }
 
@@ -69,8 +73,19 @@ const targetNouns: Readonly<Record<string, string>> = {
 }
 
 /** Describes the failure for the title: `datacenter amsterdam is down for 6 h (db1, db2, db3)`. */
-function describeOutage({ lost }: ClusterFailureReport, { targets, forSeconds }: FailureTextReportData): string {
-  if (targets.length === 0) return 'all nodes are up'
+function describeOutage({ lost, snapshot }: ClusterFailureReport, page: FailureTextReportData): string {
+  const down = (snapshot?.down ?? []).filter(name => !page.targets.includes(`node:${name}`))
+  if (page.targets.length > 0) {
+    const nodes = lost.nodes.filter(name => !down.includes(name))
+    if (down.length === 0) return describeTargets(lost, page)
+    return msg`${describeTargets({ ...lost, nodes }, page)}, and ${down} [is|are] already down`
+  }
+  if (down.length > 0) return msg`[node|nodes] ${down} [is|are] down now`
+  const { assumedUp = [], ignored = [], isPartial = false } = page.scenario.snapshot ?? {}
+  return assumedUp.length + ignored.length > 0 || isPartial ? 'all nodes are assumed to be up' : 'all nodes are up'
+}
+
+function describeTargets(lost: ClusterFailureReport['lost'], { targets, forSeconds }: FailureTextReportData): string {
   const parts = Object.entries(targetNouns).flatMap(([kind, noun]) => {
     const names = targets.filter(target => target.startsWith(`${kind}:`)).map(target => target.slice(kind.length + 1))
     return names.length > 0 ? `${noun}${names.length > 1 ? 's' : ''} ${formatList(names, 6)}` : []

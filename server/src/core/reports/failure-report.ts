@@ -26,38 +26,50 @@ import {
   listFailureTargetNames,
   parseFailure,
   resolveFailureTarget,
+  resolveNodeAlias,
 } from '../simulation/failure-targets.ts'
 import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/failure-timeline.ts'
 import { findMeshTarget, resolveMeshFailure } from '../simulation/mesh-failure.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
+import { formatReplication } from '../simulation/replication-option.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/representative-keyspaces.ts'
-import type { Scenario } from '../simulation/scenario.ts'
+import type { LoginScenario, Scenario } from '../simulation/scenario.ts'
 import type { ExplainedOutcome } from '../simulation/simulate-failure.ts'
 import { simulateScenario } from '../simulation/simulate-scenario.ts'
+import { listOutageAssumptions } from '../simulation/snapshot-state.ts'
 import { type SimulationSummaryLine, summarizeWorkloads, summaryLineStatuses } from '../simulation/summary-lines.ts'
 import {
   computeHealthyVerdicts,
   evaluateLogins,
   evaluateWorkloads,
   getOutcomeKey,
+  isAnythingDown,
+  type SimulatedFailure,
+  type WorkloadResult,
 } from '../simulation/workload-results.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { describeMissingCluster } from './coverage-text.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
-import { describeScenario } from './scenario-lines.ts'
+import { evaluateOutageGate, isCertainSuccess, type OutageGate } from './outage-gate.ts'
+import { describeScenario, type ReportedSnapshot, reportSnapshot } from './scenario-lines.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
 /** If `cluster` is not set, every cluster that contains one of the targets in `lose` is simulated. */
 export interface FailureRequest extends ScenarioRequest {
-  /** The failure targets: `node:db1`, or `db1` if the name is unique. Empty for the state with all nodes up. */
+  /** The failure targets: `node:db1`, or `db1` if the name is unique. They add to the nodes already down. */
   readonly lose: readonly string[]
   readonly forSeconds?: number | undefined
+  /** Adds `gate` to the report. */
+  readonly failOnOutage?: boolean | undefined
 }
 
 export interface ClusterFailureReport {
   readonly cluster: string
+  /** Set if the results rest on saved output. */
+  readonly snapshot?: ReportedSnapshot
+  /** Everything that is down in the simulation, including the nodes that the snapshot shows as down. */
   readonly lost: {
     readonly nodes: readonly string[]
     readonly tunnels: readonly string[]
@@ -111,6 +123,9 @@ export interface FailureTextReportData {
   /** Some nodes are up but cannot reach each other. */
   readonly isPartitioned: boolean
   readonly lines: readonly SimulationSummaryLine[]
+  readonly unassigned: SelectedScenario['unassigned']
+  /** It is unknown whether authentication is enabled, and logins would not be certain to succeed. */
+  readonly mayBlockLogins: boolean
   /** Recovery advice, with the most urgent first. */
   readonly advice: readonly string[]
   /** Recovery times and extra load. */
@@ -128,6 +143,7 @@ export interface FailureReport {
   /** The WireGuard meshes that no cluster uses. */
   readonly meshes: readonly MeshFailureReport[]
   readonly coverage: Coverage
+  readonly gate?: OutageGate
 }
 
 export interface FailureReportResult {
@@ -161,23 +177,20 @@ export function* buildFailureReportTask(
     selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
   )
   const targets: string[] = []
+  const selectedClusters = selected.map(({ scenario }) => scenario.cluster)
   for (const text of lose) {
-    const target = resolveFailureTarget(text.replace(/^host:/, 'gateway:'), getKnownTargets)
+    const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:'), selectedClusters)
+    const target = resolveFailureTarget(name, getKnownTargets)
     if (!target.ok && !isMeshTarget(text)) return target
     if (target.ok && !targets.includes(target.value)) targets.push(target.value)
   }
-  const candidates = selected.map(({ scenario, unassigned, coverage }) => {
-    const { named: namedFailure, unknownTargets } = parseFailure(targets, getClusterAnalysisInput(scenario.cluster))
+  const candidates = selected.map(({ scenario, unassigned, coverage }): ClusterRequest => {
+    const down = (scenario.snapshot?.down ?? []).map(({ name }) => `node:${name}`)
+    const projection = getClusterAnalysisInput(scenario.cluster)
+    const { named: namedFailure, unknownTargets } = parseFailure([...targets, ...down], projection)
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
-    return {
-      scenario,
-      unassigned,
-      coverage,
-      filter,
-      namedFailure,
-      targets: clusterTargets,
-      forSeconds: request.forSeconds,
-    }
+    const { forSeconds } = request
+    return { scenario, unassigned, coverage, filter, namedFailure, targets: clusterTargets, forSeconds }
   })
   const missing = targets.find(
     target => !isMeshTarget(target) && candidates.every(candidate => !candidate.targets.includes(target)),
@@ -190,12 +203,14 @@ export function* buildFailureReportTask(
     clusters.push(failure)
     pages.push(page)
   }
+  const { coverage } = snapshot
   const meshes = selectedMeshes.flatMap(mesh => {
     const failure = resolveMeshFailure(mesh, lose)
     const isAffected = lose.length === 0 || failure.hosts.size + failure.tunnels.size > 0
-    return isAffected ? [buildMeshFailureReport(mesh, failure, snapshot.coverage)] : []
+    return isAffected ? [buildMeshFailureReport(mesh, failure, coverage)] : []
   })
-  return ok({ report: { version: 1, clusters, meshes, coverage: snapshot.coverage }, pages })
+  const gate = request.failOnOutage ? { gate: evaluateOutageGate(pages, request, coverage) } : {}
+  return ok({ report: { version: 1, clusters, meshes, coverage, ...gate }, pages })
 }
 
 interface ClusterRequest
@@ -207,7 +222,7 @@ interface ClusterRequest
 function* simulateCluster(
   request: ClusterRequest,
 ): Task<{ readonly failure: ClusterFailureReport; readonly page: FailureTextReportData }> {
-  const { scenario, filter, namedFailure, targets, forSeconds } = request
+  const { scenario, filter, namedFailure, forSeconds } = request
   const { cluster } = scenario
   const { failure } = namedFailure
   const projection = getClusterAnalysisInput(cluster)
@@ -218,8 +233,13 @@ function* simulateCluster(
   const requests = yield* evaluateWorkloads(simulated)
   const results = [...requests, ...(yield* evaluateLogins(simulated, requests))]
   const isPartitioned = hasPartition(projection, failure)
-  const lines = addScenarioLines(request, summarizeWorkloads(results, { scenario, isPartitioned }))
-  const assuming = [...scenario.notices, ...projection.assuming]
+  const mayBlockLogins = yield* checkPossibleLogins(simulated, requests)
+  const lines = addScenarioLines(request, [
+    ...summarizeWorkloads(results, { scenario, isPartitioned }),
+    ...(mayBlockLogins && scenario.snapshot ? [describePossibleLogins(scenario.possibleLogins!)] : []),
+  ])
+  const assuming = [...scenario.notices, ...projection.assuming, ...scenario.assuming]
+  const outageAssumptions = scenario.snapshot && isAnythingDown(failure) ? listOutageAssumptions(cluster) : []
   const outcomes = simulation.outcomes.map((outcome): ComparedOutcome => {
     const before = outcome.verdict === 'survives' ? undefined : healthyVerdicts.get(getOutcomeKey(outcome))
     return { ...outcome, ...(before ? { before } : {}), assuming: [...outcome.assuming, ...assuming] }
@@ -234,6 +254,7 @@ function* simulateCluster(
   )
   const clusterFailure: ClusterFailureReport = {
     cluster: cluster.name,
+    ...reportSnapshot(scenario),
     lost: { nodes: namedFailure.nodes, tunnels: namedFailure.tunnels, gateways: namedFailure.gateways },
     get outcomes() {
       return getAllOutcomes()
@@ -241,26 +262,36 @@ function* simulateCluster(
     says: lines.filter(line => !isRedundant(line, lines)).map(({ kind, status, says }) => ({ kind, status, says })),
     timeline,
     unknown: [...simulation.unknown, ...projection.unknown, ...cost.unknown],
-    assuming: [...new Set([...outcomes, ...workloads, ...cost.estimates].flatMap(item => item.assuming))],
+    assuming: [
+      ...new Set([
+        ...[...outcomes, ...workloads, ...cost.estimates].flatMap(item => item.assuming),
+        ...(scenario.snapshot ? assuming : []),
+        ...outageAssumptions,
+      ]),
+    ],
     workloads,
     numbers: cost.estimates,
     links: estimateLinkUtilization(cluster, failure),
   }
   const advice = adviseRecovery(scenario, failure, filter.keyspaces, forSeconds)
-  const page = {
-    scenario,
-    filter,
-    targets,
-    failure,
-    forSeconds,
-    isPartitioned,
-    lines,
-    advice,
-    outcomes,
-    representatives,
-  }
+  const page = { ...request, failure, isPartitioned, lines, mayBlockLogins, advice, outcomes, representatives }
   const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)
   return { failure: clusterFailure, page: { ...page, costNotes: cost.messages, timeline: fullTimeline } }
+}
+
+/** Returns true if it is unknown whether authentication is enabled, and the failure could then block logins. */
+function* checkPossibleLogins(simulated: SimulatedFailure, requests: readonly WorkloadResult[]): Task<boolean> {
+  const { scenario, failure } = simulated
+  const logins = scenario.possibleLogins
+  if (!logins || !isAnythingDown(failure)) return false
+  const results = yield* evaluateLogins({ ...simulated, scenario: { ...scenario, logins } }, requests)
+  return logins.isAssumed || !results.every(isCertainSuccess)
+}
+
+function describePossibleLogins({ replication, isAssumed }: LoginScenario): SimulationSummaryLine {
+  const detail = isAssumed ? 'its replication is unknown' : formatReplication(replication)
+  const says = `If authentication is enabled, logins may fail. They read keyspace system_auth (${detail}).`
+  return { kind: 'unknown', status: 'WARN', says, results: [] }
 }
 
 function hasPartition({ simulated, topology, network }: ClusterAnalysisInput, failure: Failure): boolean {

@@ -10,6 +10,7 @@ import { pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
@@ -40,7 +41,8 @@ export function listFailureTargets(snapshot: Snapshot): readonly FailureTarget[]
   ]
 }
 
-export function listClusterFailureTargets(cluster: Cluster): readonly FailureTarget[] {
+export function listClusterFailureTargets(declared: Cluster): readonly FailureTarget[] {
+  const cluster = getRunningCluster(declared)
   const targets: FailureTarget[] = []
   const sortByName = <T extends { readonly name: string }>(items: readonly T[]): readonly T[] =>
     [...items].sort((a, b) => compareStrings(a.name, b.name))

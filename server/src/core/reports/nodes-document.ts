@@ -6,6 +6,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { OmittedFile } from '../model/omitted-files.ts'
+import { describeSnapshotSource } from '../simulation/snapshot-state.ts'
 import { dirName } from '../source/source-file.ts'
 import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
@@ -60,9 +61,13 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
     pluralize(nodes.length, 'node') +
     (datacenters.length > 0 ? ` in ${pluralize(datacenters.length, 'datacenter')}` : '')
   const rows = nodes.flatMap(node => {
-    const roles = [seeds.has(node.name) && 'seed', node.state].filter(Boolean).join(', ')
-    const address = [node.addresses.broadcast, node.addresses.listen].find(candidate => typeof candidate === 'string')
-    const [source = '', ...moreFiles] = verbose ? node.files : [describeSource(node)]
+    const roles = [seeds.has(node.name) && 'seed', node.state, ...describeObservedState(node, cluster)]
+      .filter(Boolean)
+      .join(', ')
+    const address = [node.observed?.address, node.addresses.broadcast, node.addresses.listen].find(
+      candidate => typeof candidate === 'string',
+    )
+    const [source = '', ...moreFiles] = verbose && node.files.length > 0 ? node.files : [describeSource(node)]
     return [
       [
         `${node.name}${roles && ` (${roles})`}`,
@@ -81,7 +86,10 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
       heading: `Cluster ${cluster.cluster} (Cassandra ${release.line}${release.stated ? '' : ' assumed'}): ${size}`,
       columns: ['Node', 'Datacenter', 'Rack', 'Address', 'Defined in'],
       rows,
-      notes: explainUnknownLocations(nodes),
+      notes: [
+        ...explainUnknownLocations(nodes),
+        ...(cluster.snapshot ? [describeSnapshotSource(cluster.snapshot)] : []),
+      ],
     },
     ...settings,
     keyspaces.length === 0
@@ -97,6 +105,11 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
           ]),
         },
   ]
+}
+
+function describeObservedState({ observed }: ReportedNode, { nodes }: ReportedCluster): readonly string[] {
+  if (!observed) return nodes.some(node => node.observed?.state === 'up') ? ['not in the snapshot'] : []
+  return [observed.state, observed.mode].filter(word => word !== 'unknown' && word !== 'normal')
 }
 
 /** Returns the folder of a node that has its own files, or else the line that declares the node. */

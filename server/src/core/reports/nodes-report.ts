@@ -8,8 +8,13 @@ import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
+import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import type { ObservedNode } from '../model/observed/observed.ts'
+import { findPrintedSetting } from '../model/observed/observed-settings.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
-import { type Fact, knownValue } from '../source/fact.ts'
+import { getSnapshotState } from '../simulation/snapshot-state.ts'
+import { type Fact, known, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { isSecretValue, redactMessage } from '../source/redact-secrets.ts'
@@ -43,6 +48,13 @@ export interface ReportedNode {
   readonly rack: ReportedFact<string>
   readonly state?: string
   readonly form: string
+  /** What saved output says about the node. `tokens` is their number. */
+  readonly observed?: {
+    readonly address: string | null
+    readonly state: ObservedNode['state']
+    readonly mode: ObservedNode['mode']
+    readonly tokens: number | null
+  }
   readonly declaredAt: ReportedFileLocation
   readonly addresses: {
     readonly listen: ReportedFact<string>
@@ -59,6 +71,8 @@ export interface ReportedNode {
 
 export interface ReportedCluster {
   readonly cluster: string
+  /** The saved outputs that belong to the cluster. */
+  readonly snapshot?: { readonly files: readonly string[] }
   readonly release: { readonly line: string; readonly stated: boolean }
   readonly datacenters: readonly string[]
   readonly nodes: readonly ReportedNode[]
@@ -105,26 +119,42 @@ export function prepareNodesReportForOutput(report: NodesReport, formatPath: (pa
 }
 
 function toReportedCluster(cluster: Cluster, settings: readonly string[]): ReportedCluster {
-  const { name, version, datacenters, nodes, keyspaces } = cluster
+  const { name, version, nodes } = cluster
+  const running = getRunningCluster(cluster)
+  const runningNodes = new Map(running.nodes.map(node => [node.declared, node]))
+  const datacenters = new Set([...running.datacenters, ...cluster.datacenters].map(datacenter => datacenter.name))
+  const keyspaces = cluster.keyspaces.map(
+    keyspace => running.keyspaces.find(other => other.name === keyspace.name) ?? keyspace,
+  )
+  const state = getSnapshotState(cluster, false)
   return {
     cluster: name,
+    ...(state && { snapshot: { files: state.files } }),
     release: { line: version.series, stated: version.stated },
-    datacenters: datacenters.map(datacenter => datacenter.name),
-    nodes: nodes.map(node => toReportedNode(node, cluster, settings)),
+    datacenters: [...datacenters],
+    nodes: nodes.map(node => toReportedNode(runningNodes.get(node) ?? node, cluster, settings)),
     keyspaces: keyspaces.map(toReportedKeyspace),
   }
 }
 
 function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[]): ReportedNode {
-  const { addresses, location } = node
+  const { addresses, location, observed } = node
   const seeds = toReportedFact(node.seeds)
-  const resolvedSeeds = getResolvedSeedMap(cluster).allLists.get(node)
+  const resolvedSeeds = getResolvedSeedMap(cluster).allLists.get(node.declared ?? node)
   return {
     name: node.name,
     datacenter: toReportedFact(location.datacenter),
     rack: toReportedFact(location.rack),
     ...getStateField(node),
-    form: node.deployment?.kind ?? 'files',
+    form: node.deployment?.kind ?? (isSnapshotNode(node) ? 'snapshot' : 'files'),
+    ...(observed && {
+      observed: {
+        address: observed.address ?? null,
+        state: observed.state,
+        mode: observed.mode,
+        tokens: observed.tokenCount?.value ?? null,
+      },
+    }),
     declaredAt: toFileLocation(node.span),
     addresses: {
       listen: toReportedFact(addresses.listen),
@@ -169,7 +199,8 @@ function listOriginLocations(span: Span): readonly ReportedFileLocation[] {
  * type.
  */
 function toReportedSetting(node: Node, name: string): NodesReportSetting {
-  const written = getRawNodeSetting(node, name)
+  const printed = node.runningSettings?.flatMap(output => findPrintedSetting(output, name)?.value ?? [])[0]
+  const written = printed ? known(printed.value, printed.span) : getRawNodeSetting(node, name)
   const effective = getSetting(node, name)
   const spans = [written, effective].flatMap(fact => (fact.kind === 'known' && fact.span ? fact.span : []))
   const from = spans[0] ? listOriginLocations(spans[0]) : []

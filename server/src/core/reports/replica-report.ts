@@ -4,21 +4,26 @@
 
 import { getTokenReplicas, listReplicatedRanges, placeReplicas } from '../analysis/replicas/replica-placement.ts'
 import { getDatacenterRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { computeMurmur3Token } from '../analysis/ring/murmur3.ts'
 import {
-  computePartitionKeyToken,
   isPartitionKeyType,
   type PartitionKeyColumn,
   partitionKeyTypes,
+  serializePartitionKey,
 } from '../analysis/ring/partition-key.ts'
+import { computeRandomPartitionerToken } from '../analysis/ring/random-partitioner-token.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import {
   type ClusterAnalysisInput,
   getClusterAnalysisInput,
   type MissingFact,
 } from '../simulation/cluster-projection.ts'
+import { describeSnapshotSource, getSnapshotState, listPartitionerAssumptions } from '../simulation/snapshot-state.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ReplicaRange {
@@ -36,6 +41,8 @@ export interface KeyspaceReplicas {
   readonly token?: string
   readonly replicas?: readonly string[]
   readonly unknown?: readonly MissingFact[]
+  /** Set if the result rests on saved output. */
+  readonly assuming?: readonly string[]
 }
 
 export interface ReplicaReport {
@@ -53,9 +60,9 @@ export interface ReplicaReportRequest {
 export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportRequest): Result<ReplicaReport> {
   const key = request.key ? parseKeyToken(request.key) : undefined
   if (key && !key.ok) return key
-  const selected = snapshot.clusters.filter(
-    cluster => request.cluster === undefined || cluster.name === request.cluster,
-  )
+  const selected = snapshot.clusters
+    .map(getRunningCluster)
+    .filter(cluster => request.cluster === undefined || cluster.name === request.cluster)
   if (selected.length === 0 && request.cluster !== undefined)
     return err(
       formatUnknownName(
@@ -72,18 +79,27 @@ export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportReq
     return [...clusterKeyspaces]
       .filter(name => request.keyspace === undefined || name === request.keyspace)
       .flatMap(name => findKeyspaceReplicas(cluster, getClusterAnalysisInput(cluster), name, key?.value) ?? [])
+      .map(placement => ({ ...placement, ...describeSnapshot(cluster) }))
   })
   return ok({ version: 1, clusters })
 }
 
-function parseKeyToken(columns: readonly { readonly value: string; readonly type: string }[]): Result<bigint> {
+function describeSnapshot(cluster: Cluster): Pick<KeyspaceReplicas, 'assuming'> {
+  const state = getSnapshotState(cluster, true)
+  return state ? { assuming: [describeSnapshotSource(state), ...listPartitionerAssumptions(cluster)] } : {}
+}
+
+type KeyTokens = { readonly [P in 'murmur3' | 'random']: bigint }
+
+function parseKeyToken(columns: readonly { readonly value: string; readonly type: string }[]): Result<KeyTokens> {
   const typed: PartitionKeyColumn[] = []
   for (const { value, type } of columns) {
     if (!isPartitionKeyType(type)) return err(formatUnknownName('type', type, partitionKeyTypes))
     typed.push({ value, type })
   }
-  const result = computePartitionKeyToken(typed)
-  return result.kind === 'token' ? ok(result.token) : err(result.reason)
+  const key = serializePartitionKey(typed)
+  if (key.kind === 'refused') return err(key.reason)
+  return ok({ murmur3: computeMurmur3Token(key.bytes), random: computeRandomPartitionerToken(key.bytes) })
 }
 
 /**
@@ -112,8 +128,10 @@ function findKeyspaceReplicas(
   cluster: Cluster,
   projection: ClusterAnalysisInput,
   keyspace: string,
-  token: bigint | undefined,
+  keyTokens: KeyTokens | undefined,
 ): KeyspaceReplicas | undefined {
+  const { ring, partitioner } = projection.simulated
+  const token = keyTokens?.[partitioner === 'random' ? 'random' : 'murmur3']
   const base = { cluster: cluster.name, keyspace }
   const createUnknownResult = (fact: string, reason: string): KeyspaceReplicas => ({
     ...base,
@@ -131,8 +149,9 @@ function findKeyspaceReplicas(
   if (replication.kind === 'local') return undefined
   if (replication.kind === 'unrecognised')
     return createUnknownResult(`placement of ${keyspace}`, `Foretell does not support the strategy ${replication.name}`)
-  const { ring, partitioner } = projection.simulated
-  const canResolveKey = token !== undefined && partitioner === 'murmur3' && isClusterComplete(cluster)
+  if (cluster.observed && cluster.mayHaveExternalNodes && cluster.nodes.some(isSnapshotNode))
+    return createUnknownResult('other nodes', 'the snapshot may not list every node')
+  const canResolveKey = token !== undefined && partitioner !== 'other' && isClusterComplete(cluster)
   const fixedReplicas = canResolveKey && !ring ? findReplicasOfAllRanges(projection, replication) : undefined
   if (fixedReplicas) return { ...base, basis: 'exact', token: String(token), replicas: fixedReplicas }
   if (!ring) {
@@ -151,10 +170,10 @@ function findKeyspaceReplicas(
   const toNodeNames = (indexes: readonly number[]) => indexes.map(index => ring.topology.nodes[index]!.name)
   const placement = placeReplicas(ring, replication)
   if (token !== undefined) {
-    if (partitioner !== 'murmur3')
+    if (partitioner === 'other')
       return createUnknownResult(
         'token of the key',
-        'Foretell can compute the token of a key only for Murmur3Partitioner',
+        'Foretell can compute the token of a key only for Murmur3Partitioner and RandomPartitioner',
       )
     return { ...base, basis: 'exact', token: String(token), replicas: toNodeNames(getTokenReplicas(placement, token)) }
   }

@@ -1,10 +1,14 @@
 /** The human-readable report of `resilience`, and the editor's rolling restart page. Weaknesses come first. */
+
 import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { groupBy } from '../collections/group-by.ts'
+import { msg } from '../format/message-template.ts'
 import { capitalize, formatList, formatTruncatedList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { formatReplication } from '../simulation/replication-option.ts'
+import { getSnapshotState, listSnapshotNotices } from '../simulation/snapshot-state.ts'
 import { describeKeyspaces } from '../simulation/summary-lines.ts'
 import { listWorkloadRequests } from '../simulation/summary-requests.ts'
 import { getOutcomeKey } from '../simulation/workload-results.ts'
@@ -35,14 +39,16 @@ export function buildResilienceDocument(
     const { scenario, filter, restartPlan } = page
     const { cluster } = scenario
     const weaknesses = findWeaknesses(page)
-    const lines = [...describeScenario(page, filter), ...describeWeaknesses(weaknesses, cluster)]
+    const down = scenario.snapshot?.down ?? []
+    const lines = [...describeScenario(page, filter), ...describeWeaknesses(weaknesses, cluster, down.length > 0)]
+    const state = down.length > 0 ? msg`, in addition to [node|nodes] ${down}` : ''
     const unreported = restartPlan.interruptedWorkloads.filter(({ keyspace, level, login }) =>
       login
         ? !weaknesses.some(weakness => weakness.login)
         : !weaknesses.some(weakness => weakness.keyspace === keyspace && weakness.level === level),
     )
     return [
-      { kind: 'title', text: `${describeCluster(cluster)}: failures tolerated in the worst case` },
+      { kind: 'title', text: `${describeCluster(cluster)}: failures tolerated in the worst case${state}` },
       ...buildStatusLinesBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
       ...buildResilienceTables(page, verbose),
       ...buildRestartBlocks(cluster, restartPlan, describeWeaknesses(unreported, cluster), verbose),
@@ -56,13 +62,15 @@ export function buildResilienceDocument(
 }
 
 export function buildResilienceTables(page: ResilienceTextReportData, verbose: boolean): readonly ReportBlock[] {
-  const { cluster, logins } = page.scenario
+  const { cluster, logins, snapshot } = page.scenario
+  if (snapshot?.isPartial) return []
+  const hasDownNodes = Boolean(snapshot?.down.length)
   const getMeanTolerance = (rows: readonly ResilienceRow[]) =>
     rows.reduce((sum, { tolerates }) => sum + tolerates.nodes, 0) / rows.length
   const keyspaces = selectTableRows(page.rows, { ...page, verbose }).toSorted(
     (a, b) => getMeanTolerance(a.rows) - getMeanTolerance(b.rows),
   )
-  const tables = keyspaces.flatMap(group => buildToleranceTables(group, cluster, verbose))
+  const tables = keyspaces.flatMap(group => buildToleranceTables(group, cluster, verbose, hasDownNodes))
   const shown = verbose ? tables : tables.slice(0, maxTables)
   const replication = logins && `${logins.isAssumed ? 'assumed ' : ''}${formatReplication(logins.replication)}`
   const loginRows = {
@@ -74,7 +82,7 @@ export function buildResilienceTables(page: ResilienceTextReportData, verbose: b
   const hasLevelInUse = keyspaces.some(({ levelsInUse }) => levelsInUse.size > 0)
   return [
     ...(tables.length > 0 ? shown : [{ kind: 'footnote', text: 'No request matches these options.' } as const]),
-    ...buildToleranceTables(loginRows, cluster, verbose),
+    ...buildToleranceTables(loginRows, cluster, verbose, hasDownNodes),
     ...buildReportFootnote(
       page.scenario,
       hasLevelInUse,
@@ -127,7 +135,18 @@ const weaknessPhrases: { readonly [F in NonNullable<Weakness['fails']> | 'restar
   restart: 'can fail even if only one node is restarted at a time',
 }
 
-function describeWeaknesses(allWeaknesses: readonly Weakness[], cluster: Cluster): readonly ReportStatusLine[] {
+const phrasesWithDownNodes: typeof weaknessPhrases = {
+  ...weaknessPhrases,
+  always: 'will fail now, for some or all of the data',
+  'maybe always': 'can fail now',
+  'with one node': 'can fail if one more node goes down or restarts',
+}
+
+function describeWeaknesses(
+  allWeaknesses: readonly Weakness[],
+  cluster: Cluster,
+  hasDownNodes = false,
+): readonly ReportStatusLine[] {
   // The node of a one-node cluster is obviously a single point of failure, so that is not reported.
   const weaknesses = allWeaknesses.filter(({ fails }) => cluster.nodes.length > 1 || fails === 'always')
   const byKeyspace = groupBy(
@@ -150,7 +169,7 @@ function describeWeaknesses(allWeaknesses: readonly Weakness[], cluster: Cluster
   )
   return [...merged.values()].map(group => {
     const { keyspaces, fails, login, clients } = group[0]!
-    const phrase = weaknessPhrases[fails ?? 'restart']
+    const phrase = (hasDownNodes ? phrasesWithDownNodes : weaknessPhrases)[fails ?? 'restart']
     const status = fails === 'always' && login !== 'assumed' ? 'FAIL' : 'WARN'
     if (!login) {
       const subject = describeKeyspaces(keyspaces) + (clients && `, clients in ${clients}`)
@@ -166,12 +185,20 @@ function describeWeaknesses(allWeaknesses: readonly Weakness[], cluster: Cluster
 
 function buildRestartBlocks(
   { nodes }: Cluster,
-  { batches, sequentialReason }: ClusterRestartPlan,
+  { batches, sequentialReason, blockedNodes }: ClusterRestartPlan,
   warnings: readonly ReportStatusLine[],
   verbose: boolean,
 ): readonly ReportBlock[] {
   if (nodes.length < 2) return []
   const notes = warnings.map(({ text }) => text)
+  if (blockedNodes.length > 0) {
+    const maxNames = verbose ? nodes.length : maxNodesPerBatch
+    return buildReportListBlock('Rolling restart', [
+      `Do not restart ${batches.length === 0 ? 'any node' : formatList(blockedNodes, maxNames)} now, because ${sequentialReason}.`,
+      ...(batches.length === 0 ? [] : [`Restart ${formatList(batches.flat(), maxNames)} only one at a time.`]),
+      ...notes,
+    ])
+  }
   if (sequentialReason !== undefined)
     return buildReportListBlock('Rolling restart', [
       ...notes,
@@ -190,15 +217,20 @@ function buildRestartBlocks(
 
 export function buildRestartDocument(clusters: readonly Cluster[]): readonly ReportBlock[] {
   if (clusters.length === 0) return [{ kind: 'footnote', text: noClusterText }]
-  return clusters.flatMap(cluster => {
+  return clusters.map(getRunningCluster).flatMap(cluster => {
     const plan = getRestartPlan(cluster)
+    const snapshot = getSnapshotState(cluster, false)
+    const notices = (snapshot ? listSnapshotNotices(snapshot) : []).map(text => ({ status: 'NOTE', text }) as const)
     const text =
       cluster.nodes.length < 2
         ? 'The cluster has one node, so it is unavailable during a restart.'
         : 'Before the next batch, wait until `nodetool status` on several nodes shows the batch as UN, and until hints are delivered.'
     return [
       { kind: 'title', text: describeCluster(cluster) },
-      ...buildStatusLinesBlock(describeWeaknesses(plan.interruptedWorkloads, cluster), Number.POSITIVE_INFINITY),
+      ...buildStatusLinesBlock(
+        [...notices, ...describeWeaknesses(plan.interruptedWorkloads, cluster)],
+        Number.POSITIVE_INFINITY,
+      ),
       ...buildRestartBlocks(cluster, plan, [], true),
       { kind: 'footnote', text },
     ]

@@ -5,6 +5,7 @@
 
 import { computeResilienceRows, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { lazy } from '../cache/memoize.ts'
 import { ok, type Result } from '../control-flow/result.ts'
@@ -13,6 +14,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { findDownNodeIndexes } from '../simulation/down-node-impact.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { computeRequestMinLatency } from '../simulation/estimates/min-latency.ts'
 import {
@@ -20,12 +22,14 @@ import {
   expandToAllKeyspaces,
   type KeyspaceRepresentatives,
 } from '../simulation/representative-keyspaces.ts'
+import type { Scenario } from '../simulation/scenario.ts'
 import { listLoginRequests } from '../simulation/summary-requests.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
 import { type ClusterRestartPlan, getRestartPlan } from './restart-plan.ts'
+import { type ReportedSnapshot, reportSnapshot } from './scenario-lines.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
 export interface ResilienceRowWithLatency extends ResilienceRow {
@@ -35,11 +39,15 @@ export interface ResilienceRowWithLatency extends ResilienceRow {
 
 export interface ClusterResilience {
   readonly cluster: string
+  /** Set if the results rest on saved output. The tolerated failures are in addition to its down nodes. */
+  readonly snapshot?: ReportedSnapshot
   readonly rows: readonly ResilienceRowWithLatency[]
   /** With authentication enabled, the read of `system_auth` behind a login, for each datacenter that has clients. */
   readonly workloads: readonly ResilienceRow[]
   /** Always for the keyspaces in the files, never for an assumed or requested replication. */
   readonly restartBatches: readonly (readonly string[])[]
+  /** With `snapshot`: the nodes that must not be restarted until the down nodes are back. They are in no batch. */
+  readonly unsafeToRestart?: readonly string[]
   readonly assuming: readonly string[]
 }
 
@@ -71,18 +79,20 @@ export function buildResilienceReport(snapshot: Snapshot, request: ResilienceReq
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const { selected, filter } = selection.value
-  const pages = selected.map(scenario => analyzeCluster(scenario, filter))
+  const pages = selected.map(scenario => analyzeCluster(scenario, filter, request.allUp))
   const clusters = pages.map(
     ({ scenario, rows, representatives, workloads, restartPlan, assuming }): ClusterResilience => {
       // The rows of every keyspace are expanded lazily, because only programs read them.
       const getAllRows = lazy(() => expandToAllKeyspaces(rows, representatives))
       return {
         cluster: scenario.cluster.name,
+        ...reportSnapshot(scenario),
         get rows() {
           return getAllRows()
         },
         workloads,
         restartBatches: restartPlan.batches,
+        ...(scenario.snapshot && { unsafeToRestart: restartPlan.blockedNodes }),
         assuming,
       }
     },
@@ -91,33 +101,50 @@ export function buildResilienceReport(snapshot: Snapshot, request: ResilienceReq
   return ok({ report: { version: 1, clusters, meshes, coverage: snapshot.coverage }, pages })
 }
 
-function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResilienceTextReportData {
+function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter, allUp = false): ResilienceTextReportData {
   const { original, scenario } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)
   const keyspaces = projection.keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
   const representatives = chooseRepresentativeKeyspaces(keyspaces)
   const representativeKeyspaces = keyspaces.filter(({ name }) => representatives.get(name) === name)
-  const rows = computeResilienceRows(projection.simulated, representativeKeyspaces, filter)
+  const rows = computeScenarioRows(scenario, representativeKeyspaces, filter)
     .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
     .map(row => addMinLatency(cluster, row))
   const workloads = logins
-    ? computeResilienceRows(projection.simulated, [{ name: authKeyspaceName, replication: logins.replication }], {
+    ? computeScenarioRows(scenario, [{ name: authKeyspaceName, replication: logins.replication }], {
         operations: ['read'],
         levels: [logins.level],
         clientDatacenters: listLoginRequests(cluster, logins.level, filter).map(({ client }) => client),
       })
     : []
-  const assuming = [notices, projection.network?.assumptions ?? [], projection.assuming, logins?.assuming ?? []].flat()
+  const assuming = [
+    notices,
+    projection.network?.assumptions ?? [],
+    projection.assuming,
+    scenario.assuming,
+    logins?.assuming ?? [],
+  ].flat()
   return {
     ...selected,
     filter,
     rows,
     representatives,
     workloads,
-    restartPlan: getRestartPlan(original),
+    restartPlan: getRestartPlan(original, allUp),
     assuming: [...new Set(assuming)],
   }
+}
+
+/** Computes the failures that are tolerated in addition to the down nodes. A partial snapshot has no results. */
+export function computeScenarioRows(
+  scenario: Scenario,
+  keyspaces: readonly SimulatedKeyspace[],
+  filter: SimulationFilter,
+): readonly ResilienceRow[] {
+  if (scenario.snapshot?.isPartial) return []
+  const { simulated } = getClusterAnalysisInput(scenario.cluster)
+  return computeResilienceRows(simulated, keyspaces, filter, findDownNodeIndexes(scenario))
 }
 
 function addMinLatency(cluster: Cluster, row: ResilienceRow): ResilienceRowWithLatency {

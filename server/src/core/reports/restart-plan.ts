@@ -15,7 +15,10 @@ import { msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads } from '../model/keyspace/workload.ts'
+import { isPartialSnapshot } from '../model/observed/cluster-membership.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { evaluateDownNodes } from '../simulation/down-node-impact.ts'
 import { buildScenario } from '../simulation/scenario.ts'
 import { listLoginRequests } from '../simulation/summary-requests.ts'
 import { getDefaultCommitLevel, requestOperationByUseKind } from '../simulation/workload-requests.ts'
@@ -31,13 +34,39 @@ export interface ClusterRestartPlan {
   readonly interruptedWorkloads: readonly InterruptedWorkload[]
   /** The reason that nodes must restart one at a time, as a clause. Undefined if the batches were computed. */
   readonly sequentialReason: string | undefined
+  /** Nodes whose restart is unsafe until the down nodes are back. Neither they nor the down nodes are in a batch. */
+  readonly blockedNodes: readonly string[]
 }
 
 /**
  * Returns the restart plan of a cluster. It protects the declared workloads, and LOCAL_QUORUM and QUORUM on keyspaces
  * that have no declared workload.
  */
-export const getRestartPlan: (cluster: Cluster) => ClusterRestartPlan = memoize(cluster => {
+export function getRestartPlan(cluster: Cluster, allUp = false): ClusterRestartPlan {
+  const scenario = buildScenario(cluster, { allUp })
+  const { protectedWorkloads, ...plan } = getHealthyRestartPlan(getRunningCluster(cluster))
+  const down = scenario.snapshot?.down ?? []
+  if (down.length === 0) return { ...plan, blockedNodes: [] }
+  const critical = new Set(evaluateDownNodes(scenario, protectedWorkloads).flatMap(impact => impact.criticalNodes))
+  // If the replication or some nodes are unknown, nothing shows that another node can be down too.
+  const isUnknown = describeMissingInput(getRunningCluster(cluster)) !== undefined
+  const up = scenario.cluster.nodes.filter(node => !down.includes(node))
+  const listNames = (isBlocked: boolean) =>
+    up.flatMap(node => ((isUnknown || critical.has(node)) === isBlocked ? node.name : [])).sort(compareCodeUnits)
+  return {
+    batches: listNames(false).map(name => [name]),
+    interruptedWorkloads: plan.interruptedWorkloads,
+    sequentialReason: msg`[node|nodes] ${down} [is|are] already down`,
+    blockedNodes: listNames(true),
+  }
+}
+
+interface HealthyRestartPlan extends Omit<ClusterRestartPlan, 'blockedNodes'> {
+  /** The workloads of clients that tolerate the restart of any one node. */
+  readonly protectedWorkloads: readonly RestartWorkload[]
+}
+
+const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => {
   const { simulated, keyspaces, topology } = getClusterAnalysisInput(cluster)
   const declared = listDeclaredWorkloads(cluster, topology.datacenters)
   const undeclared = keyspaces.filter(({ name }) => !declared.some(({ keyspace }) => keyspace === name))
@@ -68,12 +97,18 @@ export const getRestartPlan: (cluster: Cluster) => ClusterRestartPlan = memoize(
   const sequentialReason =
     describeMissingInput(cluster) ??
     (isAllInterrupted ? 'each additional node that is down causes more errors' : undefined)
-  if (sequentialReason === undefined) return { batches: plan.batches, interruptedWorkloads, sequentialReason }
+  const protectedWorkloads = [...clientWorkloads, ...loginWorkloads].filter(
+    workload => !plan.interruptedWorkloads.includes(workload),
+  )
+  const common = { interruptedWorkloads, protectedWorkloads, sequentialReason }
+  if (sequentialReason === undefined) return { ...common, batches: plan.batches }
   const names = cluster.nodes.map(({ name }) => name).sort(compareCodeUnits)
-  return { batches: names.map(name => [name]), interruptedWorkloads, sequentialReason }
+  return { ...common, batches: names.map(name => [name]) }
 })
 
-function describeMissingInput({ keyspaces, nodesWithoutDatacenter }: Cluster): string | undefined {
+function describeMissingInput(cluster: Cluster): string | undefined {
+  if (isPartialSnapshot(cluster)) return 'the snapshot does not list every node'
+  const { keyspaces, nodesWithoutDatacenter } = cluster
   const userKeyspaces = keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
   if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'
   const unknown = userKeyspaces.filter(keyspace => !getRingReplication(keyspace))

@@ -26,6 +26,21 @@ export function describeCluster({ name, version }: Scenario['cluster']): string 
   return `Cluster ${name} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
 
+/** The `snapshot` field of the JSON reports. */
+export interface ReportedSnapshot {
+  readonly files: readonly string[]
+  /** The nodes that count as down before any simulated failure. */
+  readonly down: readonly string[]
+  /** The nodes whose state no output gives. */
+  readonly assumedUp: readonly string[]
+}
+
+export function reportSnapshot({ snapshot }: Scenario): { readonly snapshot?: ReportedSnapshot } {
+  if (!snapshot) return {}
+  const { files, down, assumedUp } = snapshot
+  return { snapshot: { files, down: down.map(({ name }) => name), assumedUp: assumedUp.map(({ name }) => name) } }
+}
+
 export function describeScenario(
   { scenario, unassigned, coverage }: Pick<SelectedScenario, 'scenario' | 'unassigned' | 'coverage'>,
   filter: SimulationFilter,
@@ -45,7 +60,8 @@ export function describeScenario(
     [...[...skippedKeyspaces].filter(([name]) => isRelevant(name)), ...unmatched],
     ([, reason]) => reason,
   )
-  const mayHaveMoreNodes = !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })
+  const mayHaveMoreNodes =
+    !scenario.snapshot?.isPartial && !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })
   const nodes = pluralize(cluster.nodes.length, 'node')
   const warning = formatCoverageWarning(coverage)
   return [

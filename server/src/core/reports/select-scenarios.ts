@@ -11,6 +11,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { UnassignedKeyspace } from '../model/keyspace/schema-assignment.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { parseReplicationOption } from '../simulation/replication-option.ts'
 import { buildScenario, type Scenario } from '../simulation/scenario.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
@@ -24,10 +25,14 @@ export interface ScenarioRequest {
   readonly clientDatacenter?: string | undefined
   /** A replication to try instead of the one in the files: `dc1:3,dc2:2`, `3` or `SimpleStrategy:3`. */
   readonly replication?: string | undefined
+  /** Treats the nodes that saved output shows as down as if they were up. */
+  readonly allUp?: boolean | undefined
+  /** States that authentication is disabled, unless the input shows that it is enabled. */
+  readonly noAuth?: boolean | undefined
 }
 
 export interface SelectedScenario {
-  /** The cluster as the files describe it. */
+  /** The cluster as the files and the saved output describe it. */
   readonly original: Cluster
   readonly scenario: Scenario
   /** Keyspaces in the workspace that match no cluster. They may still be meant for this one. */
@@ -40,7 +45,9 @@ export function selectScenarios(
   snapshot: Snapshot,
   request: ScenarioRequest,
 ): Result<{ readonly selected: readonly SelectedScenario[]; readonly filter: SimulationFilter }> {
-  const named = snapshot.clusters.filter(({ name }) => request.cluster === undefined || name === request.cluster)
+  const named = snapshot.clusters
+    .map(getRunningCluster)
+    .filter(({ name }) => request.cluster === undefined || name === request.cluster)
   if (named.length === 0 && request.cluster !== undefined) {
     const names = [...snapshot.clusters, ...listStandaloneMeshes(snapshot)].map(({ name }) => name)
     if (!names.includes(request.cluster)) return err(formatUnknownName('cluster', request.cluster, names))

@@ -1,9 +1,10 @@
 /** The smallest sets of nodes whose failure breaks one request, which the panel shows on the map. */
-import { computeResilienceRows } from '../analysis/cut-sets/resilience-rows.ts'
+
 import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
 import { msg } from '../format/message-template.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { computeScenarioRows } from './resilience-report.ts'
 import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
 export interface SmallestFailure {
@@ -16,19 +17,24 @@ export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest
   const result = selectScenarios(snapshot, request)
   if (!result.ok) return { sets: [], says: result.error }
   const selection = result.value
-  const projection = selection.selected[0] && getClusterAnalysisInput(selection.selected[0].scenario.cluster)
-  const [row] = projection ? computeResilienceRows(projection.simulated, projection.keyspaces, selection.filter) : []
+  const scenario = selection.selected[0]?.scenario
+  const projection = scenario && getClusterAnalysisInput(scenario.cluster)
+  const [row] = projection ? computeScenarioRows(scenario, projection.keyspaces, selection.filter) : []
+  const hasDownNodes = Boolean(scenario?.snapshot?.down.length)
   const subject = `${request.level} on keyspace ${request.keyspace}`
   if (!projection || !row) return { sets: [], says: `There is no result for ${subject}.` }
   const { size, atLeast, count, sets, basis } = row.smallestFatal.nodes
   if (size === 0)
-    return { sets: [], says: `${subject} ${basis === 'exact' ? 'fails' : 'can fail'} even with all nodes up.` }
+    return {
+      sets: [],
+      says: `${subject} ${basis === 'exact' ? 'fails' : 'can fail'} ${hasDownNodes ? 'already' : 'even with all nodes up'}.`,
+    }
   if (size === null) {
     if (atLeast === undefined) return { sets: [], says: `${subject} needs only a coordinator.` }
     const bound = atLeast > 1 ? ` At least ${atLeast} nodes must be down.` : ''
     return { sets: [], says: `The smallest failure that breaks ${subject} is unknown.${bound}` }
   }
-  const intro = msg`It takes ${size} [node|nodes] to break ${subject}.`
+  const intro = msg`It takes ${size} ${hasDownNodes && 'more '}[node|nodes] to break ${subject}.`
   if (sets.length === 0) {
     const examples = buildExampleSets(projection.topology, row.smallestFatal.racks.sets, size)
     return { sets: examples, says: `${intro} The tokens decide which nodes share a range, so these are only examples.` }

@@ -31,6 +31,7 @@ export function buildToleranceTables(
   { heading, rows, levelsInUse }: ToleranceRows,
   cluster: Cluster,
   verbose: boolean,
+  hasDownNodes = false,
 ): readonly ReportBlock[] {
   const columns = chooseColumns(rows, cluster, verbose)
   // A rack that is unknown, or that spans the whole datacenter, does not help to locate the failure.
@@ -58,6 +59,7 @@ export function buildToleranceTables(
         describeSmallestFailure(
           group.flatMap(({ lines }) => lines[index]!.rows),
           units,
+          hasDownNodes,
         ),
       ]),
     }
@@ -125,11 +127,12 @@ function findSmallestUnit({ smallestFatal }: ResilienceRow, units: readonly Fail
   return units.reduce((a, b) => (getSize(b) < getSize(a) ? b : a))
 }
 
-function describeSize(row: ResilienceRow, units: readonly FailureUnitKind[]): string {
+function describeSize(row: ResilienceRow, units: readonly FailureUnitKind[], hasDownNodes = false): string {
+  const when = hasDownNodes ? 'now' : 'with all nodes up'
   const unit = findSmallestUnit(row, units)
   const { size, atLeast, basis } = row.smallestFatal[unit]
-  if (atLeast === 0 || (size === 0 && basis !== 'exact')) return 'may fail with all nodes up'
-  if (size === 0) return 'fails with all nodes up'
+  if (atLeast === 0 || (size === 0 && basis !== 'exact')) return `may fail ${when}`
+  if (size === 0) return `fails ${when}`
   if (size === null) return atLeast === undefined ? 'needs only a coordinator' : `${atLeast} or more ${unit}`
   return pluralize(size, unit.slice(0, -1))
 }
@@ -140,12 +143,16 @@ const maxExampleLength = 30
 /**
  * Names the failing set if it is known, as an example if there are others. All `rows` have cut sets of the same size.
  */
-function describeSmallestFailure(rows: readonly ResilienceRow[], units: readonly FailureUnitKind[]): ReportTableCell {
+function describeSmallestFailure(
+  rows: readonly ResilienceRow[],
+  units: readonly FailureUnitKind[],
+  hasDownNodes: boolean,
+): ReportTableCell {
   const first = rows[0]!
   const unit = findSmallestUnit(first, units)
-  const { size, sets, count: setCount } = first.smallestFatal[unit]
-  const text = describeSize(first, units)
-  if (size === 0 || text.endsWith('all nodes up')) return { status: 'FAIL', text }
+  const { size, atLeast, sets, count: setCount } = first.smallestFatal[unit]
+  const text = describeSize(first, units, hasDownNodes)
+  if (size === 0 || atLeast === 0) return { status: 'FAIL', text }
   if (size === null) return text
   const [set] = sets
   if (!set) return unit === 'nodes' && size > 1 ? `${text} that share a range` : text

@@ -89,7 +89,10 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
   const topology = createTopology(
     nodes.map(node => toRingNode(node, datacenterByNode.get(node)!, joining.nodes.has(node))),
   )
-  const mesh = buildMeshNetwork(cluster, nodes)
+  // The mesh refers to the nodes as the files declare them.
+  const toDeclared = (node: Node) => node.declared ?? node
+  const meshCluster = cluster.observed ? { ...cluster, nodes: cluster.nodes.map(toDeclared) } : cluster
+  const mesh = buildMeshNetwork(meshCluster, nodes.map(toDeclared))
   const network = mesh && { ...mesh.network, assumptions: mesh.notes.map(describeNetworkNote) }
   return {
     simulated: {

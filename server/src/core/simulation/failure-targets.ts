@@ -13,6 +13,8 @@ import {
 } from '../analysis/network/reachability.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { findNodeByAlias } from '../model/observed/identity-keys.ts'
 import { findClosestName } from '../strings/closest-name.ts'
 import type { ClusterAnalysisInput } from './cluster-projection.ts'
 
@@ -56,6 +58,22 @@ export function resolveFailureTarget(text: string, getKnownTargets: () => readon
       ? 'Use a name, or node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B or gateway:NAME.'
       : `Did you mean "${nearest}"?`
   return err(`Unknown node, rack or datacenter "${text}". ${help}`)
+}
+
+/** Replaces the address, host name or host ID of a node by its name, unless something else has that name. */
+export function resolveNodeAlias(text: string, clusters: readonly Cluster[]): string {
+  if (hasKind(text) && !text.startsWith('node:')) return text
+  const name = hasKind(text) ? getTargetName(text) : text
+  const isTaken = clusters.some(({ nodes, datacenters }) =>
+    [...nodes, ...datacenters].some(other => other.name === name),
+  )
+  const node = isTaken
+    ? undefined
+    : findNodeByAlias(
+        clusters.flatMap(({ nodes }) => nodes),
+        name,
+      )
+  return node ? `node:${node.name}` : text
 }
 
 const getTargetName = (target: string): string => target.slice(target.indexOf(':') + 1)

@@ -1,7 +1,8 @@
 /**
- * Finds the nodes that foretell.yaml declares as new or joining. The nodes of a joining datacenter are up and accept
- * writes, but have no existing data until `nodetool rebuild` has finished. A new node in an established datacenter has
- * not joined yet and has no data.
+ * Finds the nodes that are new or joining, according to foretell.yaml or saved output.
+ *
+ * The nodes of a joining datacenter are up and accept writes, but have no existing data until `nodetool rebuild` has
+ * finished. A new node in an established datacenter has not joined yet and has no data.
  */
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
@@ -21,6 +22,12 @@ export function findJoiningNodes({ datacenters }: Cluster): JoiningNodes {
   if (established.length === 0) return { datacenters: new Set(), nodes: new Set() }
   return {
     datacenters: new Set(datacenters.filter(isJoining).map(({ name }) => name as string)),
-    nodes: new Set(established.flatMap(({ nodes }) => nodes.filter(node => node.config.state !== undefined))),
+    nodes: new Set(established.flatMap(({ nodes }) => nodes.filter(isNewNode))),
   }
+}
+
+/** A replacement is not new to the ring, because it has the tokens of the dead node. */
+function isNewNode({ config, observed }: Node): boolean {
+  if (!observed?.isMember) return config.state !== undefined
+  return observed.mode === 'joining' && observed.replaces === undefined
 }

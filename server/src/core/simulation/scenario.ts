@@ -1,23 +1,32 @@
 /**
  * Builds the scenario that `simulate` and `resilience` evaluate: the cluster in the files, with assumptions for what
- * the files do not state and with any replication that the user asked to try.
+ * the files do not state and with any replication that the user asked to try. If there is saved output, the scenario
+ * starts from the running cluster and from the nodes that are down in it.
  *
  * Rules, assertions and restart batches work on the original cluster, so an assumption made here never affects them.
  */
+
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { memoizeByKey } from '../cache/memoize.ts'
 import { msg } from '../format/message-template.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
-import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
+import {
+  authKeyspaceName,
+  findLoginWorkload,
+  findPossibleLoginWorkload,
+  type LoginWorkload,
+} from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { toKeyspaceName } from '../model/names.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { absent, known } from '../source/fact.ts'
 import { located, type Span } from '../source/span.ts'
 import type { CqlReplication } from '../validation/cql/replication.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
 import { toAnalysisReplication } from './cluster-projection.ts'
 import { formatReplication, parseReplicationOption, type RequestedReplication } from './replication-option.ts'
+import { getSnapshotState, listSnapshotAssumptions, listSnapshotNotices, type SnapshotState } from './snapshot-state.ts'
 
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
 export const assumedKeyspaceName = '(assumed)'
@@ -31,6 +40,10 @@ export interface ScenarioOptions {
    */
   readonly replication?: string | undefined
   readonly keyspace?: string | undefined
+  /** Treats the nodes that saved output shows as down as if they were up. */
+  readonly allUp?: boolean | undefined
+  /** States that authentication is disabled, unless the input shows that it is enabled. */
+  readonly noAuth?: boolean | undefined
 }
 
 export interface Scenario {
@@ -46,6 +59,12 @@ export interface Scenario {
   readonly hasUnplacedNodes: boolean
   /** Undefined without authentication, or if `system_auth` cannot be simulated. */
   readonly logins: LoginScenario | undefined
+  /** The logins that the cluster would have. Set only if it is unknown whether authentication is enabled. */
+  readonly possibleLogins: LoginScenario | undefined
+  /** Undefined without saved output. */
+  readonly snapshot: SnapshotState | undefined
+  /** What is assumed because the saved output does not show it, in addition to `notices`. */
+  readonly assuming: readonly string[]
 }
 
 export interface LoginScenario {
@@ -56,11 +75,12 @@ export interface LoginScenario {
   readonly assuming: readonly string[]
 }
 
-export function buildScenario(cluster: Cluster, { replication, keyspace }: ScenarioOptions = {}): Scenario {
+export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): Scenario {
+  const { replication, keyspace, allUp = false, noAuth = false } = options
   const isKeyspaceRelevant = replication !== undefined || keyspace === authKeyspaceName
   return getCachedScenario(
-    cluster,
-    JSON.stringify({ replication, keyspace: isKeyspaceRelevant ? keyspace : undefined }),
+    getRunningCluster(cluster),
+    JSON.stringify({ replication, keyspace: isKeyspaceRelevant ? keyspace : undefined, allUp, noAuth }),
   )
 }
 
@@ -83,20 +103,32 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
   }
   const [changed] = replications.values()
   const isUnchanged = !placement && replications.size === 0
+  const snapshot = getSnapshotState(original, options.allUp === true)
+  const buildLogins = (workload: LoginWorkload | undefined) =>
+    workload && !skippedKeyspaces.has(authKeyspaceName)
+      ? buildLoginScenario(original, workload, keyspaces, !isAssumed && replications.has(authKeyspaceName))
+      : undefined
+  const possibleLogins = options.noAuth ? undefined : buildLogins(findPossibleLoginWorkload(original))
   return {
     cluster: isUnchanged ? original : cluster,
+    snapshot,
+    assuming: snapshot
+      ? [...listSnapshotAssumptions(original, snapshot), ...(possibleLogins ? [noAuthenticationAssumption] : [])]
+      : [],
     notices: [
+      ...(snapshot ? listSnapshotNotices(snapshot) : []),
       ...(changed ? [describeChange(original, [...replications.keys()], changed, isAssumed)] : []),
       ...(placement ? [placement.assumption] : []),
     ],
     assumedKeyspaces: new Set(isAssumed ? replications.keys() : []),
     skippedKeyspaces,
     hasUnplacedNodes: placement?.hasUnplacedNodes ?? false,
-    logins: skippedKeyspaces.has(authKeyspaceName)
-      ? undefined
-      : buildLoginScenario(original, keyspaces, !isAssumed && replications.has(authKeyspaceName)),
+    logins: buildLogins(findLoginWorkload(original)),
+    possibleLogins,
   }
 })
+
+const noAuthenticationAssumption = 'Authentication is disabled. The snapshot does not show the `authenticator` setting.'
 
 function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
   if (requested?.kind === 'networkTopology') return [...requested.rfByDatacenter.keys()]
@@ -236,7 +268,10 @@ function describeChange(
   const subject = names.includes(assumedKeyspaceName)
     ? `these results are for an assumed keyspace (${text})`
     : msg`the replication of [keyspace|keyspaces] ${names} is assumed (${text})`
-  return `${problem}, so ${subject}. Add the output of \`DESCRIBE SCHEMA\` as a .cql file to get real results.`
+  const source = original.observed
+    ? '`nodetool describecluster` (4.0 and later) or `DESCRIBE SCHEMA`'
+    : '`DESCRIBE SCHEMA` as a .cql file'
+  return `${problem}, so ${subject}. Add the output of ${source} to get real results.`
 }
 
 const describeDefaultAuthReplication = (replication: RingReplication): string =>
@@ -244,11 +279,10 @@ const describeDefaultAuthReplication = (replication: RingReplication): string =>
 
 function buildLoginScenario(
   original: Cluster,
+  logins: LoginWorkload,
   keyspaces: readonly Keyspace[],
   isReplaced: boolean,
-): LoginScenario | undefined {
-  const logins = findLoginWorkload(original)
-  if (!logins) return undefined
+): LoginScenario {
   const keyspace = logins.keyspace || isReplaced ? keyspaces.find(({ name }) => name === authKeyspaceName) : undefined
   const replication = (keyspace && getRingReplication(keyspace)) ?? createSimpleStrategy(logins.defaultRf)
   const { level, isLevelAssumed } = logins

@@ -129,7 +129,7 @@ const unknownRingWidth: UnknownFact = {
   why: 'the partitioner is not Murmur3Partitioner or RandomPartitioner, so percentages of the data cannot be computed',
 }
 
-const howToAddTokens = 'point `tokens` in foretell.yaml to the saved output of `nodetool ring`'
+const howToAddTokens = 'add the saved output of `nodetool ring`'
 
 function reportMissingTokens({ topology }: SimulatedCluster): readonly UnknownFact[] {
   const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)

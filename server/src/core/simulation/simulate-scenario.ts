@@ -19,7 +19,7 @@ export interface ScenarioSimulation extends Simulation {
 }
 
 export function* simulateScenario(
-  { cluster, hasUnplacedNodes }: Scenario,
+  { cluster, hasUnplacedNodes, snapshot }: Scenario,
   failure: Failure,
   filter: SimulationFilter,
   keyspaces: readonly SimulatedKeyspace[] = getClusterAnalysisInput(cluster).keyspaces,
@@ -39,5 +39,19 @@ export function* simulateScenario(
       else if (outcome.clientDatacenter !== unknownDatacenter)
         outcomes.push(downgradeForUnplacedNodes(outcome, keyspace.replication, simulated.topology, failure))
   }
-  return { outcomes, unknown: [...unknown.values()], representatives }
+  return {
+    outcomes: snapshot?.isPartial ? outcomes.map(downgradeForMissingNodes) : outcomes,
+    unknown: [...unknown.values()],
+    representatives,
+  }
+}
+
+/** The missing nodes may hold replicas, and may be up or down. */
+function downgradeForMissingNodes(outcome: ExplainedOutcome): ExplainedOutcome {
+  return {
+    ...outcome,
+    verdict: 'unknown',
+    ring: { fraction: null, basis: 'bounds', lower: 0, upper: 1 },
+    because: 'the snapshot does not list every node',
+  }
 }

@@ -146,7 +146,7 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
     else if (isLikelyPartlyUnavailable(outcome)) effect = `${share} of the data is unavailable for ${requests}`
     return joinSentences(
       `${subject}: ${effect}${failover}${describeReason(result, context)}`,
-      describeHealthyResult(result),
+      !context.scenario.snapshot?.isPartial && describeHealthyResult(result),
     )
   }
   if (outcome.dependsOnCoordinator)

@@ -42,6 +42,7 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...files.filter(isDeployable).flatMap(listLimitGaps),
     ...listUnmatchedWireGuardOutputs(model.meshes, files),
     ...model.deployments.flatMap(listDeploymentGaps),
+    ...model.unassignedOutputs,
     ...model.configs.all.flatMap(listOmittedConfigParts),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, files.filter(isDeployable))),
   ])

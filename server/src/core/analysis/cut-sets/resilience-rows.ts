@@ -7,6 +7,7 @@
  */
 
 import type { SimulationFilter } from '../failure/failure-simulation.ts'
+import { createRequestEvaluator } from '../failure/request-evaluator.ts'
 import {
   hasScatteredEmptyReplicas,
   type ResolvedRequest,
@@ -17,6 +18,7 @@ import type { ConsistencyLevel, RequestOperation } from '../requests/consistency
 import { isForwardedWrite } from '../requests/request-requirements.ts'
 import { getReplicationKey } from '../ring/cluster-topology.ts'
 import { findCutSetsWithoutTokens } from './cut-sets-without-tokens.ts'
+import { findDegradedCutSets } from './degraded-cut-sets.ts'
 import {
   buildNonReplicaCutCondition,
   type FailureUnitKind,
@@ -48,12 +50,17 @@ export interface ResilienceRow {
   readonly tolerates: { readonly [K in FailureUnitKind]: number }
 }
 
-/** Returns one row for each keyspace, client datacenter with nodes, operation and consistency level in the filter. */
+/**
+ * Returns one row for each keyspace, client datacenter with nodes, operation and consistency level in the filter. The
+ * failures are in addition to the nodes that are already `down`.
+ */
 export function computeResilienceRows(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
   filter: SimulationFilter = {},
+  down: ReadonlySet<number> = new Set(),
 ): readonly ResilienceRow[] {
+  const addDownNodes = createDownNodeAdjuster(cluster, down)
   const rows: ResilienceRow[] = []
   const cache: CutSetCache = { byRequest: new Map(), clientIndependent: new Map() }
   const paths = summarizeClusterNetwork(cluster)
@@ -65,7 +72,7 @@ export function computeResilienceRows(
       for (const request of resolveRequestRequirements(cluster, replication, clientDatacenter, filter)) {
         const { operation, level, commitLevel, requirements, replication } = request
         const query = { cluster, paths, replication, clientDatacenter, requirements, operation }
-        const smallestFatal = findRequestCutSets(request, query, cache)
+        const smallestFatal = addDownNodes(request, findRequestCutSets(request, query, cache))
         rows.push({
           keyspace: name,
           operation,
@@ -79,6 +86,18 @@ export function computeResilienceRows(
     }
   }
   return rows
+}
+
+/** Requests with the same requirements share their cut sets with all nodes up, which therefore serve as a cache key. */
+function createDownNodeAdjuster(cluster: SimulatedCluster, down: ReadonlySet<number>) {
+  type CutSets = ResilienceRow['smallestFatal']
+  if (down.size === 0) return (_: ResolvedRequest, healthy: CutSets) => healthy
+  const degraded = { cluster, down, evaluate: createRequestEvaluator(cluster) }
+  const results = new Map<CutSets, CutSets>()
+  return (request: ResolvedRequest, healthy: CutSets) => {
+    if (!results.has(healthy)) results.set(healthy, findDegradedCutSets(degraded, request, healthy))
+    return results.get(healthy)!
+  }
 }
 
 const undeterminedCutSets: MinimalCutSets = { size: null, atLeast: 0, count: null, sets: [], basis: 'bounds' }

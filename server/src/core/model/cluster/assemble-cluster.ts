@@ -14,6 +14,7 @@ import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
+import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Cluster, Datacenter, Keyspace, Rack } from './cluster.ts'
 import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
@@ -58,9 +59,12 @@ export function assembleCluster({
       findGatewayMesh(meshes, nodes),
     version: nodes.find(node => !node.config.release)?.version ?? nodes[0]!.version,
     config,
+    observed: nodes[0]!.draft.observedCluster,
   }
   for (const datacenter of buildDatacenters(cluster)) datacenters.push(datacenter)
   for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version)) keyspaces.push(keyspace)
+  const declared = new Set(keyspaces.map(keyspace => keyspace.name))
+  for (const keyspace of listObservedKeyspaces(cluster)) if (!declared.has(keyspace.name)) keyspaces.push(keyspace)
   return cluster
 }
 
@@ -135,7 +139,7 @@ export function findNearestClusterIndexes(
   return nearest.length === 1 ? nearest : []
 }
 
-function buildDatacenters(cluster: Cluster): Datacenter[] {
+export function buildDatacenters(cluster: Cluster): Datacenter[] {
   const byName = new Map<DatacenterName, Node[]>()
   for (const node of cluster.nodes) {
     const name = knownValue(node.location.datacenter)
@@ -184,6 +188,7 @@ function isOtherLocalNode(address: string, nodes: readonly Node[]): boolean {
  * evidence when the cluster has several nodes.
  */
 export function mayHaveExternalNodes(nodes: readonly Node[]): boolean {
+  if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
   const byAddress = indexNodesByAddress(nodes)
   const resolveHostName = createHostNameResolver(nodes)
   return nodes.some(node => {

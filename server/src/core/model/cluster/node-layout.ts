@@ -13,7 +13,11 @@ import { findHostInFileName, isGenericFolder } from '../node/node-draft.ts'
 /** Returns the path that represents a node: its own cassandra.yaml, which may be a rendered file. */
 export function getNodeCassandraYamlPath(node: Node): string {
   return (
-    (node.yamlIsShared ? node.rackdc?.file.path : undefined) ?? node.yaml?.file.path ?? node.files[0]?.path ?? node.name
+    (node.yamlIsShared ? node.rackdc?.file.path : undefined) ??
+    node.yaml?.file.path ??
+    node.files[0]?.path ??
+    node.observed?.span.file.path ??
+    node.name
   )
 }
 

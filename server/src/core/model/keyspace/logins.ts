@@ -2,6 +2,7 @@
  * Logins as a workload. With authentication enabled, every login reads its role from `system_auth`, so a cluster is
  * only as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
  */
+
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
@@ -11,6 +12,8 @@ import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'
 import { getStringSetting } from '../node/setting.ts'
+import { isSettingsOutput } from '../observed/identity-keys.ts'
+import { findObservedSetting } from '../observed/observed-settings.ts'
 import { getNodeKeyspaceSettings } from './keyspace-settings.ts'
 
 export const authKeyspaceName = 'system_auth'
@@ -31,18 +34,41 @@ export interface LoginWorkload {
 
 /** Returns the login workload of a cluster, or undefined unless some node is known to have authentication enabled. */
 export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined = memoize(cluster => {
-  const nodes = cluster.nodes.filter(node => node.yaml?.root && knownValue(getNodeKeyspaceSettings(node).authEnabled))
-  if (nodes.length === 0) return undefined
+  const nodes = cluster.nodes.filter(node => hasSettings(node) && knownValue(getNodeKeyspaceSettings(node).authEnabled))
+  if (nodes.length > 0) return createLoginWorkload(cluster, nodes)
+  return listObservedAuthentication(cluster).includes(true) ? createLoginWorkload(cluster, cluster.nodes) : undefined
+})
+
+/** Returns the login workload that a cluster would have, if neither its files nor its output name an authenticator. */
+export function findPossibleLoginWorkload(cluster: Cluster): LoginWorkload | undefined {
+  if (findLoginWorkload(cluster) || listObservedAuthentication(cluster).length > 0) return undefined
+  const facts = cluster.nodes.filter(({ yaml }) => yaml?.root).map(node => getNodeKeyspaceSettings(node).authEnabled)
+  const isDisabled = facts.length > 0 && facts.every(({ kind }) => kind === 'known')
+  return isDisabled ? undefined : createLoginWorkload(cluster, cluster.nodes)
+}
+
+const hasSettings = ({ yaml, runningSettings }: Node): boolean => Boolean(yaml?.root ?? runningSettings?.length)
+
+/** Lists whether authentication is enabled, for each saved output that shows it, even if its node is not identified. */
+function listObservedAuthentication({ observed }: Cluster): readonly boolean[] {
+  return (observed?.outputs ?? []).filter(isSettingsOutput).flatMap(output => {
+    const authenticator = findObservedSetting([output], 'authenticator')
+    return authenticator ? !JSON.stringify(authenticator.value).includes('AllowAllAuthenticator') : []
+  })
+}
+
+function createLoginWorkload(cluster: Cluster, nodes: readonly Node[]): LoginWorkload {
   const levels = nodes.map(readAuthLevel)
   return {
     level: levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
     isLevelAssumed: levels.some(({ isAssumed }) => isAssumed),
     keyspace: cluster.keyspaces.find(
-      ({ name, statements }) => name === authKeyspaceName && statements.some(({ applied }) => applied),
+      ({ name, statements, isObserved }) =>
+        name === authKeyspaceName && (isObserved || statements.some(({ applied }) => applied)),
     ),
     defaultRf: nodes.reduce((min, node) => Math.min(min, readDefaultRf(node)), Number.POSITIVE_INFINITY),
   }
-})
+}
 
 /** If nodes differ, clients encounter the strictest level sooner or later. */
 const levelsByStrictness: readonly ConsistencyLevel[] = [

@@ -13,6 +13,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { listWireGuardAddresses } from '../mesh/wireguard-addresses.ts'
 import { toNodeName } from '../names.ts'
+import { addObservedFacts } from '../observed/observed-nodes.ts'
 import { readNodeAddresses, readSeeds } from './identity-settings.ts'
 import { resolveNodeLocation } from './location.ts'
 import type { Node, NodeAddresses } from './node.ts'
@@ -42,7 +43,7 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   const files = draft.deployed ? [...new Set(ownFiles.flatMap(listOriginFiles))] : ownFiles
   const knownAddresses = listKnownAddresses(draft, addresses)
   const tokens = readNodeTokens(draft, version, new Set([...knownAddresses, draft.name]))
-  return {
+  return addObservedFacts({
     kind: 'node',
     draft,
     name: toNodeName(draft.name),
@@ -79,7 +80,7 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
     storagePort: readNumber(settings, 'storage_port'),
     config,
     span: getNodeSpan(draft, files),
-  }
+  })
 }
 
 function findBroadcastHostName(settings: NodeSettings, addresses: NodeAddresses): string | undefined {

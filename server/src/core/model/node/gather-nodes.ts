@@ -229,7 +229,7 @@ function createDraftFromFiles(
 type DraftInit = Pick<NodeDraft, 'name' | 'hostFolder' | 'yaml' | 'yamlIsShared' | 'role' | 'config'>
 
 /** Creates a draft without companion files, which are assigned later. */
-function createDraft({ name, hostFolder, yaml, yamlIsShared, role, config }: DraftInit): NodeDraft {
+export function createDraft({ name, hostFolder, yaml, yamlIsShared, role, config }: DraftInit): NodeDraft {
   return {
     name,
     hostFolder,

@@ -1,4 +1,5 @@
 /** A node draft: the files of one node, collected but not yet interpreted. */
+
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { trimChars } from '../../strings/trim.ts'
@@ -6,6 +7,7 @@ import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import type { ObservedCluster, ObservedNode } from '../observed/observed.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeConfigRole } from './node-role.ts'
 
@@ -28,6 +30,9 @@ export interface NodeDraft {
   tokenFile: SourceFile | undefined
   /** The node's entry in foretell.yaml, with the project-wide Java version unless the node sets its own. */
   config: NodeConfig
+  /** What saved output says about the node, and about its cluster. */
+  readonly observed?: ObservedNode | undefined
+  readonly observedCluster?: ObservedCluster | undefined
 }
 
 /** A configuration file of a node other than its cassandra.yaml. */

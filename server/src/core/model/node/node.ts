@@ -13,6 +13,7 @@ import type { Located, Span } from '../../source/span.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
+import type { SettingsOutput } from '../../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
 import type { ObservedNode } from '../observed/observed.ts'
@@ -38,7 +39,7 @@ export interface NodeLocation {
   readonly datacenter: Fact<DatacenterName>
   readonly rack: Fact<RackName>
   /** The source of the location, for use in messages. */
-  readonly source: 'rackdc' | 'topology' | 'simple-snitch' | 'rack-inferring' | 'foretell' | 'unknown'
+  readonly source: 'rackdc' | 'topology' | 'simple-snitch' | 'rack-inferring' | 'foretell' | 'snapshot' | 'unknown'
 }
 
 export interface NodeAddresses {
@@ -103,6 +104,10 @@ export interface Node {
   readonly span: Span
   /** What saved output says about the node. Undefined if no output can be matched to it. */
   readonly observed?: ObservedNode | undefined
+  /** Set only in a running cluster (see `getRunningCluster`): the same node as the files declare it. */
+  readonly declared?: Node
+  /** Set only in a running cluster: the outputs whose settings take precedence over cassandra.yaml, in that order. */
+  readonly runningSettings?: readonly SettingsOutput[]
   /** The gathered files and declarations that the node was built from. */
   readonly draft: NodeDraft
 }

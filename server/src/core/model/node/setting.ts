@@ -15,10 +15,11 @@ import {
   toSimpleClassName,
 } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import { getSettingDisplayName } from '../../validation/cassandra-yaml/settings/setting-entries.ts'
+import { findObservedSetting } from '../observed/observed-settings.ts'
 import type { Node } from './node.ts'
 
 /** The parts of a node that are needed to read its settings. */
-export type NodeSettings = Pick<Node, 'yaml' | 'version'>
+export type NodeSettings = Pick<Node, 'yaml' | 'version' | 'runningSettings'>
 
 /**
  * Returns the effective value of a setting: durations in milliseconds, sizes in bytes, and rates in bytes per second. A
@@ -28,15 +29,21 @@ export type NodeSettings = Pick<Node, 'yaml' | 'version'>
 export function getSetting(node: NodeSettings, name: string, whenAbsent?: SettingValue): Fact<SettingValue> {
   if (whenAbsent === undefined) return getCachedSetting(node, name)
   return resolveAcrossVersions(node, name, series => {
-    const fact = getEffectiveSetting(node.yaml, series, name)
+    const fact = readSetting(node, series, name)
     return fact.kind === 'absent' ? known(whenAbsent) : fact
   })
 }
 
 const getCachedSetting = memoizeByKey(
   (node: NodeSettings, name: string): Fact<SettingValue> =>
-    resolveAcrossVersions(node, name, series => getEffectiveSetting(node.yaml, series, name)),
+    resolveAcrossVersions(node, name, series => readSetting(node, series, name)),
 )
+
+function readSetting({ yaml, runningSettings }: NodeSettings, series: VersionSeries, name: string): Fact<SettingValue> {
+  if (!runningSettings) return getEffectiveSetting(yaml, series, name)
+  const observed = findObservedSetting(runningSettings, name)
+  return observed ?? (yaml ? getEffectiveSetting(yaml, series, name) : unknown('the saved output does not show it'))
+}
 
 function resolveAcrossVersions<T extends SettingValue>(
   { version }: NodeSettings,
@@ -89,7 +96,7 @@ export function getStringSetting(node: NodeSettings, name: string, whenAbsent?: 
  */
 export const getClassSetting = memoizeByKey(
   (node: NodeSettings, name: string): Fact<string> =>
-    resolveAcrossVersions(node, name, series => extractClassName(getEffectiveSetting(node.yaml, series, name), name)),
+    resolveAcrossVersions(node, name, series => extractClassName(readSetting(node, series, name), name)),
 )
 
 function extractClassName(fact: Fact<SettingValue>, name: string): Fact<string> {

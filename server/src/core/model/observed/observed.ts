@@ -51,7 +51,9 @@ export interface ObservedNode {
 export interface ObservedCluster {
   /** In path order, and in the order of each file. */
   readonly outputs: readonly (ClusterOutput | SettingsOutput)[]
-  /** Some output that is not cut off lists all members. */
+  /** Some output lists the members, and nothing shows that it is cut off. */
+  readonly hasMemberList: boolean
+  /** The list of members is certainly whole. */
   readonly hasAllMembers: boolean
   /** Some output that is not cut off lists all keyspaces. */
   readonly hasAllKeyspaces: boolean
@@ -63,4 +65,6 @@ export interface ObservedCluster {
   readonly clusterName: Located<string> | undefined
   readonly snitch: Located<string> | undefined
   readonly partitioner: Located<string> | undefined
+  /** The version of the first node that reports one. */
+  readonly version: Located<string> | undefined
 }

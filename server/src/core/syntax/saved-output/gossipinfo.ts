@@ -64,7 +64,7 @@ function toNodeRecord(reader: LineReader, head: Text, states: ReadonlyMap<string
   const load = Number(states.get('LOAD')?.text)
   return {
     span: createSpan(reader.file, head.start, reader.end),
-    ...parseEndpoint(reader, head),
+    ...parseNodeEndpoint(reader, head, states),
     hostId: parseUuid(states.get('HOST_ID')?.text),
     datacenter: locate('DC'),
     rack: locate('RACK'),
@@ -75,4 +75,12 @@ function toNodeRecord(reader: LineReader, head: Text, states: ReadonlyMap<string
     schemaVersion: locate('SCHEMA'),
     replaces: name?.text === 'BOOT_REPLACE' && argument ? parseEndpoint(reader, argument).address.value : undefined,
   }
+}
+
+/** With `-r`, the head is a bare host name, and only a state has the address. */
+function parseNodeEndpoint(reader: LineReader, head: Text, states: ReadonlyMap<string, Text>) {
+  const endpoint = parseEndpoint(reader, head)
+  const internal = states.get('INTERNAL_ADDRESS_AND_PORT') ?? states.get('INTERNAL_IP')
+  if (!internal || endpoint.address.value !== endpoint.hostName) return endpoint
+  return { ...parseEndpoint(reader, internal), hostName: endpoint.hostName }
 }

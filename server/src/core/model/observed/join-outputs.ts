@@ -1,0 +1,184 @@
+/**
+ * Joins saved output to the nodes that files declare, by address, by name, or by the host ID that a node's own
+ * `nodetool info` gives. Output that shares no node with the files is a cluster of its own.
+ */
+import type { GenerationalCache } from '../../cache/generational-cache.ts'
+import { knownValue } from '../../source/fact.ts'
+import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { dirName } from '../../source/source-file.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { countCommonFolders, getDeclaringPath } from '../cluster/node-layout.ts'
+import type { Node } from '../node/node.ts'
+import { isTestResource } from '../node/node-role.ts'
+import { resolveRingTokenFilePath } from '../node/node-tokens.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
+import { groupOutputs } from './group-outputs.ts'
+import { type CassandraOutput, findShortNameKey, getKeyKind, indexByUniqueKey, listNodeKeys } from './identity-keys.ts'
+import { addKeysToOutputs, type KeyedOutput } from './keyed-outputs.ts'
+import { type MergedOutputs, mergeOutputs } from './merge-outputs.ts'
+import type { ObservedCluster, ObservedNode } from './observed.ts'
+
+/** The nodes of one cluster, from files and from saved output. */
+export interface JoinedCluster {
+  readonly declared: readonly Node[]
+  readonly observed: ObservedCluster | undefined
+  readonly matches: ReadonlyMap<Node, ObservedNode>
+  readonly withoutFiles: readonly ObservedNode[]
+}
+
+interface ClusterDraft {
+  declared: readonly Node[]
+  outputs: readonly KeyedOutput[]
+  hasMembers: boolean
+}
+
+export function joinOutputs(
+  files: readonly ParsedFile[],
+  groups: readonly (readonly Node[])[],
+  config: ProjectConfig,
+  cache: GenerationalCache,
+): { readonly clusters: readonly JoinedCluster[]; readonly notAnalyzed: readonly NotAnalyzed[] } {
+  const outputs = listOutputs(files, config)
+  const keyed = outputs.length === 0 ? [] : addKeysToOutputs(outputs, groups.flat())
+  const merge = (group: readonly KeyedOutput[]) => {
+    const { file, start } = group[0]!.output.span
+    const inputs = group.flatMap(({ output, keys }) => [output, keys.length === 1 && keys[0]!.join()])
+    return cache.getOrCompute(`${file.path} ${start} ${group.length}`, inputs, () => mergeOutputs(group))
+  }
+  const drafts = groups.map((declared): ClusterDraft => ({ declared, outputs: [], hasMembers: false }))
+  const outputGroups = groupOutputs(keyed).map(group => ({ group, merged: merge(group) }))
+  const leftovers = assignToDeclaredClusters(outputGroups, drafts)
+  const isCluster = ({ merged }: OutputGroup) =>
+    [...merged.nodes.keys()].some(node => node.isMember || node.logSettings || node.tableSettings)
+  for (const { group } of leftovers.filter(isCluster)) drafts.push({ declared: [], outputs: group, hasMembers: true })
+  const notAnalyzed: NotAnalyzed[] = []
+  for (const { group } of leftovers.filter(leftover => !isCluster(leftover))) {
+    const draft = group.every(({ keys }) => keys.flat().length === 0) ? findNearest(group, drafts) : undefined
+    if (draft) draft.outputs = [...draft.outputs, ...group]
+    else notAnalyzed.push(notAnalyzedAt(group[0]!.output.span, unassignedReason))
+  }
+  const clusters = drafts.flatMap(({ declared, outputs: own }): readonly JoinedCluster[] => {
+    if (own.length === 0)
+      return declared.length === 0 ? [] : [{ declared, observed: undefined, matches: new Map(), withoutFiles: [] }]
+    const ownSet = new Set(own)
+    const merged = merge(keyed.filter(output => ownSet.has(output)))
+    notAnalyzed.push(...merged.notAnalyzed)
+    const matches = matchNodes(declared, merged)
+    const matched = new Set(matches.values())
+    const withoutFiles = [...merged.nodes.keys()].filter(
+      node => !matched.has(node) && isOwnNode(node, merged, declared),
+    )
+    return [{ declared, observed: merged.cluster, matches, withoutFiles }]
+  })
+  return { clusters, notAnalyzed }
+}
+
+const unassignedReason =
+  'This output does not show which cluster it belongs to. Save the output of `nodetool status` in the same file.'
+
+/** A node that is known only from its own output may be one of the other nodes, under another name. */
+function isOwnNode({ isMember }: ObservedNode, { nodes }: MergedOutputs, declared: readonly Node[]): boolean {
+  return isMember || (declared.length === 0 && ![...nodes.keys()].some(node => node.isMember))
+}
+
+/** A token file that foretell.yaml names gives only tokens, because the node states in it are usually old. */
+function listOutputs(files: readonly ParsedFile[], config: ProjectConfig): readonly CassandraOutput[] {
+  const tokenFiles = new Set(
+    [...config.nodes.values()].map(({ tokens }) => tokens && resolveRingTokenFilePath(config, tokens)),
+  )
+  const configFolder = dirName(config.file?.path ?? '')
+  return files.flatMap(parsed =>
+    parsed.kind === 'saved-output' &&
+    !tokenFiles.has(parsed.file.path) &&
+    !isTestResource(parsed.file.path, configFolder)
+      ? parsed.outputs.filter(output => output.kind !== 'wg-show')
+      : [],
+  )
+}
+
+/** Pairs nodes whose key identifies exactly one node on each side. Addresses come before names. */
+function matchNodes(declared: readonly Node[], { nodes }: MergedOutputs): ReadonlyMap<Node, ObservedNode> {
+  const matches = new Map<Node, ObservedNode>()
+  if (declared.length === 0) return matches
+  const declaredByKey = indexByUniqueKey(declared, listNodeKeys)
+  const observedByKey = indexByUniqueKey(nodes.keys(), node =>
+    nodes.get(node)!.flatMap(key => [key, findShortNameKey(key) ?? key]),
+  )
+  const matched = new Set<ObservedNode>()
+  for (const kind of ['ip', 'name', 'file'])
+    for (const [key, node] of declaredByKey) {
+      const observed = getKeyKind(key) === kind ? observedByKey.get(key) : undefined
+      if (!observed || matches.has(node) || matched.has(observed)) continue
+      matches.set(node, observed)
+      matched.add(observed)
+    }
+  return matches
+}
+
+interface OutputGroup {
+  readonly group: readonly KeyedOutput[]
+  readonly merged: MergedOutputs
+}
+
+/** A way to join a group of outputs to a cluster from files. */
+interface Candidate extends OutputGroup {
+  readonly draft: ClusterDraft
+  readonly matched: readonly ObservedNode[]
+  /** Compared from left to right. Higher is better. */
+  readonly score: readonly number[]
+}
+
+const compareCandidates = (a: Candidate, b: Candidate): number =>
+  b.score.map((value, i) => value - a.score[i]!).find(difference => difference !== 0) ?? 0
+
+/**
+ * Adds each group of outputs to the cluster that it fits best, and returns the groups that fit none. Clusters from
+ * files that turn out to be parts of one running cluster are merged. If two clusters fit equally well, as staging and
+ * production with the same addresses may, the outputs join neither.
+ */
+function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: readonly ClusterDraft[]) {
+  const candidates = outputGroups
+    .flatMap(outputGroup => drafts.flatMap(draft => createCandidate(outputGroup, draft) ?? []))
+    .sort(compareCandidates)
+  const accepted: Candidate[] = []
+  const overlaps = (a: Candidate, b: Candidate) =>
+    a !== b && a.group === b.group && a.matched.some(node => b.matched.includes(node))
+  for (const candidate of candidates) {
+    const { draft, group, merged } = candidate
+    const hasMembers = [...merged.nodes.keys()].some(({ isMember }) => isMember)
+    const isContested = candidates.some(other => compareCandidates(other, candidate) <= 0 && overlaps(other, candidate))
+    if (isContested || (hasMembers && draft.hasMembers) || draft.declared.length === 0) continue
+    const earlier = accepted.find(other => other.group === group)
+    accepted.push(candidate)
+    draft.hasMembers ||= hasMembers
+    if (!earlier) draft.outputs = [...draft.outputs, ...group]
+    else if (hasMembers) {
+      earlier.draft.declared = [...earlier.draft.declared, ...draft.declared]
+      earlier.draft.outputs = [...earlier.draft.outputs, ...draft.outputs]
+      Object.assign(draft, { declared: [], outputs: [] })
+    }
+  }
+  return outputGroups.filter(({ group }) => !accepted.some(candidate => candidate.group === group))
+}
+
+function createCandidate({ group, merged }: OutputGroup, draft: ClusterDraft): Candidate | undefined {
+  const matches = matchNodes(draft.declared, merged)
+  if (matches.size === 0) return undefined
+  const name = merged.cluster.clusterName?.value
+  const hasSameName = name !== undefined && [...matches.keys()].some(node => knownValue(node.clusterName) === name)
+  const score = [Number(hasSameName), measureProximity(group, draft), matches.size]
+  return { group, merged, draft, matched: [...matches.values()], score }
+}
+
+function measureProximity(group: readonly KeyedOutput[], { declared, outputs }: ClusterDraft): number {
+  const { path } = group[0]!.output.span.file
+  const paths =
+    declared.length > 0 ? declared.map(getDeclaringPath) : outputs.map(({ output }) => output.span.file.path)
+  return paths.reduce((max, other) => Math.max(max, countCommonFolders(path, other)), -1)
+}
+
+function findNearest(group: readonly KeyedOutput[], drafts: readonly ClusterDraft[]): ClusterDraft | undefined {
+  const depths = drafts.map(draft => measureProximity(group, draft))
+  const nearest = drafts.filter((_, i) => depths[i] === Math.max(0, ...depths))
+  return nearest.length === 1 ? nearest[0] : undefined
+}

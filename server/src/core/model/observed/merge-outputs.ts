@@ -1,0 +1,201 @@
+/** Merges the outputs of one cluster into one set of facts, and decides which nodes are its members. */
+import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { located } from '../../source/span.ts'
+import type { ClusterOutput, KeyspaceRecord, NodeRecord } from '../../syntax/saved-output/saved-output.ts'
+import {
+  findOutputClusterName,
+  findSettingsAddress,
+  getKeyKind,
+  type IdentityKey,
+  isSettingsOutput,
+  memberListKinds,
+  toHostKey,
+} from './identity-keys.ts'
+import type { KeyedOutput } from './keyed-outputs.ts'
+import { matchRecords, type NodeRecords } from './match-records.ts'
+import type { ObservedCluster, ObservedNode } from './observed.ts'
+import { findPrintedSetting } from './observed-settings.ts'
+
+export interface MergedOutputs {
+  readonly cluster: ObservedCluster
+  readonly nodes: ReadonlyMap<ObservedNode, readonly IdentityKey[]>
+  readonly notAnalyzed: readonly NotAnalyzed[]
+}
+
+export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
+  const outputs = keyed.map(({ output }) => output)
+  const clusterOutputs = outputs.filter((output): output is ClusterOutput => !isSettingsOutput(output))
+  const allRecords = matchRecords(keyed)
+  const fullList = findFullList(clusterOutputs)
+  const { members, replacements, unmatched } = selectMembers(allRecords, fullList)
+  const replaced = new Set(allRecords.flatMap(listReplacedKeys))
+  const others = allRecords.filter(records => !isListed(records, fullList))
+  const nodes = new Map(
+    [...members, ...others].map(records => {
+      const isReplaced = [...records.keys].some(key => replaced.has(key))
+      const node = mergeRecords(records, isListed(records, fullList), replacements.get(records))
+      return [isReplaced && node.mode !== 'joining' ? { ...node, state: 'down' as const } : node, [...records.keys]]
+    }),
+  )
+  const findSetting = (name: string) =>
+    outputs.filter(isSettingsOutput).flatMap(output => findPrintedSetting(output, name)?.value ?? [])[0]
+  const findClass = (field: 'snitch' | 'partitioner', setting: string) => {
+    const name = findFirst(clusterOutputs, field) ?? findSetting(setting)
+    return name && located(name.value.slice(name.value.lastIndexOf('.') + 1), name.span)
+  }
+  const counts = clusterOutputs.map(({ datacenters = [] }) => datacenters.reduce((sum, { nodes }) => sum + nodes, 0))
+  const hasMemberList = fullList !== undefined && counts.every(count => count <= members.length)
+  const cluster: ObservedCluster = {
+    outputs,
+    hasMemberList,
+    hasAllMembers:
+      hasMemberList && findFullList(clusterOutputs.filter(output => !output.mayBeIncomplete)) !== undefined,
+    hasAllKeyspaces: clusterOutputs.some(listsAllKeyspaces),
+    keyspaces: mergeKeyspaces(clusterOutputs),
+    clusterName: outputs.map(findOutputClusterName).find(Boolean),
+    snitch: findClass('snitch', 'endpoint_snitch'),
+    partitioner: findClass('partitioner', 'partitioner') ?? inferPartitioner([...nodes.keys()]),
+    version:
+      clusterOutputs.flatMap(output => findFirst(output.nodes, 'version') ?? [])[0] ??
+      findFirst(outputs.filter(isSettingsOutput), 'version'),
+  }
+  const reason =
+    'Its nodes cannot be matched to those of the other output, because their names differ. ' +
+    'Run every nodetool command with -r, or none.'
+  const firstUnmatched = new Set(unmatched.map(({ views }) => views[0]!.output))
+  return { cluster, nodes, notAnalyzed: [...firstUnmatched].map(({ span }) => notAnalyzedAt(span, reason)) }
+}
+
+function findFirst<T, K extends keyof T>(items: readonly T[], field: K): T[K] | undefined {
+  return items.find(item => item[field] !== undefined)?.[field]
+}
+
+/** Finds the most reliable list of all members. `system.peers` counts only together with `system.local`. */
+function findFullList(outputs: readonly ClusterOutput[]): ClusterOutput | undefined {
+  const findWhole = (kind: string) =>
+    outputs.find(output => output.kind === kind && !output.isIncomplete && output.nodes.length > 0)
+  return memberListKinds
+    .filter(kind => kind !== 'system-peers' || findWhole('system-local'))
+    .map(findWhole)
+    .find(Boolean)
+}
+
+function isListed({ views }: NodeRecords, fullList: ClusterOutput | undefined): boolean {
+  return views.some(
+    ({ output: { kind } }) =>
+      memberListKinds.includes(kind) ||
+      (kind === 'system-local' && (fullList?.kind ?? 'system-peers') === 'system-peers'),
+  )
+}
+
+const listReplacedKeys = ({ views }: NodeRecords): readonly IdentityKey[] =>
+  views.flatMap(({ record }) => (record.replaces === undefined ? [] : toHostKey(record.replaces)))
+
+const isInRing = ({ views }: NodeRecords): boolean =>
+  views.some(({ output: { kind } }) => kind === 'status' || kind === 'ring')
+
+/**
+ * Selects the members. `replacements` maps a joining node to the dead node that the ring no longer shows, and
+ * `unmatched` are rows that may repeat other members under another name.
+ */
+function selectMembers(allRecords: readonly NodeRecords[], fullList: ClusterOutput | undefined) {
+  const listed = allRecords.filter(records => isListed(records, fullList))
+  const replacements = new Map<NodeRecords, string>()
+  if (!fullList || fullList.kind === 'system-peers') return { members: listed, replacements, unmatched: [] }
+  const isInFullList = ({ views }: NodeRecords) => views.some(({ output }) => output === fullList)
+  const certain = listed.filter(isInFullList)
+  const hasKind = ({ keys }: NodeRecords, kind: string) => [...keys].some(key => getKeyKind(key) === kind)
+  const comparableKinds = ['id', 'ip', 'name'].filter(kind => certain.every(records => hasKind(records, kind)))
+  const isDistinct = (records: NodeRecords) => comparableKinds.some(kind => hasKind(records, kind))
+  const extras = listed.filter(records => !isInFullList(records))
+  const joining = certain.filter(({ views }) => views[0]!.record.mode === 'joining')
+  const ringKeys = new Set(listed.filter(isInRing).flatMap(({ keys }) => [...keys]))
+  // describecluster keeps a node as UNREACHABLE while it is replaced, and for three days after it was removed.
+  const unreachable = extras.filter(
+    ({ views }) =>
+      views.every(({ output }) => output.kind === 'describecluster') && views[0]!.record.state?.value !== 'up',
+  )
+  for (const records of joining.filter(isInRing)) {
+    const hasGossip = records.views.some(({ output }) => output.kind === 'gossipinfo')
+    const suspects = hasGossip ? [] : unreachable.filter(isDistinct).map(({ views }) => views[0]!.record.address?.value)
+    const dead = [...records.views.map(({ record }) => record.replaces), ...suspects].find(Boolean)
+    if (dead !== undefined && !ringKeys.has(toHostKey(dead))) replacements.set(records, dead)
+  }
+  const deadKeys = new Set([...replacements.values()].map(toHostKey))
+  const remaining = extras.filter(
+    records => !unreachable.includes(records) && ![...records.keys].some(key => deadKeys.has(key)),
+  )
+  return {
+    members: [...certain, ...remaining.filter(isDistinct)],
+    replacements,
+    unmatched: remaining.filter(records => !isDistinct(records) && isInRing(records)),
+  }
+}
+
+function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean, replaces?: string): ObservedNode {
+  const records = views.map(({ record }) => record)
+  // A node that sees another one as down may not have its gossip, and then shows a default location for it.
+  const byTrust = [...records.filter(({ state }) => state?.value === 'up'), ...records]
+  const states = records.map(({ state }) => state?.value)
+  const listHosts = (kind: string) =>
+    [...keys].flatMap(key => (getKeyKind(key) === kind ? key.slice(kind.length + 1) : []))
+  const printed = [
+    ...records.flatMap(({ address }) => address?.value ?? []),
+    ...settings.flatMap(output => findSettingsAddress(output) ?? []),
+  ]
+  const printedIp = printed.map(toHostKey).find(key => getKeyKind(key) === 'ip')
+  const tokens = findTokens(records)
+  return {
+    span: (records[0] ?? settings[0]!).span,
+    address: printedIp?.slice('ip '.length) ?? printed[0],
+    aliases: [...listHosts('ip'), ...listHosts('name')],
+    hostId: findFirst(records, 'hostId'),
+    state: (['down', 'up'] as const).find(state => states.includes(state)) ?? 'unknown',
+    mode: selectMode(views),
+    datacenter: findFirst(byTrust, 'datacenter'),
+    rack: findFirst(byTrust, 'rack'),
+    tokenCount: findFirst(records, 'tokenCount') ?? (tokens && located(tokens.value.length, tokens.span)),
+    tokens,
+    version: findFirst(records, 'version') ?? findFirst(settings, 'version'),
+    replaces,
+    isMember,
+    views,
+    logSettings: settings.findLast(({ kind }) => kind === 'log-settings'),
+    tableSettings: settings.findLast(({ kind }) => kind === 'settings-table'),
+  }
+}
+
+function selectMode(views: NodeRecords['views']): ObservedNode['mode'] {
+  const withMode = views.filter(({ record }) => record.mode !== undefined)
+  const modes = withMode
+    .filter(({ output }) => output.kind === withMode[0]!.output.kind)
+    .map(({ record }) => record.mode)
+  return modes.find(mode => mode !== 'normal') ?? 'normal'
+}
+
+/** A list of tokens that disagrees with the node's token count is cut off or out of date. */
+function findTokens(records: readonly NodeRecord[]): ObservedNode['tokens'] {
+  const count = findFirst(records, 'tokenCount')?.value
+  const record = records.find(({ tokens }) => tokens?.length && tokens.length === (count ?? tokens.length))
+  return record && located(record.tokens!, record.span)
+}
+
+const maxMurmur3Token = 2n ** 63n - 1n
+
+function inferPartitioner(nodes: readonly ObservedNode[]): ObservedCluster['partitioner'] {
+  const tokens = nodes.find(node => node.tokens?.value.some(token => token > maxMurmur3Token))?.tokens
+  return tokens && located('RandomPartitioner', tokens.span)
+}
+
+/** Every cluster has `system_auth` and `system_traces`, so a list without them is the result of a filter. */
+function listsAllKeyspaces({ isIncomplete, mayBeIncomplete, keyspaces }: ClusterOutput): boolean {
+  const names = keyspaces.map(({ name }) => name.value)
+  return !isIncomplete && !mayBeIncomplete && names.includes('system_auth') && names.includes('system_traces')
+}
+
+function mergeKeyspaces(outputs: readonly ClusterOutput[]): readonly KeyspaceRecord[] {
+  const byName = new Map<string, KeyspaceRecord>()
+  for (const keyspace of outputs.flatMap(({ keyspaces }) => keyspaces))
+    if (!byName.has(keyspace.name.value)) byName.set(keyspace.name.value, keyspace)
+  return [...byName.values()]
+}

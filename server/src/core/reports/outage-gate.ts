@@ -1,0 +1,184 @@
+/** The result of `simulate --fail-on-outage`. It passes only if nothing that it checks rests on an assumption. */
+
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { getRingReplication, getWorkloads, type WorkloadUse } from '../model/keyspace/workload.ts'
+import { forwarderCaveat } from '../simulation/simulate-failure.ts'
+import { describeKeyspaces, type SimulationSummaryLine } from '../simulation/summary-lines.ts'
+import { requestOperationByUseKind } from '../simulation/workload-requests.ts'
+import { isAnythingDown, type WorkloadResult } from '../simulation/workload-results.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
+import type { ReportBlock } from './document.ts'
+import type { ScenarioRequest, SelectedScenario } from './select-scenarios.ts'
+
+/** The simulation of one cluster. */
+interface GateInput extends Pick<SelectedScenario, 'scenario' | 'unassigned'> {
+  readonly filter: SimulationFilter
+  readonly failure: Failure
+  readonly lines: readonly SimulationSummaryLine[]
+  readonly mayBlockLogins: boolean
+}
+
+export interface OutageGate {
+  readonly passed: boolean
+  /** Full sentences. Empty if the check passed. */
+  readonly reasons: readonly string[]
+  /** The keyspaces whose requests were checked. */
+  readonly keyspaces: readonly string[]
+}
+
+export function evaluateOutageGate(
+  pages: readonly GateInput[],
+  request: ScenarioRequest,
+  coverage: Coverage,
+): OutageGate {
+  const reasons = [
+    ...(pages.length === 0 ? ['No cluster was found.'] : []),
+    ...pages.flatMap(page => {
+      const prefix = pages.length > 1 ? `Cluster ${page.scenario.cluster.name}: ` : ''
+      return [
+        ...checkRequests(page),
+        ...checkLogins(page),
+        ...checkKeyspaces(page, request),
+        ...checkNodes(page, request),
+      ]
+        .filter(reason => reason !== false)
+        .map(reason => prefix + reason)
+    }),
+    ...(coverage.complete ? [] : ['Some input was not analyzed.']),
+  ]
+  const keyspaces = [...new Set(pages.flatMap(selectResults).map(({ keyspace }) => keyspace))]
+  return { passed: reasons.length === 0, reasons, keyspaces }
+}
+
+export function buildOutageGateBlocks({ passed, reasons, keyspaces }: OutageGate): readonly ReportBlock[] {
+  if (!passed) return [{ kind: 'list', heading: 'Outage check failed (--fail-on-outage)', items: reasons }]
+  const items = [`${describeKeyspaces(keyspaces)}: all checked requests succeed.`]
+  return [{ kind: 'list', heading: 'Outage check passed (--fail-on-outage)', items }]
+}
+
+type Reasons = readonly (string | false)[]
+
+/** Selects the known workloads or, without any, LOCAL_QUORUM or the level that the user asked for. */
+function selectResults({ lines, filter }: GateInput): readonly WorkloadResult[] {
+  const results = lines.flatMap(line => line.results).filter(({ login }) => !login)
+  if (filter.levels) return results
+  const declared = results.filter(({ isDeclared }) => isDeclared)
+  return declared.length > 0
+    ? declared
+    : results.filter(({ level }) => level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL')
+}
+
+export function isCertainSuccess({ outcome }: WorkloadResult): boolean {
+  const dependsOnForwarder = outcome.assuming.some(text => text.endsWith(forwarderCaveat))
+  return outcome.verdict === 'survives' && !outcome.dependsOnCoordinator && !dependsOnForwarder
+}
+
+function describeEffect({ outcome: { verdict } }: WorkloadResult): string {
+  return { fails: 'will fail', partial: 'will fail for part of the data' }[verdict as string] ?? 'may fail'
+}
+
+function checkRequests(page: GateInput): Reasons {
+  const results = selectResults(page)
+  if (results.length === 0) return ['There is no request to check.']
+  const failing = groupBy(
+    results.filter(result => !isCertainSuccess(result)),
+    result => `${result.level} requests ${describeEffect(result)}`,
+  )
+  return [...failing].map(([effect, group]) => {
+    const keyspaces = [...new Set(group.map(({ keyspace }) => keyspace))]
+    return `${describeKeyspaces(keyspaces)}: ${effect}.`
+  })
+}
+
+function checkLogins({ lines, scenario, failure, mayBlockLogins }: GateInput): Reasons {
+  const [failing] = lines.flatMap(({ results }) => results).filter(result => result.login && !isCertainSuccess(result))
+  return [
+    failing !== undefined && `Logins ${scenario.logins!.isAssumed ? 'may fail' : describeEffect(failing)}.`,
+    !failing &&
+      scenario.logins?.isAssumed === true &&
+      isAnythingDown(failure) &&
+      'Logins may fail, because the replication of system_auth is unknown.',
+    scenario.skippedKeyspaces.has(authKeyspaceName) && 'Logins cannot be simulated.',
+    mayBlockLogins && 'Logins may fail if authentication is enabled. If it is not, add `--no-auth`.',
+  ]
+}
+
+function checkKeyspaces(page: GateInput, request: ScenarioRequest): Reasons {
+  const { scenario, filter, unassigned } = page
+  const { cluster, assumedKeyspaces, skippedKeyspaces } = scenario
+  const results = selectResults(page)
+  const isSelected = (name: string) => filter.keyspaces?.includes(name) ?? true
+  const isSimulated = (name: string) => cluster.keyspaces.some(keyspace => keyspace.name === name)
+  const isInternal = (name: string) =>
+    cluster.keyspaces.some(
+      ({ name: other, isSystem, replication }) => other === name && (isSystem || replication.kind === 'local'),
+    )
+  const withWorkloads = cluster.config.workloads.map(({ keyspace }) => keyspace as string).filter(isSelected)
+  const isChecked = (name: string) =>
+    results.some(({ isDeclared }) => isDeclared) ? withWorkloads.includes(name) : isSelected(name) && !isInternal(name)
+  const skipped = [
+    ...skippedKeyspaces.keys(),
+    ...[...unassigned.map(({ name }) => name), ...withWorkloads].filter(name => !isSimulated(name)),
+  ].filter(name => name !== authKeyspaceName && isChecked(name))
+  const unchecked = cluster.keyspaces.filter(
+    keyspace =>
+      isSelected(keyspace.name) &&
+      !skipped.includes(keyspace.name) &&
+      getWorkloads(keyspace).some(({ config, uses }) => config && uses.some(use => isUnchecked(keyspace.name, use))),
+  )
+  function isUnchecked(name: string, { level, kinds }: WorkloadUse) {
+    if (filter.levels || filter.operations || filter.clientDatacenters) return false
+    const operations = kinds.map(kind => requestOperationByUseKind[kind])
+    return !results.some(
+      result => result.keyspace === name && result.level === level && operations.includes(result.operation),
+    )
+  }
+  return [
+    (assumedKeyspaces.size > 0 || request.replication !== undefined) &&
+      'The replication is assumed. Add the output of `nodetool describecluster` or `DESCRIBE SCHEMA`.',
+    skipped.length > 0 && `${describeKeyspaces([...new Set(skipped)])} cannot be simulated.`,
+    unchecked.length > 0 &&
+      msg`A workload of [keyspace|keyspaces] ${unchecked} cannot be checked. List its \`clients\` in foretell.yaml.`,
+  ]
+}
+
+function checkNodes({ scenario: { cluster, snapshot }, failure }: GateInput, request: ScenarioRequest): Reasons {
+  const unlocated = cluster.nodes.filter(
+    ({ location }) => location.datacenter.kind !== 'known' || location.rack.kind !== 'known',
+  )
+  const { assumedUp = request.allUp ? [] : cluster.nodes, changing = [], possibleReplacements = [] } = snapshot ?? {}
+  const unsettled = isAnythingDown(failure) ? changing : possibleReplacements
+  const missing = snapshot ? listMissingDatacenters(cluster) : []
+  return [
+    assumedUp.length > 0 &&
+      joinSentences(
+        msg`The state of [node|nodes] ${assumedUp} is unknown.`,
+        !snapshot && 'Add the output of `nodetool status`, or use `--all-up`.',
+      ),
+    !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && 'The cluster may have more nodes than are known.',
+    missing.length > 0 &&
+      `The snapshot may be cut off, because it has no node in ${formatList(missing)}. Add \`nodetool describecluster\`.`,
+    unlocated.length > 0 && msg`The datacenter or rack of [node|nodes] ${unlocated} is unknown.`,
+    unsettled.length > 0 && msg`Writes may fail while [node|nodes] ${unsettled} [is|are] joining, leaving or moving.`,
+  ]
+}
+
+/** Output that ends between two datacenters can look whole. Only the keyspaces then show that one is missing. */
+function listMissingDatacenters({ keyspaces, datacenters, observed }: Cluster) {
+  if (observed?.outputs.some(({ kind, isIncomplete }) => kind === 'describecluster' && !isIncomplete)) return []
+  const named = keyspaces.flatMap(keyspace => {
+    const replication = getRingReplication(keyspace)
+    return replication?.kind === 'networkTopology'
+      ? [...replication.rfByDatacenter].filter(([, rf]) => rf.total > 0)
+      : []
+  })
+  return [...new Set(named.map(([name]) => name))].filter(
+    name => !datacenters.some(datacenter => datacenter.name === name),
+  )
+}
