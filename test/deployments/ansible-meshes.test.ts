@@ -89,3 +89,17 @@ test('withholds a mesh whose variables have a syntax error', () => {
   expect(describeMeshes(snapshot)).toEqual([])
   expect(listProblems(snapshot)).toEqual(['syntax/deployment-unreadable group_vars/vpn.yml'])
 })
+
+test.each([
+  '{ src: client.j2, dest: /etc/wireguard/clients/wg0.conf }',
+  '{ src: client.j2, dest: /etc/wireguard/client1.conf }',
+  '{ src: client.j2, dest: wg-laptop.conf }\n      delegate_to: localhost',
+])('does not take the file of a client for an interface of its server: %s', task => {
+  const snapshot = analyzeProject({
+    ...project,
+    'site.yml': `${createPlaybook()}    - template: ${task}\n`,
+    'templates/client.j2': '[Interface]\nAddress = 10.4.0.9/24\n',
+  })
+  expect(describeMeshes(snapshot)).toEqual([fullMesh])
+  expect([...listProblems(snapshot), ...listGaps(snapshot)]).toEqual(['site.yml:7'])
+})

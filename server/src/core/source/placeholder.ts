@@ -79,6 +79,9 @@ function hasInlineDelimiterPair(text: string, opening: string, closing: string):
   return false
 }
 
+/** Checks for a header with which an Ansible template replaces the delimiters of Jinja. */
+export const hasCustomDelimiters = (text: string): boolean => /^#jinja2:.{0,500}(?:_string|_prefix)/.test(text)
+
 const keyPlaceholderPrefix = '{{public-key-of:'
 
 /** Creates the placeholder for a WireGuard public key that is unknown, but belongs to a known host. */

@@ -3,7 +3,7 @@
  * names to file kinds.
  */
 
-import { stripTemplateSuffix } from '../source/placeholder.ts'
+import { hasCustomDelimiters, stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { mayDocumentAnsibleCommand, passesExtraVariables } from './ansible-commands.ts'
 import { looksLikeCql } from './cql/detection.ts'
@@ -154,12 +154,14 @@ export function isLikelyConfigFolder(path: string): boolean {
 export function parseFile(file: SourceFile, blockCache?: YamlBlockCache): ParsedFile {
   const encryption = detectFileEncryption(file.text)
   if (encryption) return parseUnavailable(file, { encryption })
-  return file.readError === undefined ? parsePlainText(file, blockCache) : parseUnavailable(file, {})
+  return file.readError === undefined && !hasCustomDelimiters(file.text)
+    ? parsePlainText(file, blockCache)
+    : parseUnavailable(file, {})
 }
 
 /**
- * Treats an encrypted or unreadable file as an empty file of the kind that its name suggests, in which any setting may
- * be present.
+ * Treats an encrypted or unreadable file, or a template with unknown placeholders, as an empty file of the kind that
+ * its name suggests, in which any setting may be present.
  */
 function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileEncryption }): ParsedFile {
   const kind = detectFileKindByName(file.path)

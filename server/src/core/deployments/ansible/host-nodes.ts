@@ -8,7 +8,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
-import { located } from '../../source/span.ts'
+import { getSpanText, located } from '../../source/span.ts'
 import type { DeployedMeshHost, DeployedNode } from '../deployment.ts'
 import type { SkippedInput } from '../skipped-input.ts'
 import type { InventoryHost } from './inventory/inventory.ts'
@@ -20,7 +20,7 @@ import {
   spliceFile,
   unknownLines,
 } from './plays/host-file.ts'
-import type { AnsibleDestinationKind } from './plays/target-file.ts'
+import { type AnsibleDestinationKind, isClientName } from './plays/target-file.ts'
 
 export interface AnsibleHostResult {
   /** Undefined if no task writes or edits a cassandra.yaml on the host. */
@@ -37,11 +37,12 @@ export function buildAnsibleHostNode(
   cache: GenerationalCache,
 ): AnsibleHostResult {
   const key = `${host.name} of ${inventoryPath}`
-  const files = [...groupBy(writtenFiles, ({ target }) => target.name)].map(([name, alternatives]) =>
+  const allFiles = [...groupBy(writtenFiles, ({ target }) => target.name)].map(([name, alternatives]) =>
     cache.getOrCompute(`${name} for ${key}`, [host.span, ...alternatives], () =>
       assignToHost(fillUnknownFile(combinePlaybookResults(alternatives), host, inventoryPath), host, inventoryPath),
     ),
   )
+  const files = dropClientFiles(allFiles)
   const yaml = files.find(({ target, origin }) => target.kind === 'yaml' && origin !== 'touched')
   if (!yaml) return buildMeshHost(host, files)
   const { version, address } = yaml.node ?? {}
@@ -56,6 +57,21 @@ export function buildAnsibleHostNode(
   ]
   const node = cache.getOrCompute(`node ${key}`, inputs, () => createNode(host, yaml, files))
   return { node, gaps: files.flatMap(({ gaps }) => gaps) }
+}
+
+/** Drops the WireGuard files that a host with an interface of its own writes for other machines. */
+function dropClientFiles(files: readonly AnsibleHostFile[]): readonly AnsibleHostFile[] {
+  const wireguard = files.filter(({ target }) => target.kind === 'wireguard')
+  const clientFiles = wireguard.filter(
+    ({ target, gaps }) => isClientName(target.name) || gaps.some(({ span }) => getSpanText(span) === 'delegate_to'),
+  )
+  if (clientFiles.length === wireguard.length) return files
+  const reason = 'This task seems to write a WireGuard file for another machine, which is not analyzed.'
+  return files.map(hostFile =>
+    clientFiles.includes(hostFile)
+      ? { ...hostFile, file: undefined, gaps: [{ span: hostFile.span, reason }] }
+      : hostFile,
+  )
 }
 
 /** Combines the versions of a file from several playbooks. Nothing shows which playbook runs last. */

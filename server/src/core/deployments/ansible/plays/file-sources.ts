@@ -1,5 +1,6 @@
 /** Finds and renders the content that a `template` or `copy` task writes. */
 
+import { hasCustomDelimiters } from '../../../source/placeholder.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
@@ -39,8 +40,7 @@ export function renderFileContent(
   if (!source) return describeMissingSource(task, iteration)
   if (detectFileEncryption(source.text)) return 'The source file of this task is encrypted'
   if (task.module === 'copy') return copyFile(source, location)
-  if (/^#jinja2:.*(?:_string|_prefix)/.test(source.text))
-    return 'The template of this task sets its own Jinja delimiters'
+  if (hasCustomDelimiters(source.text)) return 'The template of this task sets its own Jinja delimiters'
   const trimBlocks = readArgument('trim_blocks')
   const whitespace = {
     trimBlocks: !trimBlocks || isTrue(trimBlocks),

@@ -30,8 +30,14 @@ export function matchAnsibleTargetFile(path: string): AnsibleDestinationFile | u
   if (baseName(folder) === 'wireguard' && name.endsWith('.conf'))
     return { kind: 'wireguard', name: name.includes('{{') ? 'wg0.conf' : name }
   const match = targetPatterns.find(([pattern]) => pattern.test(name))
+  // Without a name of its own, the wg0.conf of a client would replace that of its server.
+  if (match?.[1] === 'wireguard' && isClientName(folder.split('/').slice(-2).join('/')))
+    return { kind: 'wireguard', name: `client-${name}` }
   return match && { kind: match[1], name: match[2] ?? name }
 }
+
+/** A WireGuard server often stores the files that it hands out to its clients. */
+export const isClientName = (name: string): boolean => /client|peer/i.test(name)
 
 export const isOtherProgramPath = (path: string): boolean => otherProgramPattern.test(dirName(path))
 
