@@ -3,7 +3,8 @@
  * and compares. Each form has its questions in test/deployments/FORM/ask.ts; `-- ansible --count 100` asks one of them.
  */
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
@@ -22,31 +23,28 @@ const programs = {
     }
     return python
   },
-  compose() {
-    const folder = join(cache, 'compose-go')
-    const program = join(folder, 'ask-compose')
-    if (!existsSync(program)) {
-      mkdirSync(folder, { recursive: true })
-      copyFileSync(join(root, 'test/deployments/compose/main.go'), join(folder, 'main.go'))
-      writeFileSync(join(folder, 'go.mod'), 'module asked\n\nrequire github.com/compose-spec/compose-go/v2 v2.16.2\n')
-      run('go', ['-C', folder, 'mod', 'tidy'])
-      run('go', ['-C', folder, 'build', '-o', program, '.'])
-    }
-    return program
-  },
+  compose: () => buildGoProgram('compose', ['github.com/compose-spec/compose-go/v2 v2.16.2']),
+  kustomize: () => buildGoProgram('kustomize', ['sigs.k8s.io/kustomize/api v0.20.1']),
   yaml() {
-    const folder = join(cache, 'yaml-go')
-    const program = join(folder, 'ask-yaml')
-    if (!existsSync(program)) {
-      mkdirSync(folder, { recursive: true })
-      copyFileSync(join(root, 'test/deployments/yaml/main.go'), join(folder, 'main.go'))
-      const modules = 'require go.yaml.in/yaml/v4 v4.0.0-rc.4\nrequire sigs.k8s.io/yaml v1.6.0\n'
-      writeFileSync(join(folder, 'go.mod'), `module asked\n\n${modules}`)
-      run('go', ['-C', folder, 'mod', 'tidy'])
-      run('go', ['-C', folder, 'build', '-o', program, '.'])
-    }
+    const program = buildGoProgram('yaml', ['go.yaml.in/yaml/v4 v4.0.0-rc.4', 'sigs.k8s.io/yaml v1.6.0'])
     return `${program}\n${programs.ansible()}`
   },
+}
+
+/** Builds test/deployments/NAME/main.go, unless that was done for the same source and modules. */
+function buildGoProgram(name, modules) {
+  const folder = join(cache, `${name}-go`)
+  const source = readFileSync(join(root, 'test/deployments', name, 'main.go'), 'utf8')
+  const hash = createHash('sha256').update(source).update(modules.join()).digest('hex').slice(0, 12)
+  const program = join(folder, `ask-${name}-${hash}`)
+  if (!existsSync(program)) {
+    mkdirSync(folder, { recursive: true })
+    writeFileSync(join(folder, 'main.go'), source)
+    writeFileSync(join(folder, 'go.mod'), `module asked\n\n${modules.map(module => `require ${module}\n`).join('')}`)
+    run('go', ['-C', folder, 'mod', 'tidy'])
+    run('go', ['-C', folder, 'build', '-o', program, '.'])
+  }
+  return program
 }
 
 function run(command, given) {

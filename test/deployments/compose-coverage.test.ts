@@ -186,6 +186,17 @@ describe('forms that are read as Compose reads them', () => {
     expect(summarize(service(tokens(8)) + reset).nodes).toEqual(['db 16'])
   })
 
+  test('a variable in a list cannot be reset', () => {
+    const reset = override('  db: {environment: {CASSANDRA_NUM_TOKENS: !reset null}}')
+    expect(summarize(service('environment: [CASSANDRA_NUM_TOKENS=8]') + reset).nodes).toEqual(['db 8'])
+  })
+
+  test('a variables file that is listed again keeps its first position', () => {
+    const files = '#- a.env\nCASSANDRA_NUM_TOKENS=4\n#- b.env\nCASSANDRA_NUM_TOKENS=8\n'
+    const fixture = service('env_file: [a.env, b.env]') + override('  db: {env_file: a.env}') + files
+    expect(summarize(fixture).nodes).toEqual(['db 8'])
+  })
+
   test('services under a profile count unless profiles are selected', () => {
     expect(summarize(`${service('profiles: [ring]')}  db2: {extends: db, profiles: [ring]}\n`).nodes).toHaveLength(2)
   })

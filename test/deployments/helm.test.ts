@@ -307,3 +307,25 @@ cassandra:
     expect([nodes[0], listed]).toEqual(['order-store-east-a-sts-0 ?', ['k8ssandra-values.yaml:7']])
   })
 })
+
+test("the rendered K8ssandra chart has known settings, despite its init container and Helm's exponents", () => {
+  const fixture = `#- rendered.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata: { name: east }
+spec:
+  clusterName: orders
+  serverVersion: "4.0.3"
+  size: 1
+  config:
+    cassandra-yaml:
+      roles_validity_in_ms: 3.6e+06
+  podTemplateSpec:
+    spec:
+      initContainers:
+        - name: jmx-credentials
+          args: [/bin/sh, -c, echo "$LOGIN" > /config/jmxremote.password]
+          volumeMounts: [{ name: server-config, mountPath: /config }]
+`
+  expect(summarizeNodes(fixture, 'roles_validity_in_ms').nodes).toEqual(['orders-east-default-sts-0 3600000'])
+})

@@ -157,3 +157,16 @@ spec:
   ])
   expect(deployment?.usedPaths.has('k8s/cassandra.yaml')).toBe(true)
 })
+
+test('a strategic merge removes duplicate variables, which shifts the indexes of a later JSON patch', () => {
+  const overlay = `#- prod/kustomization.yaml
+resources: [../base]
+patches:
+  - target: {kind: StatefulSet}
+    patch: '[{op: add, path: /spec/template/spec/containers/0/env/-, value: {name: CASSANDRA_DC, value: east}}]'
+  - patch: '{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 1}}'
+  - target: {kind: StatefulSet}
+    patch: '[{op: remove, path: /spec/template/spec/containers/0/env/1}]'
+`
+  expect(describeNodes(base + overlay)).toEqual([expect.stringMatching(/ dc1$/)])
+})

@@ -1,9 +1,7 @@
 /**
- * Conformance runner for Compose: compares the services that compose-go resolves for random projects with those that
- * Foretell reads.
+ * Conformance runner for Compose. For random projects with unusual scalars and commands, it compares the services that
+ * compose-go resolves with those that Foretell reads. For random projects of many files, it compares the nodes.
  */
-import { spawnSync } from 'node:child_process'
-import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
 import {
@@ -17,10 +15,13 @@ import {
 import { readComposeServiceCommand } from '../../../server/src/core/deployments/compose/service-nodes.ts'
 import { readServiceVariables } from '../../../server/src/core/deployments/compose/service-variables.ts'
 import { isInFolder, type SourceFile } from '../../../server/src/core/source/source-file.ts'
+import { compareNodes, runOnProjects } from '../compare-nodes.ts'
+import { reportValueCounts } from '../conformance-summary.ts'
 import { generateComposeProject } from './random-project.ts'
+import { generateComposeStack } from './random-stack.ts'
 
-const [folder = '', program = '', option, countArgument = '500'] = process.argv.slice(2)
-const count = option === '--count' ? Number(countArgument) : 500
+const [folder = '', program = '', option, countArgument] = process.argv.slice(2)
+const count = option === '--count' ? Number(countArgument) : 400
 
 interface Service {
   readonly image?: string
@@ -30,7 +31,13 @@ interface Service {
   readonly scale?: number
   readonly deploy?: { readonly replicas?: number }
 }
-type ComposeGoResult = { readonly services?: Readonly<Record<string, Service>>; readonly refused?: string }
+type ComposeGoResult = {
+  readonly services?: Readonly<Record<string, Service>>
+  readonly output?: string
+  readonly refused?: string
+}
+
+const counts = { total: 0, wrong: 0, unknown: 0 }
 
 function readServices(files: readonly SourceFile[]): Readonly<Record<string, Service>> {
   const byPath = new Map(files.map(file => [file.path, file]))
@@ -66,6 +73,7 @@ function readServices(files: readonly SourceFile[]): Readonly<Record<string, Ser
 function diffServices(expected: Service, actual: Service): readonly string[] {
   const mismatches: string[] = []
   const compare = (field: string, want: unknown, got: unknown) => {
+    counts.total++
     const [a, b] = [JSON.stringify(want), JSON.stringify(got)]
     if (a !== b) mismatches.push(`${field}: ${b}, not ${a}`)
   }
@@ -81,34 +89,34 @@ function diffServices(expected: Service, actual: Service): readonly string[] {
   return mismatches
 }
 
-const projects = Array.from({ length: count }, (_, seed) => generateComposeProject(seed + 1))
-const folders = projects.map((files, index) => {
-  const path = join(folder, String(index))
-  mkdirSync(path, { recursive: true })
-  spawnSync('rm', ['-f', join(path, 'compose.override.yaml')])
-  for (const file of files) writeFileSync(join(path, file.path), file.text)
-  return path
-})
-const { stdout } = spawnSync(program, folders, { env: {}, encoding: 'utf8', maxBuffer: 1 << 28 })
-const results: readonly ComposeGoResult[] = stdout
-  .trim()
-  .split('\n')
-  .map(line => JSON.parse(line))
-let [comparedCount, mismatchCount] = [0, 0]
-for (const [index, { services, refused }] of results.entries()) {
-  if (!services) {
-    if (process.env.VERBOSE) console.log(`  ${folders[index]}: ${refused}`)
-    continue
-  }
-  comparedCount++
-  const actual = readServices(projects[index]!)
-  const mismatches = Object.entries(services).flatMap(([name, service]) =>
+function compareServices(files: readonly SourceFile[], expected: Readonly<Record<string, Service>>): readonly string[] {
+  const actual = readServices(files)
+  const wrong = Object.entries(expected).flatMap(([name, service]) =>
     actual[name] ? diffServices(service, actual[name]).map(text => `${name} ${text}`) : [`${name} is missing`],
   )
-  if (mismatches.length > 0 && ++mismatchCount <= 20)
-    console.log(`  ${folders[index]}\n    ${mismatches.join('\n    ')}`)
+  counts.wrong += wrong.length
+  return wrong
 }
-console.log(
-  `  ${comparedCount - mismatchCount} of ${comparedCount} projects are read as compose-go reads them; it refuses ${count - comparedCount}`,
-)
-process.exit(mismatchCount === 0 ? 0 : 1)
+
+/** The output has absolute paths, and still needs the files that it mounts. */
+function compareWithOutput(files: readonly SourceFile[], output: string, root: string): readonly string[] {
+  const mounted = files.filter(({ path }) => path.includes('conf/'))
+  return compareNodes(files, [{ path: 'compose.yaml', text: output.replaceAll(root, '.') }, ...mounted], counts)
+}
+
+let [comparedCount, failedCount] = [0, 0]
+for (const [name, generate] of Object.entries({ services: generateComposeProject, stacks: generateComposeStack })) {
+  const projects = Array.from({ length: count }, (_, index) => generate(index + 1))
+  for (const { folder: root, files, result } of runOnProjects<ComposeGoResult>(program, join(folder, name), projects)) {
+    const { services, output = '', refused } = result
+    if (!services) {
+      if (process.env.VERBOSE) console.log(`  ${root}: ${refused}`)
+      continue
+    }
+    comparedCount++
+    const wrong = name === 'services' ? compareServices(files, services) : compareWithOutput(files, output, root)
+    if (wrong.length > 0 && ++failedCount <= 20) console.log(`  ${root}\n    ${wrong.slice(0, 3).join('\n    ')}`)
+  }
+}
+console.log(`  Compose rejects ${2 * count - comparedCount} of ${2 * count} projects`)
+process.exit(reportValueCounts('Compose', comparedCount, counts) ? 0 : 1)

@@ -3,8 +3,7 @@
  * project.
  */
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
-
-type Picker = <T>(items: readonly T[]) => T
+import { createPicker, type Picker } from '../compare-nodes.ts'
 
 const values = [
   'orders',
@@ -99,11 +98,7 @@ export QUOTED='$SET'
 const topLevelSections = 'volumes: {data: {}}\nnetworks: {ring: {}}\n'
 
 export function generateComposeProject(seed: number): readonly SourceFile[] {
-  let state = seed * 7919 + 17
-  const pick: Picker = items => {
-    state = (Math.imul(state, 1103515245) + 12345) & 0x7fffffff
-    return items[(state >> 8) % items.length]!
-  }
+  const pick = createPicker(seed)
   const sharedBlock = `x-usual: &usual\n  image: cassandra:3.11\n${generateEnvironment(pick, '  ')}`
   const services = ['n1', 'n2', 'n3'].map(name => generateService(pick, name, true)).join('')
   const files = [

@@ -34,7 +34,7 @@ const variableFilePattern =
   /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg)$/i
 const maxSupportFileLength = 1_000_000
 
-/** Returns whether a file is named like a chart's metadata or like Helm values. An overlay need not mention Cassandra. */
+/** Returns whether a file is named like a chart or like Helm values. An overlay need not mention Cassandra. */
 export const isHelmFileName = (path: string): boolean =>
   /^(?:Chart|requirements)\.yaml$/.test(baseName(path)) || (/\.ya?ml$/.test(path) && baseName(path).includes('values'))
 

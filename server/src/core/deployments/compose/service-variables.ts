@@ -27,16 +27,22 @@ export function readServiceVariables(
   imageVariables: ReadonlyMap<string, ContainerVariable>,
 ): ServiceVariables {
   const inline = new Map<string, ContainerVariable>()
-  for (const { node, composeFile } of getComposeLayerValues(service, 'environment'))
+  const layers = getComposeLayerValues(service, 'environment')
+  for (const [index, { node, composeFile }] of layers.entries()) {
+    // `!reset` cannot remove an item from a list, and Compose merges two `environment` keys into a list.
+    const canReset = index === 1 && layers[0]!.node.kind === 'mapping'
     for (const { name, value, isReset } of parseComposeVariableEntries(node, composeFile.environment))
-      if (isReset) inline.delete(name.text)
-      else inline.set(name.text, createVariable(name, value, composeFile.environment))
+      if (!isReset) inline.set(name.text, createVariable(name, value, composeFile.environment))
+      else if (canReset) inline.delete(name.text)
+  }
   const resolved = [...inline].flatMap(([name, { value }]) =>
     value.text === `\${${name}}` ? [] : [[name, value] as const],
   )
   const variables = new Map(imageVariables)
   const unreadFiles: SkippedInput[] = []
-  for (const envFile of getComposeLayerValues(service, 'env_file').flatMap(listEnvFiles)) {
+  const envFiles = getComposeLayerValues(service, 'env_file').flatMap(listEnvFiles)
+  // A file that is listed again keeps its first position.
+  for (const envFile of new Map(envFiles.map(item => [item.id, item])).values()) {
     const { path, environment, span, isOptional, isRaw } = envFile
     const file = byPath.get(path)
     if (!file && isOptional) continue
@@ -80,7 +86,8 @@ function listEnvFiles({ node, composeFile }: ComposeLayerValue) {
     const path = readField('path') ?? readComposeScalar(item, environment)?.text
     if (path === undefined) return []
     const [isOptional, isRaw] = [readField('required') === 'false', readField('format') === 'raw']
-    return [{ path: resolveComposePath(composeFile, path), environment, span: item.span, isOptional, isRaw }]
+    const id = `${composeFile.folder}/${path}`
+    return [{ id, path: resolveComposePath(composeFile, path), environment, span: item.span, isOptional, isRaw }]
   })
 }
 

@@ -55,6 +55,8 @@ export function listConfigOverrides(
     const mounts = readKubernetesListField(container, 'volumeMounts')
     const hasCommand = ['command', 'args'].some(key => findManifestField(container, key))
     if (name === 'cassandra' || name.startsWith('server-config-init')) return hasCommand || mounts.some(coversConfig)
+    // The K8ssandra chart adds this container, which only writes a password file.
+    if (name === 'jmx-credentials' && getSpanText(container.span).includes('/config/jmxremote.password')) return false
     return hasCommand && mounts.some(mount => readManifestString(mount, 'name')?.value === 'server-config')
   }
   const reason = 'This container or volume may replace the configuration files, so the settings are unknown.'

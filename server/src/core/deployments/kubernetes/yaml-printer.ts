@@ -56,7 +56,9 @@ function printValue(printer: Printer, value: YamlNode, indent: number): void {
 /** Prints a value that needs no lines of its own. */
 function printInline(output: RenderedFileBuilder, value: YamlNode): void {
   const isBlock = value.kind === 'scalar' && (value.style === 'literal' || value.style === 'folded')
-  if (value.kind === 'scalar' && isRewritten(value) && /^[\w.-]+$/.test(value.text))
+  if (value.kind === 'scalar' && isIntegerWithExponent(value))
+    output.appendComputed(`${Number(value.text)}`, value.span)
+  else if (value.kind === 'scalar' && isRewritten(value) && /^[\w.-]+$/.test(value.text))
     output.appendComputed(value.text, value.span)
   else if (
     isBlock ||
@@ -69,6 +71,10 @@ function printInline(output: RenderedFileBuilder, value: YamlNode): void {
 
 /** Checks for a scalar that Kustomize has computed, whose span holds another text. */
 const isRewritten = ({ style, text, span }: YamlScalar): boolean => style === 'plain' && getSpanText(span) !== text
+
+/** Helm prints 3600000 as `3.6e+06`, and Kubernetes turns that into an integer again. */
+const isIntegerWithExponent = ({ style, text }: YamlScalar): boolean =>
+  style === 'plain' && /^\d(?:\.\d{1,15})?e\+\d\d$/.test(text) && Number.isSafeInteger(Number(text))
 
 /** Copies a span line by line. Lines after the first lose the indentation of the span's start column. */
 function copyLines(output: RenderedFileBuilder, { file, start, end: blockEnd }: Span, indent: number): void {
@@ -101,7 +107,7 @@ function isContiguous({ key, value, span }: YamlEntry): boolean {
 
 /** Checks whether all children of a node lie inside its span, in order. */
 const isSelfContained = memoize((node: YamlNode): boolean => {
-  if (node.kind === 'scalar') return !isRewritten(node)
+  if (node.kind === 'scalar') return !isRewritten(node) && !isIntegerWithExponent(node)
   if (node.span.start === node.span.end) return false
   const children =
     node.kind === 'sequence' ? node.items.filter(Boolean) : node.entries.flatMap(({ key, value }) => [key, value])

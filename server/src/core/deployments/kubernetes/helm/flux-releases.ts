@@ -94,7 +94,7 @@ function listUnappliedChanges(
   ]
 }
 
-/** From lowest to highest precedence: `valuesFrom`, then `values`, then the items of `valuesFrom` with a `targetPath`. */
+/** From lowest to highest precedence: `valuesFrom`, then `values`, then each item with a `targetPath`. */
 function readValues(
   release: KubernetesObject,
   objects: readonly KubernetesObject[],

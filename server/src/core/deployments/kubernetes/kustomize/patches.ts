@@ -16,7 +16,7 @@ import {
 import { applyJsonPatch } from './json-patch.ts'
 import { findKustomizeInput, type KustomizeContext, markObjectUnknown, renameObject } from './kustomization-file.ts'
 import { matchesSelector, namesObject } from './selectors.ts'
-import { applyStrategicMerge, readPatchDirective } from './strategic-merge.ts'
+import { applyStrategicMerge, readPatchDirective, removeDuplicateVariables } from './strategic-merge.ts'
 
 /** Applies the patches that one field lists, in order. */
 export function applyPatches(
@@ -68,7 +68,8 @@ function parseDocuments(file: SourceFile): readonly YamlNode[] | undefined {
 function applyDocument(object: KubernetesObject, patch: YamlNode, mayRename: boolean): KubernetesObject | undefined {
   if (patch.kind === 'scalar') return undefined
   if (patch.kind === 'mapping') {
-    const root = applyStrategicMerge(object.root, patch, ['', 'apps', 'batch'].includes(object.group))
+    const isBuiltIn = ['', 'apps', 'batch'].includes(object.group)
+    const root = applyStrategicMerge(isBuiltIn ? removeDuplicateVariables(object.root) : object.root, patch, isBuiltIn)
     return mayRename ? replaceRoot(object, root) : { ...object, root }
   }
   const root = applyJsonPatch(object.root, patch.items)

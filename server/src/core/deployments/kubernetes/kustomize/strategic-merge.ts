@@ -3,8 +3,8 @@
  * known.
  */
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { isNullYamlNode, readManifestString } from '../resource-fields.ts'
-import { withEntries, withItems } from './tree-edits.ts'
+import { isNullYamlNode, readKubernetesListField, readManifestString } from '../resource-fields.ts'
+import { setField, withEntries, withItems } from './tree-edits.ts'
 
 /** The merge keys of each list, by the list's field name. The first one that an item has identifies it. */
 const mergeKeys: ReadonlyMap<string, readonly string[]> = new Map([
@@ -62,4 +62,15 @@ function mergeList(base: YamlNode | undefined, override: YamlSequence, keys: rea
     return readPatchDirective(item) === 'delete' ? [] : [applyStrategicMerge(existing, item, true)]
   })
   return withItems(base ?? override, [...patched, ...remaining.values()])
+}
+
+/** Any merge leaves one item of each name in the containers' `env`: the last one, at the position of the first. */
+export function removeDuplicateVariables(object: YamlMapping): YamlMapping {
+  const path = ['spec', 'template', 'spec', 'containers']
+  return readKubernetesListField(object, ...path).reduce<YamlMapping>((root, container, index) => {
+    const items = readKubernetesListField(container, 'env')
+    const unique = new Map(items.map(item => [readManifestString(item, 'name')?.value, item]))
+    if (unique.size === items.length) return root
+    return setField(root, [...path, `${index}`, 'env'], withItems(items[0]!, [...unique.values()]))
+  }, object)
 }
