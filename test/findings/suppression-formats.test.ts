@@ -41,6 +41,7 @@ test.each([
 --  Address   Load     Tokens  Owns  Host ID                               Rack
 UN  10.0.0.1  1.5 GiB  16      ?     0f8c2a52-6b1d-4f6e-9a53-1c2d3e4f5a6b  HERE\n`,
   ],
+  ['templates/wg0.conf', '# NOTE\nA = {{ a\n  | HERE }}\n'],
   ['wg0.netdev', '[WireGuardPeer]\n# NOTE\nAllowedIPs=HERE\n'],
   ['cassandra.yaml.j2', 'a:\n{# NOTE #}\n  b: HERE\n'],
   ['cassandra.yaml.j2', '{# NOTE #}\na: {% if x -%}\n  HERE\n'],

@@ -8,7 +8,7 @@ import { memoize } from '../cache/memoize.ts'
 import { findMappedSpan, mapWholeFile } from '../source/mapped-text.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from './shell/shell-commands.ts'
-import { splitYamlDocuments } from './yaml/tool-yaml.ts'
+import { splitYamlDocuments } from './yaml/yaml-stream.ts'
 
 export interface UnreadForm {
   /** What the file declares, in a sentence. */

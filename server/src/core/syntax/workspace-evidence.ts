@@ -2,6 +2,7 @@
  * Decides whether a file shows that its workspace has to do with Cassandra or WireGuard. The extension asks this before
  * it starts a server, so the tests are text searches among the files that hosts read, and use no parser.
  */
+import { groupBy } from '../collections/group-by.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { hasCqlTableOption, isSqlOrText, mentionsKeyspaceStatement } from './cql/schema-candidates.ts'
 import { detectFileKindByName, isContentCandidate, isSchemaCandidate, shouldReadFile } from './file-kind.ts'
@@ -10,8 +11,8 @@ import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.
 export { shouldReadFile }
 
 const conclusiveNamePattern = /^(?:foretell\.ya?ml|cassandra(?:\.yaml|-env\.sh|-(?:rackdc|topology)\.properties))$/
-/** Lock files and pipelines name the packages and services that a project uses. They configure no cluster. */
-const incidentalPathPattern = /lock\.(?:ya?ml|json)$|(?:^|\/)\.github\//
+/** Lock files, pipelines and documentation name the products that a project uses. They configure no cluster. */
+const incidentalPathPattern = /lock\.(?:ya?ml|json)$|\.(?:md|rst|adoc)$|(?:^|\/)readme[^/]{0,9}$|(?:^|\/)\.github\//i
 const productPattern =
   /cassandra|k8ssandra|scylla|datastax|cqlsh|wireguard|wg-quick|^[ \t]{0,99}\[(?:Interface|Peer)\]/im
 /** Cypher and Clinical Quality Language also use the extension `.cql`, but have none of these statements. */
@@ -34,9 +35,10 @@ const maxSearchedFiles = { configuration: 1000, content: 100 }
 
 /** Selects the files that are worth reading in search of evidence, most promising first. */
 export function selectEvidenceCandidates(paths: readonly string[]): readonly string[] {
-  const rank = (path: string) => (conclusiveNamePattern.test(baseName(path)) ? 0 : likelyPathPattern.test(path) ? 1 : 2)
-  const candidates = paths.filter(shouldReadFile)
-  const sorted = [0, 1, 2].flatMap(value => candidates.filter(path => rank(path) === value))
+  const byRank = groupBy(paths.filter(shouldReadFile), path =>
+    conclusiveNamePattern.test(baseName(path)) ? 0 : 2 - Number(likelyPathPattern.test(path)),
+  )
+  const sorted = [0, 1, 2].flatMap(rank => byRank.get(rank) ?? [])
   return [
     ...sorted.filter(path => !isContentCandidate(path)).slice(0, maxSearchedFiles.configuration),
     ...sorted.filter(isContentCandidate).slice(0, maxSearchedFiles.content),

@@ -1,5 +1,5 @@
 /** How to write a comment line in each file format, and where one can stand without changing what the file means. */
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
@@ -83,14 +83,16 @@ const getStatementLines = memoize((parsed: ParsedFile): readonly number[] => {
   const { file } = parsed
   return indexStatementLines(file, [
     ...(getCommentSyntax(parsed)?.findContinuations(file) ?? []),
-    ...(isJinjaTemplate(file) ? findJinjaContinuations(file) : []),
+    ...(isJinjaTemplate(file) || `/${file.path}`.includes('/templates/') ? findJinjaContinuations(file) : []),
   ])
 })
 
 /** Lists the lines above which a comment refers to a line: the line itself, and the starts of what it is part of. */
-export function listEnclosingLines(parsed: ParsedFile, line: number): readonly number[] {
-  return [line, getStatementLines(parsed)[line]!, findCommentSlot(parsed, line)?.line ?? line]
-}
+export const listEnclosingLines = memoizeByKey((parsed: ParsedFile, line: number): readonly number[] => [
+  line,
+  getStatementLines(parsed)[line]!,
+  findCommentSlot(parsed, line)?.line ?? line,
+])
 
 /** Finds where a comment about a line can be inserted. Returns undefined if the file cannot have comments. */
 export function findCommentSlot(parsed: ParsedFile, line: number): CommentSlot | undefined {

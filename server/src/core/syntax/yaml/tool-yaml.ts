@@ -15,19 +15,16 @@ import { selectFirstProblem, toLexerProblem } from './tool-yaml-problems.ts'
 import { buildToolYamlTrees, buildTreeFromBlocks } from './tool-yaml-tree.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import type { YamlProblem } from './yaml-problem.ts'
+import type { YamlDocumentRange } from './yaml-stream.ts'
 import type { YamlNode } from './yaml-tree.ts'
+
+export { splitYamlDocuments, type YamlDocumentRange } from './yaml-stream.ts'
 
 export interface ToolYamlDocument {
   /** Undefined if the document is empty. If there is a problem, parts of the tree are missing or misplaced. */
   readonly root: YamlNode | undefined
   /** The first syntax error. Later errors usually follow from it. */
   readonly problem: YamlProblem | undefined
-}
-
-/** The range of one document in a YAML stream, including its start marker. */
-export interface YamlDocumentRange {
-  readonly start: number
-  readonly end: number
 }
 
 /** Parses a Compose file. The tree is that of its first document. */
@@ -46,16 +43,6 @@ const getRangeParser = memoizeByKey((_file: SourceFile, start: number) =>
     parseToolYaml(file, yamlDialects.kubernetes, file.text.slice(start, end), start),
   ),
 )
-
-/**
- * Splits a YAML stream into documents without parsing them, as kubectl does. Every `---` marker at the start of a line
- * ends a document, in any context.
- */
-export function splitYamlDocuments(text: string): readonly YamlDocumentRange[] {
-  const starts = [0]
-  for (const { index } of text.matchAll(/^---(?=[ \t\r\n]|$)/gm)) if (index > 0) starts.push(index)
-  return starts.map((start, i) => ({ start, end: starts[i + 1] ?? text.length }))
-}
 
 /** Parses `source`, which stands at `offset` in the file. Never throws. */
 export function parseToolYaml(
