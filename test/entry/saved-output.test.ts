@@ -48,6 +48,10 @@ test("all of Cassandra's log is searched", async () => {
   )
 })
 
+const status = `Datacenter: dc1
+--  Address  Load  Tokens  Owns (effective)  Host ID  Rack
+${[1, 2, 3].map(n => `UN  10.0.0.${n}  1 GiB  16  100.0%  null  r${n}\n`).join('')}`
+
 const fullSchema = `
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': '3'}  AND durable_writes = true;
 
@@ -61,6 +65,12 @@ CREATE TABLE system.local (
     key text PRIMARY KEY
 ) WITH gc_grace_seconds = 0;
 
+CREATE KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': '3'}  AND durable_writes = true;
+
+CREATE KEYSPACE system_distributed WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': '3'}  AND durable_writes = true;
+
+CREATE KEYSPACE system_traces WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': '3'}  AND durable_writes = true;
+
 /*
 Warning: Keyspace system_views is a virtual keyspace and cannot be recreated with CQL.
 */
@@ -70,7 +80,7 @@ test.each([
   ['driver/schema', fullSchema],
   ['session.txt', `ReleaseVersion: 5.0.9\ncqlsh> DESCRIBE FULL SCHEMA;\n${fullSchema}cqlsh> exit\n`],
 ])('a full schema dump in %s has no findings', async (path, text) => {
-  const folder = createTempFolder({ [path]: text })
+  const folder = createTempFolder({ [path]: text, 'nodetool/status': status })
   const { output } = await folder.foretell('check', '--format', 'json')
   expect(JSON.parse(output)).toMatchObject({ findings: [], coverage: { complete: true } })
 })

@@ -5,24 +5,33 @@
 
 import { addToGroup } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { getEmbedding } from '../source/rendered-file.ts'
+import { getEmbedding, isRendered, resolveOrigin } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { RawFinding } from './finding.ts'
 
 /**
  * Drops all findings in notes, which are too unreliable a source. In a schema record, drops rejections and fixes: a
- * record is never executed, so Cassandra rejects nothing in it and editing it changes nothing.
+ * record is never executed, so Cassandra rejects nothing in it and editing it changes nothing. For the same
+ * reason, no fix edits saved output.
  */
 export function filterUnexecutedSchemas(
   findings: readonly RawFinding[],
   files: readonly ParsedFile[],
 ): readonly RawFinding[] {
   const records = new Set(files.flatMap(parsed => (parsed.kind === 'cql' && parsed.isSchemaDump ? parsed.file : [])))
+  const outputs = new Set(files.flatMap(parsed => (parsed.kind === 'saved-output' ? parsed.file : [])))
+  const isInOutput = (span: Span) => outputs.size > 0 && outputs.has(resolveOrigin(span).file)
+  const withoutOutputEdits = (finding: RawFinding): RawFinding => ({
+    ...finding,
+    fixes: context => finding.fixes(context).filter(({ edits }) => !edits.some(({ span }) => isInOutput(span))),
+  })
   return findings.flatMap(finding => {
     const { rule, effect, span } = finding
     if (getEmbedding(span.file) === 'notes') return []
-    if (!records.has(span.file) || rule === 'syntax/merge-conflict') return finding
+    const isRecord = records.has(span.file) || (isRendered(span.file) && isInOutput(span))
+    if (!isRecord || rule === 'syntax/merge-conflict') return outputs.size > 0 ? withoutOutputEdits(finding) : finding
     const isAboutExecution = effect === 'refuses' || rule === 'migration/refused-after-upgrade'
     return isAboutExecution ? [] : { ...finding, fixes: () => [] }
   })

@@ -119,10 +119,23 @@ import jvmLargeHeap from './jvm/large-heap.ts'
 import jvmReplaceAddressLeft from './jvm/replace-address-left.ts'
 import jvmSizeWithoutUnit from './jvm/size-without-unit.ts'
 import jvmStartupRefused from './jvm/startup-refused.ts'
+import liveDriftIdentity from './live/drift-identity.ts'
+import liveDriftKeyspace from './live/drift-keyspace.ts'
+import liveDriftNodeNotInRing from './live/drift-node-not-in-ring.ts'
+import liveDriftNodeWithoutFiles from './live/drift-node-without-files.ts'
+import liveDriftSetting from './live/drift-setting.ts'
 import liveDriftTunnel from './live/drift-tunnel.ts'
+import liveFalseDatacenter from './live/false-datacenter.ts'
+import liveMixedVersions from './live/mixed-versions.ts'
+import liveNodeNotServing from './live/node-not-serving.ts'
+import liveSchemaDisagreement from './live/schema-disagreement.ts'
 import liveSecretInOutput from './live/secret-in-output.ts'
+import liveSingleMetadataMember from './live/single-metadata-member.ts'
+import liveTopologyChanging from './live/topology-changing.ts'
 import liveTunnelDown from './live/tunnel-down.ts'
 import liveTunnelNeverUp from './live/tunnel-never-up.ts'
+import liveUnevenOwnership from './live/uneven-ownership.ts'
+import liveViewsDiffer from './live/views-differ.ts'
 import loadSurvivorsOverloaded from './load/survivors-overloaded.ts'
 import meshAddressNotAllowed from './mesh/address-not-allowed.ts'
 import meshDuplicateAddress from './mesh/duplicate-address.ts'
@@ -403,10 +416,23 @@ export const allRules: readonly AnyRule[] = [
   jvmReplaceAddressLeft,
   jvmSizeWithoutUnit,
   jvmStartupRefused,
+  liveDriftIdentity,
+  liveDriftKeyspace,
+  liveDriftNodeNotInRing,
+  liveDriftNodeWithoutFiles,
+  liveDriftSetting,
   liveDriftTunnel,
+  liveFalseDatacenter,
+  liveMixedVersions,
+  liveNodeNotServing,
+  liveSchemaDisagreement,
   liveSecretInOutput,
+  liveSingleMetadataMember,
+  liveTopologyChanging,
   liveTunnelDown,
   liveTunnelNeverUp,
+  liveUnevenOwnership,
+  liveViewsDiffer,
   loadSurvivorsOverloaded,
   meshAddressNotAllowed,
   meshDuplicateAddress,

@@ -218,7 +218,7 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
 
 const describeKeepalive = (seconds: number) => (seconds === 0 ? 'no keepalive' : `a keepalive of ${seconds} s`)
 
-/** Describes how the running allowed IPs differ from the file. Returns undefined if they do not, or if that is unknown. */
+/** Describes how the running allowed IPs differ from the file. Returns undefined if no difference is known. */
 function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGuardPeerRecord): string | undefined {
   const running = allowedIps.value.flatMap(text => parseIpPrefix(text) ?? []).map(formatIpPrefix)
   if (

@@ -31,6 +31,7 @@ export default defineRule({
     'If a node has already run with `UPGRADING` or `NONE`, do not switch it back, because it would not start.',
   ),
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
+  supersededBy: [{ rule: 'live/mixed-versions', sharing: 'cluster' }],
   invalid: `
 #- cluster: 1x3
 #- foretell.yaml

@@ -45,7 +45,9 @@ num_tokens: 64
           message: joinSentences(
             msg`Node ${node.name} has ${minority.value} [token|tokens],`,
             msg`but ${majority.nodes.map(member => member.node)} [has|have] ${majority.value},`,
-            msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
+            ratio < 0.1
+              ? msg`so ${node.name} gets about 1/${Math.round(1 / ratio)} as much data.`
+              : msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
             'Use the same num_tokens on all nodes of the datacenter.',
             'To change it on a node that has joined, decommission the node and bootstrap it again.',
           ),

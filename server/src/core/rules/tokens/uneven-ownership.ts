@@ -65,6 +65,8 @@ initial_token: -9223372036854775808
     for (const node of nodes) {
       const tokens = knownValue(node.tokens)
       if (!tokens || knownValue(node.partitioner) !== 'Murmur3Partitioner' || node.yamlIsShared) return
+      // For a running node, live/uneven-ownership uses the effective ownership, which counts replicas.
+      if (tokens === node.observed?.tokens?.value) return
       for (const token of tokens) ring.push({ token, node })
     }
     ring.sort((a, b) => Number(a.token > b.token) - Number(a.token < b.token))

@@ -1,0 +1,178 @@
+/** Reports files that give a running node another cluster name, partitioner, token count, datacenter or rack. */
+import { checkSavedFact, type SavedStateConflict } from '../../changes/saved-state.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import type { ObservedNode } from '../../model/observed/observed.ts'
+import { absent, type Fact, known } from '../../source/fact.ts'
+import { getSpanText, type Located } from '../../source/span.ts'
+import { appendLines, replaceSpan } from '../line-edits.ts'
+import { defineRule, type FindingEffect, type Fix } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/drift-identity',
+  scope: 'cluster',
+  effects: ['refuses', 'loses-data', 'breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'running node that will fail its next restart',
+  description: joinSentences(
+    'Reports a node whose files have another cluster name, partitioner, number of tokens, datacenter or rack than',
+    'saved output shows for the running node.',
+  ),
+  rationale: joinSentences(
+    'A node saves these values when it joins, and checks them at every start.',
+    'The running node is not affected, so the mistake shows only at the next restart, which may be months later.',
+  ),
+  remedy: joinSentences(
+    'Put the running value in the file.',
+    'To change the number of tokens, datacenter or rack, decommission the node and add it again as a new node.',
+  ),
+  errorMessages: [
+    'Saved cluster name … != configured name …',
+    'Cannot change the number of tokens from … to …',
+    "Cannot start node if snitch's rack (…) differs from previous rack (…)",
+  ],
+  sources: [
+    'Cassandra: SystemKeyspace.checkHealth (Saved cluster name)',
+    'Cassandra: StorageService (Cannot change the number of tokens)',
+    'Cassandra: StartupChecks (Cannot start node if snitch)',
+  ],
+  invalid: `
+#- cluster: 1x2
+#- dc1/db2/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#    ^^ 💡 error[live/drift-identity]: row7
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      row7
+`,
+  moreInvalid: [
+    `
+#- cassandra: 5.0
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+partitioner: RandomPartitioner
+#            ^^^^^^^^^^^^^^^^^ 💡 error[live/drift-identity]: without its data
+#- local.txt
+ broadcast_address | partitioner                                 | release_version
+-------------------+---------------------------------------------+-----------------
+        10.20.1.11 | org.apache.cassandra.dht.Murmur3Partitioner |           5.0.9
+
+(1 rows)
+`,
+    `
+#- cassandra: 6.0
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 16
+#           ^^ 💡 warning[live/drift-identity]: ignores
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  4       100.0%            ...      r1
+`,
+  ],
+  valid: `
+#- cluster: 1x2
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+`,
+  *check(cluster) {
+    for (const node of cluster.nodes)
+      for (const conflict of node.observed ? listConflicts(cluster, node, node.observed) : [])
+        yield {
+          span: conflict.span ?? node.span,
+          effect: effects[conflict.reaction],
+          message: describeConflict(node, conflict),
+          related: conflict.previousSpan ? [{ span: conflict.previousSpan, message: 'the running value' }] : [],
+          entities: [getEntity(node, conflict)],
+          relatedEntities: [node],
+          fixes: () => createFixes(node, conflict),
+        }
+  },
+})
+
+const effects: { readonly [R in SavedStateConflict['reaction']]: FindingEffect } = {
+  refuses: 'refuses',
+  'starts-empty': 'loses-data',
+  keeps: 'breaks-later',
+  accepted: 'breaks-later',
+}
+
+const toFact = <T>(value: Located<T> | undefined): Fact<T> => (value ? known(value.value, value.span) : absent)
+
+function listConflicts(cluster: Cluster, node: Node, observed: ObservedNode): readonly SavedStateConflict[] {
+  // Without gossip about a down node, nodetool can show a default location for it.
+  const reliable = observed.views.find(
+    ({ record }) => record.datacenter && (record.state?.value !== 'down' || record.loadBytes !== undefined),
+  )?.record
+  const location = ['rackdc', 'topology', 'simple-snitch'].includes(node.location.source) ? reliable : undefined
+  const settings = node.yaml?.root
+    ? [
+        ...checkSavedFact('cluster_name', node, toFact(cluster.observed?.clusterName), node.clusterName),
+        ...checkSavedFact('partitioner', node, toFact(cluster.observed?.partitioner), node.partitioner),
+        // With initial_token and without num_tokens, the node has as many tokens as it lists.
+        ...checkSavedFact('num_tokens', node, toFact(observed.tokenCount), getNumberSetting(node, 'num_tokens')).filter(
+          ({ saved }) => node.tokenCount.kind !== 'known' || String(node.tokenCount.value) !== saved,
+        ),
+      ]
+    : []
+  return [
+    ...settings,
+    ...checkSavedFact('datacenter', node, toFact(location?.datacenter), node.location.datacenter),
+    ...checkSavedFact('rack', node, toFact(location?.rack), node.location.rack),
+  ]
+}
+
+function getEntity(node: Node, { fact }: SavedStateConflict): Entity {
+  if (fact === 'datacenter') return claimedDatacenterEntity(node)
+  return fact === 'rack' ? claimedRackEntity(node) : nodeSettingEntity(node, fact)
+}
+
+function describeConflict(node: Node, { fact, saved, configured, reaction }: SavedStateConflict): string {
+  const difference = `runs with ${fact} ${code(saved)}, but its files have ${code(configured)}.`
+  const remedy = `Set ${fact} to ${code(saved)}.`
+  switch (reaction) {
+    case 'refuses':
+      return joinSentences(msg`Node ${node} will fail its next restart. It`, difference, remedy)
+    case 'starts-empty':
+      return joinSentences(
+        msg`Node ${node} will come back from its next restart without its data. It`,
+        difference,
+        remedy,
+      )
+    case 'keeps':
+      return joinSentences(
+        msg`Node ${node}`,
+        difference,
+        'This version ignores the new value on a node that has joined.',
+        remedy,
+      )
+    case 'accepted':
+      return joinSentences(
+        msg`Node ${node}`,
+        difference,
+        'The startup check is disabled, so the next restart will move the node without moving any data.',
+        remedy,
+      )
+  }
+}
+
+function createFixes({ yaml }: Node, { fact, saved, configured, span }: SavedStateConflict): readonly Fix[] {
+  const title = `Set ${fact} to ${saved}`
+  if (!span && fact === 'num_tokens' && yaml?.root)
+    return [{ title, safe: false, edits: [appendLines(yaml.root.span, `num_tokens: ${saved}`)] }]
+  // The span may include quotes, a package name, or both the datacenter and the rack.
+  const [before, after, ...rest] = span ? getSpanText(span).split(configured) : []
+  if (!span || after === undefined || rest.length > 0 || !/^[\w .-]{1,200}$/.test(saved)) return []
+  return [{ title, safe: false, edits: [replaceSpan(span, before + saved + after)] }]
+}

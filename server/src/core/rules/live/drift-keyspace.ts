@@ -1,0 +1,142 @@
+/** Reports differences between the keyspaces of the CQL files and those of the running cluster. */
+import { formatKeyspaceReplication, listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { findReplicationMap } from '../replication/replication-messages.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/drift-keyspace',
+  scope: 'cluster',
+  effects: ['breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'keyspace that differs from the running cluster',
+  description: joinSentences(
+    'Reports a keyspace whose replication in the CQL files differs from saved output,',
+    'and a keyspace that exists only in the files or only in the cluster.',
+  ),
+  rationale: joinSentences(
+    'The cluster tolerates other failures than the files suggest, and a cluster that is rebuilt from the files will',
+    'differ from this one. Editing `CREATE KEYSPACE IF NOT EXISTS` does not change an existing keyspace.',
+  ),
+  remedy: joinSentences(
+    'If the cluster is right, put its replication in the file.',
+    'If the file is right, use `foretell plan` to change the cluster, because new replicas are empty until a repair.',
+  ),
+  sources: ['Measured: system_schema.keyspaces and nodetool describecluster, 3.11.19 to 6.0-alpha2'],
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[live/drift-keyspace]: dc1: 2
+#- keyspaces.txt
+ keyspace_name | replication
+---------------+--------------------------------------------------
+          shop | {'class': 'NetworkTopologyStrategy', 'dc1': '2'}
+
+(1 rows)
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- keyspaces.txt
+ keyspace_name | replication
+---------------+--------------------------------------------------
+          shop | {'class': 'NetworkTopologyStrategy', 'dc1': '3'}
+         audit | {'class': 'NetworkTopologyStrategy', 'dc1': '3'}
+#        ^^^^^ info[live/drift-keyspace]: no CQL file
+
+(2 rows)
+`,
+  ],
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- keyspaces.txt
+ keyspace_name | replication
+---------------+--------------------------------------------------
+          shop | {'class': 'NetworkTopologyStrategy', 'dc1': '3'}
+
+(1 rows)
+`,
+  *check(cluster) {
+    if (!cluster.observed) return
+    const running = new Map(listObservedKeyspaces(cluster).map(keyspace => [keyspace.name, keyspace]))
+    const declared = listDeclaredKeyspaces(cluster)
+    for (const keyspace of declared) {
+      const observed = running.get(keyspace.name)
+      if (observed) yield* compareReplication(keyspace, observed)
+      else if (cluster.observed.hasAllKeyspaces && !keyspace.isSystem)
+        yield {
+          span: keyspace.nameSpan,
+          effect: 'informs',
+          message: joinSentences(
+            `Keyspace ${code(keyspace)} does not exist in the running cluster.`,
+            'Run this statement, or remove it if the keyspace was dropped.',
+          ),
+          entities: [keyspace],
+        }
+    }
+    if (declared.every(({ isSystem }) => isSystem)) return
+    const undeclared = cluster.keyspaces.filter(({ isObserved, isSystem }) => isObserved && !isSystem)
+    for (const keyspace of undeclared)
+      yield {
+        span: keyspace.nameSpan,
+        effect: 'informs',
+        message: joinSentences(
+          `Keyspace ${code(keyspace)} exists in the running cluster, but no CQL file creates it.`,
+          'A cluster that is rebuilt from the files will lack it.',
+        ),
+        entities: [keyspace],
+      }
+  },
+})
+
+/** Leaves out the statements that DESCRIBE printed into a file of saved output. */
+function listDeclaredKeyspaces({ keyspaces, observed }: Cluster): readonly Keyspace[] {
+  const isInOutput = ({ statement }: Keyspace) => {
+    const { file, start } = resolveOrigin(statement)
+    return observed?.outputs.some(({ span }) => span.file === file && span.start <= start && start < span.end)
+  }
+  return keyspaces.filter(keyspace => !keyspace.isObserved && !isInOutput(keyspace))
+}
+
+function* compareReplication(keyspace: Keyspace, running: Keyspace): Iterable<Violation> {
+  const [inFile, inCluster] = [keyspace, running].map(formatKeyspaceReplication)
+  if (inFile === undefined || inCluster === undefined || inFile === inCluster) return
+  // A datacenter with RF 0 is the same as one that is not listed.
+  if (listReplicationFactorChanges({ before: running, after: keyspace })?.length === 0) return
+  yield {
+    span: keyspace.replication.span,
+    effect: 'breaks-later',
+    message: joinSentences(
+      msg`Keyspace ${code(keyspace)} has the replication ${code(inCluster || 0)} in the running cluster,`,
+      `but ${code(inFile || 0)} in this file.`,
+      'Simulations use the running replication.',
+      'Update the file, or change the cluster with ALTER KEYSPACE and a full repair.',
+    ),
+    related: [{ span: running.statement, message: 'the running replication' }],
+    entities: [keyspace],
+    fixes: () => createFixes(keyspace),
+  }
+}
+
+function createFixes(keyspace: Keyspace): readonly Fix[] {
+  const map = findReplicationMap(keyspace)
+  const record = keyspace.cluster?.observed?.keyspaces.find(({ name }) => name.value === keyspace.name)
+  if (!map || !record) return []
+  const quote = (text: string) => `'${text.replaceAll("'", "''")}'`
+  const options = record.options.map(
+    ({ key, value }) => `${quote(key.value)}: ${/^\d+$/.test(value.value) ? value.value : quote(value.value)}`,
+  )
+  const text = `{${[`'class': ${quote(record.strategy.value)}`, ...options].join(', ')}}`
+  return [{ title: 'Use the replication of the running cluster', safe: false, edits: [replaceSpan(map.span, text)] }]
+}

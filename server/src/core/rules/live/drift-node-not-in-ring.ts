@@ -1,0 +1,67 @@
+/** Reports a node that has files but is not a member of the running cluster. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { listNonMembers } from '../../model/observed/cluster-membership.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/drift-node-not-in-ring',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'configured node that is not a member of the running cluster',
+  description: 'Reports a node that has files, but is missing from saved output that lists all members of its cluster.',
+  rationale: joinSentences(
+    'The node holds no replicas, so the cluster tolerates fewer failures than the files suggest.',
+    'It has not joined yet, was removed, or has formed a cluster of its own. If it is a seed, it cannot serve as one.',
+  ),
+  remedy: joinSentences(
+    'Delete the files if the node was removed. If it is about to join, give it `state: new` in foretell.yaml.',
+    'If it is running, compare its `nodetool status` with that of the other nodes.',
+  ),
+  sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
+  invalid: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+listen_address: 10.20.1.13
+#               ^^^^^^^^^^ warning[live/drift-node-not-in-ring]: db3
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+`,
+  valid: `
+#- cluster: 1x2
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+`,
+  *check(cluster) {
+    const outputs = cluster.observed?.outputs ?? []
+    const lists = outputs.filter(({ kind }) => kind === 'status' || kind === 'ring')
+    if (lists.length > 0 && lists.every(({ mayBeIncomplete }) => mayBeIncomplete)) return
+    const seeds = new Set(
+      cluster.nodes.flatMap(node => knownValue(node.seeds)?.map(({ value }) => value.address) ?? []),
+    )
+    const newDatacenters = cluster.datacenters.filter(({ config }) => config?.state !== undefined)
+    const plannedNodes = new Set(newDatacenters.flatMap(({ nodes }) => nodes))
+    for (const node of listNonMembers(cluster)) {
+      if (node.config.state !== undefined || plannedNodes.has(node)) continue
+      const address = node.addresses.effectiveBroadcast
+      const isSeed = address.kind === 'known' && seeds.has(address.value)
+      yield {
+        span: (address.kind === 'known' && address.span) || node.span,
+        message: joinSentences(
+          msg`Node ${node} is not a member of the running cluster, so it holds no replicas.`,
+          isSeed && 'It is also listed as a seed, and a seed joins without streaming its data.',
+          'Delete its files if it was removed, or give it `state: new` in foretell.yaml if it is about to join.',
+        ),
+        entities: [node],
+      }
+    }
+  },
+})

@@ -1,0 +1,74 @@
+/** Reports members of the running cluster that no file declares. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { isSnapshotNode, listSnapshotNodes } from '../../model/observed/cluster-membership.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/drift-node-without-files',
+  scope: 'cluster',
+  effects: ['breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'running node without configuration files',
+  description: joinSentences(
+    'Reports members of the running cluster that have no files, in a workspace that has files for other members.',
+    'It is a warning if most members have files.',
+  ),
+  rationale: joinSentences(
+    'The settings of such a node are not checked, and a change that is rolled out from these files will miss it.',
+    'A node that is down and has no files may be a former member that was never removed.',
+  ),
+  remedy:
+    'Add the files of the node. If the node is gone for good, remove it from the cluster with `nodetool removenode`.',
+  sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
+  invalid: `
+#- cluster: 1x2
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+UN  10.20.1.13  12 GiB  16      100.0%            ...      r3
+#   ^^^^^^^^^^ warning[live/drift-node-without-files]: 10.20.1.13
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+#   ^^^^^^^^^^ info[live/drift-node-without-files]: 10.20.1.12
+`,
+  ],
+  valid: `
+#- cluster: 1x2
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+`,
+  *check(cluster) {
+    const declared = cluster.nodes.filter(node => !isSnapshotNode(node))
+    // A template, or a node whose address is unknown, may stand for any member.
+    const isEveryNodeIdentified = declared.every(node => node.observed || node.knownAddresses.length > 0)
+    if (declared.length === 0 || cluster.templates.length > 0 || !isEveryNodeIdentified) return
+    const nodes = listSnapshotNodes(cluster).filter(node => node.observed?.isMember)
+    const [first] = nodes
+    if (!first) return
+    yield {
+      span: first.observed?.views[0]?.record.address?.span ?? first.span,
+      effect: nodes.length < declared.length ? 'breaks-later' : 'informs',
+      message: joinSentences(
+        msg`[Node|Nodes] ${nodes} [is|are] in the running cluster, but [has|have] no configuration files here.`,
+        msg`Changes that are rolled out from these files will miss ${nodes.length === 1 ? 'it' : 'them'}.`,
+        'Add the missing files.',
+      ),
+      related: nodes.slice(1, 20).map(({ span }) => ({ span, message: 'another node without files' })),
+      entities: [cluster],
+      relatedEntities: nodes,
+    }
+  },
+})

@@ -1,0 +1,172 @@
+/** Reports a setting whose value in cassandra.yaml differs from that of the running node. */
+import { getSettingActivation } from '../../catalog/setting-activation.ts'
+import { acceptsSetting, getLatestSettingName } from '../../catalog/settings-catalog.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getNodeSettingName, getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
+import { findObservedSetting, findPrintedSetting } from '../../model/observed/observed-settings.ts'
+import { type Known, knownValue } from '../../source/fact.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import { substringBefore } from '../../strings/trim.ts'
+import type { SettingsOutput } from '../../syntax/saved-output/saved-output.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import type { SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import { appendLines, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/drift-setting',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'setting that differs on the running node',
+  description: joinSentences(
+    'Reports a top-level setting whose value in cassandra.yaml differs from the saved `system_views.settings` or',
+    '`Node configuration` log line of the node. Values that Cassandra computes at startup are not reported.',
+  ),
+  rationale: joinSentences(
+    'Either the setting was changed with nodetool or JMX, or the file was edited after the node started.',
+    'In both cases, the next restart will change how the node behaves, possibly in the middle of an incident.',
+  ),
+  remedy: 'If the running value is right, put it in the file. If the file is right, apply it or restart the node.',
+  sources: ['Measured: system_views.settings after nine changes with nodetool, 4.1.10 and 5.0.9'],
+  invalid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+max_hint_window: 3h
+#                ^^ 💡 warning[live/drift-setting]: 600000ms
+#- dc1/db1/settings.txt
+ name            | value
+-----------------+----------
+ max_hint_window | 600000ms
+
+(1 rows)
+`,
+  valid: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+max_hint_window: 3h
+#- dc1/db1/settings.txt
+ name            | value
+-----------------+------------
+ max_hint_window | 10800000ms
+
+(1 rows)
+`,
+  *check({ nodes }) {
+    for (const node of nodes) {
+      const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)
+      if (!node.yaml?.root) continue
+      const printedNames = outputs.flatMap(({ settings }) => settings.map(({ name }) => name.value))
+      const names = printedNames.filter(name => !name.includes('.') && acceptsSetting(node.version.series, name))
+      for (const name of new Set(names.map(getLatestSettingName))) yield* checkSetting(node, name)
+    }
+  },
+})
+
+/** Another rule compares the node's identity. Addresses are resolved at startup, or written by a container's script. */
+const skippedSettingPattern = /^(?:cluster_name|partitioner|num_tokens|initial_token)$|_address$|_options$/
+
+interface Drift {
+  /** The output that shows the other value. */
+  readonly output: SettingsOutput
+  /** Which side changed. It is known only if the log shows the value at startup. */
+  readonly cause: keyof typeof consequences
+}
+
+const consequences = {
+  'node-changed': 'The value was changed on the running node, and the next restart will undo that.',
+  'file-changed': 'The file has changed since the node started, and the next restart will apply it.',
+  unknown: 'The next restart will change the value.',
+}
+
+/** The log has the values as they were loaded. The table has the current ones, including those computed at startup. */
+function findDrift(node: Node, name: string, { value, span }: Known<SettingValue>): Drift | undefined {
+  const { tableSettings: table, logSettings: log } = node.observed!
+  const differsIn = (output: SettingsOutput | undefined) => {
+    const running = output && findObservedSetting([output], name)?.value
+    return running === undefined || !isComparable(running) ? undefined : !isSameValue(name, running, value)
+  }
+  const [differsNow, differedAtStart] = [differsIn(table), differsIn(log)]
+  if (!(differsNow ?? differedAtStart)) return undefined
+  const output = (differsNow ? table : log)!
+  const isExplicit = span !== undefined && !isDeploymentDefault(span)
+  if (differedAtStart) return isExplicit || hasReliableDefaults(node) ? { output, cause: 'file-changed' } : undefined
+  if (isComputedAtStartup(name, value)) return undefined
+  const isLive =
+    getSettingActivation(node.version.series, name).when === 'live' || name === 'hinted_handoff_disabled_datacenters'
+  if (differedAtStart === false) return isLive ? { output, cause: 'node-changed' } : undefined
+  return isExplicit || (isLive && hasReliableDefaults(node)) ? { output, cause: 'unknown' } : undefined
+}
+
+function* checkSetting(node: Node, name: string): Iterable<Violation> {
+  const configured = getSetting(node, name)
+  if (skippedSettingPattern.test(name) || configured.kind !== 'known' || !isComparable(configured.value)) return
+  const drift = findDrift(node, name, configured)
+  if (!drift) return
+  const { output, cause } = drift
+  const { command } = getSettingActivation(node.version.series, name)
+  const printed = findPrintedSetting(output, name)!
+  const fileName = getNodeSettingName(node, name)
+  const fileText = knownValue(getRawNodeSetting(node, name))
+  const runningText = output.settings.find(setting => setting.name.value === fileName)?.value.value
+  yield {
+    span: configured.span ?? node.span,
+    message: joinSentences(
+      output.kind === 'settings-table' ? msg`Node ${node} runs with` : msg`Node ${node} was started with`,
+      `${code(runningText === undefined ? `${printed.name}: ${printed.value.value}` : `${fileName}: ${runningText}`)},`,
+      describeFileValue(configured, fileText),
+      consequences[cause],
+      `Put the running value in the file, or apply the file with ${command?.startsWith('nodetool') ? code(substringBefore(command, ' (')) : 'a restart'}.`,
+    ),
+    related: [{ span: printed.value.span, message: 'the running value' }],
+    entities: [nodeSettingEntity(node, name)],
+    relatedEntities: [node],
+    fixes: () => (runningText === undefined ? [] : createFixes(node, fileName, runningText)),
+  }
+}
+
+function describeFileValue({ span, value }: Known<SettingValue>, text: string | undefined): string {
+  const shown = code(Array.isArray(value) ? `[${value.join(', ')}]` : (text ?? String(value)))
+  return span ? `but its cassandra.yaml has ${shown}.` : `but its cassandra.yaml leaves the default of ${shown}.`
+}
+
+/** Outputs print nested settings and classes with parameters in forms that differ by version. */
+function isComparable(value: SettingValue): boolean {
+  return typeof value !== 'object' || (Array.isArray(value) && value.every(item => typeof item === 'string'))
+}
+
+function isSameValue(name: string, a: SettingValue, b: SettingValue): boolean {
+  // Rates are rounded when Cassandra converts between megabits and mebibytes.
+  const tolerance = name.includes('throughput') ? 0.01 : 0
+  if (typeof a === 'number' && typeof b === 'number')
+    return Object.is(a, b) || Math.abs(a - b) <= Math.abs(a) * tolerance
+  const normalize = (value: SettingValue) =>
+    (Array.isArray(value) ? value.toSorted().join() : String(value))
+      .replace(/^org\.apache\.cassandra\.\w+\./, '')
+      .toLowerCase()
+  return normalize(a) === normalize(b)
+}
+
+/** Startup replaces `auto`, and most values of zero or less. A guardrail's -1 means that it is disabled. */
+function isComputedAtStartup(name: string, value: SettingValue): boolean {
+  if (typeof value === 'number') return value <= 0 && !/_(?:warn|fail)_threshold$|throughput/.test(name)
+  return value === 'auto' || name.endsWith('disk_access_mode')
+}
+
+/** An image may write settings that its files do not show, and another version has other defaults. */
+function hasReliableDefaults({ deployed, yaml, observed, version }: Node): boolean {
+  const running = observed?.version?.value ?? observed?.logSettings?.version?.value
+  return !deployed && !yaml?.isFragment && (running?.startsWith(version.series) ?? true)
+}
+
+function createFixes({ yaml }: Node, key: string, text: string): readonly Fix[] {
+  if (!yaml?.root || !/^(?:[\w./-]{1,200}|\[[\w ,./-]{0,500}\])$/.test(text)) return []
+  const entry = findYamlEntry(yaml.root, key)
+  // A block sequence starts on the next line, and would need another layout.
+  if (entry && entry.value?.kind !== 'scalar') return []
+  const edit = entry?.value ? replaceSpan(entry.value.span, text) : appendLines(yaml.root.span, `${key}: ${text}`)
+  return [{ title: `Set ${key} to ${text}`, safe: false, edits: [edit] }]
+}

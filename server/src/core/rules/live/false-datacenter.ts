@@ -1,0 +1,76 @@
+/** Reports down nodes that nodetool shows in a default datacenter, because it has no gossip about them. */
+import { groupBy } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { NodeRecord } from '../../syntax/saved-output/saved-output.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/false-datacenter',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'down node that is shown in the wrong datacenter',
+  description: joinSentences(
+    'Reports down nodes without a load that `nodetool status` shows in `UNKNOWN_DC`, in `DC1` and rack `r1`,',
+    'or in another datacenter than the rest of the output does.',
+  ),
+  rationale: joinSentences(
+    'After a restart of the whole cluster, a node has no gossip about the nodes that are still down.',
+    'If a cassandra-topology.properties is left over, GossipingPropertyFileSnitch places them in the default of that',
+    'file. The node then computes replicas from the wrong topology until the others return.',
+  ),
+  remedy: joinSentences(
+    'Start the down nodes. If the cluster uses GossipingPropertyFileSnitch, delete cassandra-topology.properties.',
+    '`SELECT peer, data_center, rack FROM system.peers` shows the real locations.',
+  ),
+  sources: ['Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch', 'Measured: a cold start of 3.11.19'],
+  invalid: `
+#- status.txt
+Datacenter: DC1
+#           ^^^ warning[live/false-datacenter]: 10.20.1.12
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+DN  10.20.1.12  ?       16      0.0%              ...      r1
+Datacenter: london
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      rack1
+`,
+  valid: `
+#- status.txt
+Datacenter: london
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      rack1
+DN  10.20.1.12  ?       16      100.0%            ...      rack2
+`,
+  *check({ nodes }) {
+    const records = nodes.flatMap(node => node.observed?.views.map(({ record }) => record) ?? [])
+    const realNames = new Set(records.flatMap(record => (lacksGossip(record) ? [] : (record.datacenter?.value ?? []))))
+    const misplaced = nodes.flatMap(node => {
+      const record = node.observed?.views.find(view => isMisplaced(node, view.record, realNames))?.record
+      return record?.datacenter ? { node, datacenter: record.datacenter } : []
+    })
+    for (const [name, group] of groupBy(misplaced, ({ datacenter }) => datacenter.value)) {
+      const members = group.map(({ node }) => node)
+      yield {
+        span: group[0]!.datacenter.span,
+        message: joinSentences(
+          msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably a default location.`,
+          'The node that printed this has no gossip about the down nodes, and computes replicas from the wrong topology.',
+          'Start the down nodes, and check for a leftover cassandra-topology.properties.',
+        ),
+        entities: [members[0]!],
+        relatedEntities: members,
+      }
+    }
+  },
+})
+
+const lacksGossip = ({ state, loadBytes }: NodeRecord) => state?.value === 'down' && loadBytes === undefined
+
+function isMisplaced({ observed }: Node, record: NodeRecord, realNames: ReadonlySet<string>): boolean {
+  const name = record.datacenter?.value
+  if (name === undefined || !lacksGossip(record) || realNames.has(name)) return false
+  if (name === 'UNKNOWN_DC' || (name === 'DC1' && record.rack?.value === 'r1')) return true
+  return observed!.views.some(({ record: other }) => other.datacenter && !lacksGossip(other))
+}

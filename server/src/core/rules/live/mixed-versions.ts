@@ -1,0 +1,77 @@
+/** Reports a running cluster whose nodes have different Cassandra versions. */
+import { groupBy } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/mixed-versions',
+  scope: 'cluster',
+  effects: ['breaks-later', 'informs'],
+  certainty: 'advice',
+  versions: 'all',
+  title: 'unfinished upgrade',
+  description: joinSentences(
+    'Reports a cluster whose nodes have different Cassandra versions in saved output.',
+    'It is a warning unless only the patch versions differ.',
+  ),
+  rationale: joinSentences(
+    'A cluster with mixed versions is meant to last only as long as a rolling upgrade.',
+    'Repairs, schema changes and topology changes are not safe between major versions.',
+  ),
+  remedy: 'Finish the upgrade. `foretell plan upgrade` lists the steps.',
+  sources: ['Measured: nodetool describecluster with one node of 5.0.9 among nodes of 4.1.10'],
+  invalid: `
+#- peers.txt
+ peer       | data_center | release_version
+------------+-------------+-----------------
+ 10.20.1.11 |         dc1 |          4.1.10
+ 10.20.1.12 |         dc1 |          4.1.10
+ 10.20.1.13 |         dc1 |           5.0.9
+#                                     ^^^^^ warning[live/mixed-versions]: 5.0.9 on 10.20.1.13
+
+(3 rows)
+`,
+  moreInvalid: [
+    `
+#- peers.txt
+ peer       | data_center | release_version
+------------+-------------+-----------------
+ 10.20.1.11 |         dc1 |           5.0.8
+ 10.20.1.12 |         dc1 |           5.0.9
+#                                     ^^^^^ info[live/mixed-versions]: 5.0.9 on 10.20.1.12
+
+(2 rows)
+`,
+  ],
+  valid: `
+#- peers.txt
+ peer       | data_center | release_version
+------------+-------------+-----------------
+ 10.20.1.11 |         dc1 |           5.0.9
+ 10.20.1.12 |         dc1 |           5.0.9
+
+(2 rows)
+`,
+  *check(cluster) {
+    const members = cluster.nodes.flatMap(node =>
+      node.observed?.version ? { node, version: node.observed.version } : [],
+    )
+    // Commands print the same prerelease as `6.0-alpha2` and as `6.0.0-alpha2`.
+    const byVersion = groupBy(members, ({ version }) => version.value.replace(/^(\d{1,2}\.\d{1,2})-/, '$1.0-'))
+    if (byVersion.size < 2) return
+    const groups = [...byVersion].sort(([, a], [, b]) => b.length - a.length)
+    const isPatchUpgrade = new Set(groups.map(([version]) => version.split('.', 2).join('.'))).size === 1
+    const versions = groups.map(([version, group]) => msg`${version} on ${group.map(({ node }) => node)}`)
+    yield {
+      span: groups.at(-1)![1][0]!.version.span,
+      effect: isPatchUpgrade ? 'informs' : 'breaks-later',
+      message: joinSentences(
+        `The cluster runs different Cassandra versions: ${versions.join('; ')}.`,
+        isPatchUpgrade
+          ? 'Finish the upgrade.'
+          : 'Finish the upgrade before you run a repair, change the schema, or add or remove nodes.',
+      ),
+      entities: [cluster],
+    }
+  },
+})

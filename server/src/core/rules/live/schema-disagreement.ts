@@ -1,0 +1,71 @@
+/** Reports reachable nodes of the same Cassandra version that have different schema versions. */
+import { groupBy } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/schema-disagreement',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'nodes with different schema versions',
+  description: joinSentences(
+    'Reports a saved `nodetool describecluster` in which reachable nodes of the same Cassandra version have different',
+    'schema versions.',
+  ),
+  rationale: joinSentences(
+    'Requests for a new table or column fail on a replica that does not know it yet.',
+    'A difference is normal for a few seconds after a schema change, and between Cassandra versions during an upgrade.',
+  ),
+  remedy: joinSentences(
+    'Make no schema changes, and run `nodetool describecluster` again.',
+    'If the difference remains, restart the nodes of the minority one at a time.',
+  ),
+  sources: ['Measured: nodetool describecluster with one node of 5.0.9 among nodes of 4.1.10'],
+  invalid: `
+#- describecluster.txt
+Cluster Information:
+  Name: prod
+  Schema versions:
+    0a1b2c3d-0000-3000-8000-000000000001: [10.20.1.11, 10.20.1.12]
+    0a1b2c3d-0000-3000-8000-000000000002: [10.20.1.13]
+#   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[live/schema-disagreement]: 10.20.1.13
+`,
+  valid: `
+#- describecluster.txt
+Cluster Information:
+  Name: prod
+  Schema versions:
+    0a1b2c3d-0000-3000-8000-000000000001: [10.20.1.11, 10.20.1.12]
+    UNREACHABLE: [10.20.1.13]
+`,
+  *check(cluster) {
+    // Gossip and system.peers keep the last schema version of a dead node, so only describecluster counts.
+    const output = cluster.observed?.outputs.findLast(({ kind }) => kind === 'describecluster')
+    if (!output) return
+    const members = cluster.nodes.flatMap(node => {
+      const schema = node.observed?.views.find(view => view.output === output)?.record.schemaVersion
+      return schema ? { node, schema, version: node.observed?.version?.value } : []
+    })
+    const hasAllVersions = members.every(({ version }) => version !== undefined)
+    for (const sameVersion of groupBy(members, ({ version }) => hasAllVersions && version).values()) {
+      const groups = [...groupBy(sameVersion, ({ schema }) => schema.value).values()]
+      const [majority, ...others] = groups.sort((a, b) => b.length - a.length)
+      const minority = others.flat()
+      if (!majority || !minority[0]) continue
+      const nodes = minority.map(({ node }) => node)
+      yield {
+        span: minority[0].schema.span,
+        message: joinSentences(
+          msg`[Node|Nodes] ${nodes} [has|have] a different schema version than ${majority.map(({ node }) => node)}.`,
+          'Requests for recently changed tables can fail.',
+          !hasAllVersions && 'This is expected during an upgrade.',
+          'Make no schema changes until `nodetool describecluster` shows a single version.',
+        ),
+        entities: [cluster],
+        relatedEntities: nodes,
+      }
+    }
+  },
+})

@@ -1,0 +1,62 @@
+/** Reports a cluster metadata service that has one member. */
+import { code, joinSentences } from '../../format/message-template.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { listCmsReplicationFactors } from '../migration/upgrade-steps-table.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/single-metadata-member',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'cluster metadata service with one member',
+  description: 'Reports a saved `nodetool cms describe` that lists one member, in a cluster of three or more nodes.',
+  rationale: joinSentences(
+    'From Cassandra 6.0, every schema change and topology change is committed by the cluster metadata service (CMS).',
+    'It starts with one member and does not grow when nodes join.',
+    'While that node is down, reads and writes continue, but the node cannot be replaced in the usual way.',
+  ),
+  remedy: 'Run `nodetool cms reconfigure` with a replication factor of at least 3.',
+  sources: ['Measured: nodetool cms describe after five nodes of 6.0-alpha2 had joined'],
+  invalid: `
+#- cluster.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+UN  10.20.1.13  12 GiB  16      100.0%            ...      r3
+
+Cluster Metadata Service:
+Members: /10.20.1.11:7000
+#        ^^^^^^^^^^^^^^^^ warning[live/single-metadata-member]: nodetool cms reconfigure dc1:3
+Needs reconfiguration: false
+`,
+  valid: `
+#- cluster.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+UN  10.20.1.13  12 GiB  16      100.0%            ...      r3
+
+Cluster Metadata Service:
+Members: /10.20.1.11:7000,/10.20.1.12:7000,/10.20.1.13:7000
+Needs reconfiguration: false
+`,
+  *check(cluster) {
+    const output = cluster.observed?.outputs.findLast(({ kind }) => kind === 'cms-describe')
+    const [member, ...others] = output?.kind === 'cms-describe' ? output.nodes : []
+    if (!member || others.length > 0 || cluster.nodes.length < 3) return
+    const factors = isClusterComplete(cluster) ? listCmsReplicationFactors(cluster) : []
+    yield {
+      span: member.span,
+      message: joinSentences(
+        `The cluster metadata service has only one member, ${member.address?.value}.`,
+        'While that node is down, no schema change or topology change is possible.',
+        `Add members with ${code(['nodetool cms reconfigure', ...factors].join(' '))}.`,
+      ),
+      entities: [cluster],
+    }
+  },
+})

@@ -1,0 +1,87 @@
+/** Reports a node that is joining, leaving, moving or replacing another one. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/topology-changing',
+  scope: 'cluster',
+  effects: ['informs', 'breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'topology change in progress',
+  description: joinSentences(
+    'Reports a node that saved output shows as joining, leaving, moving or replacing another node.',
+    'It is a warning if the node is down or replaces a dead node.',
+  ),
+  rationale: joinSentences(
+    'A restart of a node that streams data for the change makes the change fail.',
+    'During a replacement, `nodetool status` may hide the dead node, although its replicas are still unavailable.',
+    'A change whose node has died blocks other changes until it is finished or aborted.',
+  ),
+  remedy:
+    'Wait until the node is `UN` or gone before you restart or add nodes. `nodetool netstats` shows the progress.',
+  sources: [
+    'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
+    'Measured: a replacement on 4.1.10, and an abandoned join on 6.0-alpha2',
+  ],
+  invalid: `
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UJ  10.20.1.12  1 GiB   16      ?                 ...      r2
+#^ info[live/topology-changing]: joining
+`,
+  moreInvalid: [
+    `
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+?J  10.20.1.12  ?       16      ?                 ...      r2
+#^ warning[live/topology-changing]: not running
+`,
+  ],
+  valid: `
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+`,
+  *check({ nodes }) {
+    for (const node of nodes) {
+      const { observed } = node
+      const record = observed?.views.find(view => view.record.mode === observed.mode)?.record
+      if (!observed || !record || observed.mode === 'normal') continue
+      const common = { span: record.state?.span ?? record.span, entities: [node] }
+      if (record.state && record.state.value !== 'up')
+        yield {
+          ...common,
+          effect: 'breaks-later',
+          message: joinSentences(
+            msg`Node ${node} is still listed as ${observed.mode}, but it is not running or cannot be reached.`,
+            'The unfinished change can block other topology changes. Start the node again, or abort the change.',
+          ),
+        }
+      else if (observed.replaces !== undefined)
+        yield {
+          ...common,
+          effect: 'breaks-later',
+          message: joinSentences(
+            msg`Node ${node} is replacing the dead node ${observed.replaces}, and serves no reads until it has finished.`,
+            'The cluster has one node down, even if `nodetool status` shows none. Do not restart other nodes until then.',
+          ),
+        }
+      else
+        yield {
+          ...common,
+          effect: 'informs',
+          message: joinSentences(
+            msg`Node ${node} is ${observed.mode}.`,
+            'Restarting a node that streams data for this change will make it fail, so wait until it has finished.',
+          ),
+        }
+    }
+  },
+})

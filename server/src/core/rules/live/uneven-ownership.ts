@@ -1,0 +1,79 @@
+/** Reports a node whose ownership in `nodetool status` is far above the average of its datacenter. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatPercent } from '../../format/percent.ts'
+import { defineRule } from '../rule.ts'
+
+/** Random tokens alone cause smaller differences in most clusters. */
+const maxRatio = 1.3
+
+export default defineRule({
+  id: 'live/uneven-ownership',
+  scope: 'datacenter',
+  effects: ['costs'],
+  certainty: 'advice',
+  versions: 'all',
+  title: 'node that owns much more data than the others',
+  description: joinSentences(
+    'Reports a node whose effective ownership in saved output is more than 30% above the average of its',
+    'datacenter.',
+  ),
+  rationale: joinSentences(
+    'That node stores more data and serves more requests than the others, so it reaches its limits first.',
+    'The usual causes are racks of different sizes, different token counts, and few random tokens.',
+  ),
+  remedy: joinSentences(
+    'Give every rack the same number of nodes, and every node the same number of tokens.',
+    'Set allocate_tokens_for_local_replication_factor before you add nodes.',
+  ),
+  sources: ['Measured: the Owns column of nodetool status, 3.11.19 to 6.0-alpha2'],
+  supersededBy: [
+    { rule: 'tokens/count-differs', sharing: 'datacenter' },
+    { rule: 'topology/uneven-racks', sharing: 'datacenter' },
+  ],
+  invalid: `
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  30 GiB  4       60.0%             ...      r1
+#                               ^^^^^ info[live/uneven-ownership]: 33.3 %
+UN  10.20.1.12  10 GiB  4       20.0%             ...      r1
+UN  10.20.1.13  10 GiB  4       20.0%             ...      r1
+`,
+  valid: `
+#- status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  18 GiB  4       36.0%             ...      r1
+UN  10.20.1.12  16 GiB  4       32.0%             ...      r1
+UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
+`,
+  *check(datacenter) {
+    const { nodes } = datacenter
+    const output = nodes[0]?.observed?.views.find(
+      view => view.output.isOwnershipEffective && view.record.ownership,
+    )?.output
+    if (!output || output.isIncomplete) return
+    const shares = nodes.flatMap(node => {
+      const {
+        ownership,
+        mode,
+        datacenter: shownIn,
+      } = node.observed?.views.find(view => view.output === output)?.record ?? {}
+      return ownership && mode === 'normal' && shownIn?.value === datacenter.name ? { node, ownership } : []
+    })
+    if (shares.length < nodes.length) return
+    const mean = shares.reduce((sum, { ownership }) => sum + ownership.value, 0) / shares.length
+    const { node, ownership } = shares.reduce((a, b) => (b.ownership.value > a.ownership.value ? b : a))
+    if (ownership.value <= mean * maxRatio) return
+    yield {
+      span: ownership.span,
+      message: joinSentences(
+        msg`Node ${node} holds a replica of ${formatPercent(ownership.value)} of the data,`,
+        msg`but the average in datacenter ${datacenter} is ${formatPercent(mean)}.`,
+        'It will run out of disk space and capacity first. Check the rack sizes and the token allocation.',
+      ),
+      entities: [datacenter],
+      relatedEntities: [node],
+    }
+  },
+})

@@ -1,0 +1,67 @@
+/** Reports a node that some nodes see as up and others as down. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { describeView } from './view-messages.ts'
+
+export default defineRule({
+  id: 'live/views-differ',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'node that is up in one view and down in another',
+  description: 'Reports a node that is up in one saved `nodetool status` and down in another.',
+  rationale: joinSentences(
+    'Each coordinator acts on its own view, so the same request can succeed through one node and fail through another.',
+    'A node that is drained or has gossip disabled shows itself and all others as up.',
+    'Foretell counts a node as down if any view says so.',
+  ),
+  remedy: joinSentences(
+    'Save the outputs again at the same time.',
+    'If they still differ, run `nodetool info` on the node to check that gossip is active, and check the network',
+    'between the nodes that disagree.',
+  ),
+  sources: ['Cassandra: FailureDetector', 'Measured: nodetool disablegossip on one of six nodes of 4.1.10'],
+  invalid: `
+#- db1/status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+#^ warning[live/views-differ]: db2/status.txt
+#- db2/status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+`,
+  valid: `
+#- db1/status.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+`,
+  *check({ nodes }) {
+    for (const node of nodes) {
+      const views =
+        node.observed?.views.filter(({ output }) => output.kind === 'status' || output.kind === 'ring') ?? []
+      const [down, up] = (['down', 'up'] as const).map(state =>
+        views.filter(({ record }) => record.state?.value === state),
+      )
+      if (!down?.[0] || !up?.[0]) continue
+      const [downIn, upIn] = [down, up].map(group => [...new Set(group.map(describeView))])
+      yield {
+        span: down[0].record.state!.span,
+        message: joinSentences(
+          msg`Node ${node} is down according to ${downIn}, but up according to ${upIn}.`,
+          'The same request can succeed through one coordinator and fail through another.',
+          'Unless the outputs are from different times, check gossip on that node with `nodetool info`,',
+          'and check its network.',
+        ),
+        related: up.slice(0, 20).map(({ record }) => ({ span: record.span, message: 'the node is up in this view' })),
+        entities: [node],
+      }
+    }
+  },
+})

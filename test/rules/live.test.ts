@@ -1,0 +1,105 @@
+/** Tests the cases of the `live` rules that their examples do not show, above all those that must not be reported. */
+import { describe, expect, test } from 'vitest'
+import { getFindings } from '../check.ts'
+import { exampleKeys } from '../example-mesh.ts'
+
+const getMessages = (rule: string, fixture: string) => getFindings(rule, fixture).map(({ message }) => message)
+
+describe('live/drift-setting', () => {
+  const toTable = (settings: Record<string, string>) => {
+    const rows = Object.entries(settings).map(([name, value]) => ` ${name} | ${value}\n`)
+    return `#- dc1/db1/settings.txt\n name | value\n------+------\n${rows.join('')}\n(${rows.length} rows)\n`
+  }
+  const toLog = (window: string) =>
+    `#- dc1/db1/system.log\nNode configuration:[listen_address=10.20.1.11; max_hint_window=${window}; write_request_timeout=2000ms]\n`
+  const check = (yaml: string, output: string) =>
+    getMessages(
+      'live/drift-setting',
+      `#- cassandra: 5.0\n#- cluster: 1x1\n#- dc1/db1/cassandra.yaml (patch)\n${yaml}\n${output}`,
+    )
+
+  test('tells a change with nodetool from an edit that was not applied', () => {
+    const file = 'max_hint_window: 3h'
+    expect(check(file, toLog('3h') + toTable({ max_hint_window: '1h' }))).toEqual([
+      expect.stringContaining('will undo'),
+    ])
+    expect(check(file, toLog('1h') + toTable({ max_hint_window: '1h' }))).toEqual([
+      expect.stringContaining('will apply'),
+    ])
+    expect(check(file, toLog('1h'))).toEqual([expect.stringContaining('was started with')])
+    expect(check(file, toLog('1h') + toTable({ max_hint_window: '180m' }))).toEqual([])
+  })
+
+  test('ignores computed values and rounded old names', () => {
+    const table = toTable({
+      disk_access_mode: 'standard',
+      key_cache_size: '15MiB',
+      concurrent_validations: '2',
+      memtable_flush_writers: '2',
+      stream_throughput_outbound_megabits_per_sec: '201',
+    })
+    expect(check('disk_access_mode: auto', table)).toEqual([])
+  })
+
+  test('reports a datacenter whose hints were disabled with nodetool', () => {
+    const messages = check('num_tokens: 16', toTable({ hinted_handoff_disabled_datacenters: '[dc2]' }))
+    expect(messages).toEqual([expect.stringContaining('`hinted_handoff_disabled_datacenters: [dc2]`')])
+  })
+})
+
+const toStatus = (datacenter: string, ...rows: string[]) =>
+  `Datacenter: ${datacenter}\n--  Address  Load  Tokens  Owns (effective)  Host ID  Rack\n${rows.join('\n')}\n`
+
+test('the default location of a down node is no drift', () => {
+  const fixture = `#- cluster: 1x2\n#- status.txt\n${toStatus('DC1', 'DN  10.20.1.12  ?  16  0.0%  null  r1')}${toStatus('dc1', 'UN  10.20.1.11  1 GiB  16  100.0%  null  r1')}`
+  expect(getFindings('live', fixture).map(({ rule }) => rule)).toEqual(['live/false-datacenter'])
+})
+
+test.each([
+  ['is cut off', 'UN  10.20.1.11  1 GiB  16  100.0%  null  r1\n...'],
+  ['lacks its closing note', 'UN  10.20.1.11  1 GiB  16  ?  null  r1'],
+])('a node is not reported as missing from a status that %s', (_, rows) => {
+  expect(getMessages('live', `#- cluster: 1x2\n#- status.txt\n${toStatus('dc1', rows)}`)).toEqual([])
+})
+
+test('schema versions may differ between Cassandra versions', () => {
+  const fixture = `#- cluster.txt
+Cluster Information:
+  Schema versions:
+    0a1b2c3d-0000-3000-8000-000000000001: [10.20.1.11]
+    0a1b2c3d-0000-3000-8000-000000000002: [10.20.1.12]
+Database versions:
+    4.1.10: [10.20.1.11:7000]
+    5.0.9: [10.20.1.12:7000]
+`
+  expect(getFindings('live', fixture).map(({ rule }) => rule)).toEqual(['live/mixed-versions'])
+})
+
+test('no fix edits saved output', () => {
+  const keyspaces = ` keyspace_name | replication\n---+---\n shop | {'class': 'NetworkTopologyStrategy', 'DC1': '3'}\n\n(1 rows)\n`
+  const findings = getFindings('replication/unknown-datacenter', `#- cluster: 1x3\n#- keyspaces.txt\n${keyspaces}`)
+  expect(findings.map(finding => finding.fixes())).toEqual([[]])
+})
+
+describe('live/drift-tunnel', () => {
+  const toPeer = (n: number) =>
+    `\npeer: ${exampleKeys[n - 1]!.public}\n  allowed ips: 10.20.1.1${n}/32\n  persistent keepalive: every 25 seconds\n`
+  const toShow = (...peers: string[]) =>
+    `interface: wg0\n  public key: ${exampleKeys[0].public}\n  listening port: 51820\n${peers.join('')}`
+  const check = (show: string) => getMessages('live/drift-tunnel', `#- mesh: 3\n#- saved/show.txt\n${show}`)
+
+  test('finds the file by its public key, and compares the peers', () => {
+    expect(check(toShow(toPeer(2), toPeer(3)))).toEqual([])
+    expect(check(toShow(toPeer(2)))).toEqual([expect.stringContaining('has peer db3')])
+    expect(check(toShow(toPeer(2), toPeer(3), toPeer(4)))).toEqual([expect.stringContaining('lacks peer 10.20.1.14')])
+    expect(check(toShow(toPeer(2), '...\n'))).toEqual([])
+  })
+
+  test.each([
+    ['51820', '51999', 'listens on port 51999'],
+    ['every 25', 'every 10', 'a keepalive of 10 s'],
+    ['  allowed', '  preshared key: (hidden)\n  allowed', 'has a preshared key'],
+  ])('reports %s replaced with %s', (before, after, message) => {
+    expect(check(toShow(toPeer(2), toPeer(3)).replace(before, after))).toEqual([expect.stringContaining(message)])
+  })
+})
