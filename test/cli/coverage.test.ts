@@ -79,7 +79,6 @@ test.each([
   ['Helm', 'Chart.yaml', 'dependencies:\n  - name: cassandra\n    version: 12.0.0\n'],
   ['a script', 'up.sh', 'docker run -d --name db1 \\\n  -e CASSANDRA_SEEDS=db1 cassandra:5.0\n'],
   ['a script', 'Makefile', 'up:\n\tdocker run --rm -p 9042:9042 bitnami/cassandra\n'],
-  ['systemd-networkd', 'wg0.netdev', '[NetDev]\nName=wg0\nKind=wireguard\n'],
   ['syntax error', 'cassandra.yaml', 'cluster_name: "shop\nnum_tokens: 16\n'],
   ['syntax error', 'schema.cql', "CREATE KEYSPACE shop WITH replication = {'class' 'SimpleStrategy'};\n"],
   ['ScyllaDB', 'cassandra.yaml', 'cluster_name: shop\nnum_tokens: 16\napi_port: 10000\ndeveloper_mode: true\n'],

@@ -131,6 +131,10 @@ export function listWireGuardChanges(interfaces: BeforeAfter<MeshInterface>): re
     ...diffOptions(interfaces, iface => collectWireGuardValues(iface.file.interface.settings, iface.publicKey)).map(
       difference => toChange(difference),
     ),
+    ...diffOptions(interfaces, collectRoutes).map(difference => ({
+      ...toChange(difference),
+      takesEffect: 'ordered' as const,
+    })),
     ...pairs.flatMap(pair =>
       diffOptions(pair, ({ section }) => collectWireGuardValues(section.settings)).map(difference =>
         toChange(difference, ` of ${getPeerName(pair.after)}`),
@@ -139,6 +143,16 @@ export function listWireGuardChanges(interfaces: BeforeAfter<MeshInterface>): re
     ...added.filter(isKnown).map(peer => toPeerChange(peer, 'after')),
     ...removed.filter(isKnown).map(peer => toPeerChange(peer, 'before')),
   ]
+}
+
+/** Collects the routes of systemd-networkd or netplan. Those of wg-quick follow from AllowedIPs. */
+function collectRoutes({ file: { managed } }: MeshInterface): ReadonlyMap<string, OptionValue> {
+  return new Map(
+    (managed?.routes ?? []).map(({ value, span }) => [
+      `route to ${formatIpPrefix(value)}`,
+      { normalized: '', display: undefined, span },
+    ]),
+  )
 }
 
 const getPeerName = ({ remote, section }: MeshPeer) =>

@@ -13,9 +13,9 @@ import { collectDeployments } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { knownValue } from '../source/fact.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
-import { isRendered } from '../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 import { substringBefore } from '../strings/trim.ts'
+import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
 import { inferVersion, narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
@@ -37,7 +37,7 @@ import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
-import { createDeployedNodeDrafts, parseRenderedFile } from './node/deployed-nodes.ts'
+import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
 import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
@@ -191,28 +191,21 @@ function splitIntoParts(
     const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
     const parsed = new Map(partFiles.map(file => [file.file, file]))
     const deployed = createDeployedNodeDrafts(deployments, config, parsed)
-    const standaloneFiles = usedPaths.size === 0 ? partFiles : partFiles.filter(({ file }) => !usedPaths.has(file.path))
+    const standaloneFiles = partFiles.filter(({ file }) => !usedPaths.has(file.path)).flatMap(withManagedInterfaces)
     const { drafts, unowned } = gatherNodes(standaloneFiles, config, deployed)
     assignWireGuardByAddress(drafts, unowned)
     const renderedFiles = listRenderedFiles(deployments, deployed)
     return {
       config,
-      files: [...standaloneFiles, ...renderedFiles.filter(({ kind }) => kind === 'cql' || kind === 'wireguard')],
+      files: [
+        ...standaloneFiles,
+        ...renderedFiles.flatMap(withManagedInterfaces).filter(({ kind }) => kind === 'cql' || kind === 'wireguard'),
+      ],
       renderedFiles,
       deployments,
       drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned, config)],
     }
   })
-}
-
-function listRenderedFiles(deployments: readonly Deployment[], drafts: readonly NodeDraft[]): readonly ParsedFile[] {
-  const schemas = deployments.flatMap(deployment => deployment.schemas.map(parseRenderedFile))
-  const nodeFiles = drafts.flatMap(({ yaml, rackdc, topology, environmentScript, jvmOptions, wireguard }) =>
-    [yaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].filter(file => file !== undefined),
-  )
-  const meshHosts = deployments.flatMap(deployment => deployment.meshHosts ?? [])
-  const meshFiles = meshHosts.flatMap(({ wireguard }) => wireguard.map(parseRenderedFile))
-  return [...schemas, ...new Set<ParsedFile>(nodeFiles), ...meshFiles].filter(({ file }) => isRendered(file))
 }
 
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */

@@ -4,6 +4,7 @@
  */
 
 import { joinSentences } from '../format/message-template.ts'
+import { listInterfaceSources } from '../model/mesh/mesh-interfaces.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, dirName } from '../source/source-file.ts'
@@ -52,7 +53,7 @@ export function draftNewNodeFiles(
   const sharedPaths = new Set(
     state.cluster.nodes.flatMap(other => (other.name === reference.name ? [] : [...getNodeFilePaths(other)])),
   )
-  const wireGuardPaths = new Set(reference.wireguard.map(({ file }) => file.path))
+  const wireGuardPaths = new Set(reference.wireguard.flatMap(listInterfaceSources).map(({ path }) => path))
   for (const { kind, file } of listEditableNodeFiles(state, reference)) {
     const { path } = file
     if (sharedPaths.has(path) || wireGuardPaths.has(path) || kind === 'foretell-yaml' || kind === 'unrecognised')

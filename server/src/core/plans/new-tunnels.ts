@@ -29,7 +29,9 @@ export function findFullMeshInterfaces(mesh: Mesh | undefined): readonly MeshInt
   const isFull = interfaces.every(
     iface => new Set(iface.peers.map(({ remote }) => remote)).size >= interfaces.length - 1,
   )
-  return interfaces.length > 1 && isFull && interfaces.every(({ file }) => file.interface.headers.length > 0)
+  return interfaces.length > 1 &&
+    isFull &&
+    interfaces.every(({ file }) => file.interface.headers.length > 0 && !file.managed)
     ? interfaces
     : undefined
 }

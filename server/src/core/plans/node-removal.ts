@@ -4,6 +4,7 @@
  */
 
 import { formatIpAddress, normalizeIpAddress } from '../ip/ip-network.ts'
+import { listInterfaceSources } from '../model/mesh/mesh-interfaces.ts'
 import type { Node } from '../model/node/node.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
@@ -53,7 +54,7 @@ export function removeNodeFiles(drafts: PlanFileDrafts, state: PlanClusterState,
     state.cluster.nodes.flatMap(node => (isLeavingNode(node) ? [] : [...getNodeFilePaths(node)])),
   )
   for (const node of leaving) {
-    const wireGuardPaths = new Set(node.wireguard.map(({ file }) => file.path))
+    const wireGuardPaths = new Set(node.wireguard.flatMap(listInterfaceSources).map(({ path }) => path))
     for (const { kind, file } of listEditableNodeFiles(state, node)) {
       const { path } = file
       if (kind !== 'foretell-yaml' && !keptPaths.has(path) && !wireGuardPaths.has(path)) drafts.remove(path)
@@ -67,9 +68,10 @@ export function removeTunnels(drafts: PlanFileDrafts, state: PlanClusterState, n
   const interfaces = state.snapshot.meshes.flatMap(mesh => mesh.interfaces)
   const leaving = interfaces.filter(({ host }) => names.has(host.name))
   const addresses = new Set(leaving.flatMap(iface => iface.addresses.map(({ address }) => formatIpAddress(address))))
-  for (const { file } of leaving) drafts.remove(file.file.path)
+  for (const { path } of leaving.flatMap(({ file }) => listInterfaceSources(file))) drafts.remove(path)
   for (const { host, file, peers } of interfaces) {
-    if (names.has(host.name)) continue
+    // The step tells the operator to edit the files of systemd-networkd and netplan.
+    if (names.has(host.name) || file.managed) continue
     // Peers are matched by address, which works even if the keys are unknown.
     const removedPeers = peers.filter(
       ({ section }) =>

@@ -6,10 +6,11 @@
  */
 
 import { addToGroup, groupBy } from '../collections/group-by.ts'
+import { type Err, err } from '../control-flow/result.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { parseIpAddress, prefixContains } from '../ip/ip-network.ts'
-import type { MeshInterface } from '../model/mesh/mesh.ts'
+import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { knownValue } from '../source/fact.ts'
 import { quoteShellWord } from './operator-commands.ts'
 import type { PlanStepAction } from './procedure.ts'
@@ -20,13 +21,18 @@ import type { PlanStepAction } from './procedure.ts'
  */
 export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on: string): readonly PlanStepAction[] {
   const groups = new Map<string | undefined, MeshInterface[]>()
-  for (const iface of interfaces) addToGroup(groups, buildSyncCommand(iface), iface)
+  for (const iface of interfaces) addToGroup(groups, iface.file.managed?.tool ?? buildSyncCommand(iface), iface)
   return [...groups].map(([command, group]): PlanStepAction => {
     const target = groups.size === 1 ? on : formatHosts(group)
     const show = code(`wg show ${quoteShellWord(group[0]!.interfaceName)} allowed-ips`)
     const checks = {
       verify: `${show} must list the same public keys and addresses as the file.`,
       undo: 'Restore the previous file, and reload it in the same way.',
+    }
+    const tool = group[0]!.file.managed?.tool
+    if (tool) {
+      const instruction = `Update the peers in the ${tool} files on ${target}, and apply the same change with ${code('wg set')}.`
+      return { kind: 'do', instruction, ...checks }
     }
     if (command !== undefined) return { kind: 'run', on: target, command, ...checks }
     const instruction = joinSentences(
@@ -35,6 +41,17 @@ export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on:
     )
     return { kind: 'do', instruction, ...checks }
   })
+}
+
+export const findNetworkTool = (mesh: Mesh | undefined): string | undefined =>
+  mesh?.interfaces.find(({ file }) => file.managed)?.file.managed?.tool
+
+/** For procedures whose edits and commands are those of wg-quick. */
+export function requireWgQuick(mesh: Mesh | undefined): Err | undefined {
+  const tool = findNetworkTool(mesh)
+  return tool
+    ? err(`This procedure supports only wg-quick, but some hosts configure WireGuard with ${tool}.`)
+    : undefined
 }
 
 /** Formats the hosts of some interfaces, such as `hosts db1 and db2`. */

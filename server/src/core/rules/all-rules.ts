@@ -2,6 +2,7 @@
  * The registry of all rules, sorted by id. A rule runs only if it is listed here. A test checks the list against the
  * rule files.
  */
+
 import assertionsContradictsFiles from './assertions/contradicts-files.ts'
 import assertionsFailed from './assertions/failed.ts'
 import assertionsNamesNothing from './assertions/names-nothing.ts'
@@ -143,6 +144,7 @@ import meshEndpointOnNeitherSide from './mesh/endpoint-on-neither-side.ts'
 import meshEndpointOutOfReach from './mesh/endpoint-out-of-reach.ts'
 import meshLeaksAroundTheTunnel from './mesh/leaks-around-the-tunnel.ts'
 import meshMissingPair from './mesh/missing-pair.ts'
+import meshMissingRoute from './mesh/missing-route.ts'
 import meshNestedPrefix from './mesh/nested-prefix.ts'
 import meshOneSidedPeer from './mesh/one-sided-peer.ts'
 import meshPassiveSideCutOff from './mesh/passive-side-cut-off.ts'
@@ -279,6 +281,7 @@ import topologyUnevenRacks from './topology/uneven-racks.ts'
 import topologyUnusableName from './topology/unusable-name.ts'
 import wireguardDeadKey from './wireguard/dead-key.ts'
 import wireguardDefaultRoute from './wireguard/default-route.ts'
+import wireguardIgnoredByNetworkd from './wireguard/ignored-by-networkd.ts'
 import wireguardIgnoredLine from './wireguard/ignored-line.ts'
 import wireguardMisreadValue from './wireguard/misread-value.ts'
 import wireguardMissingPrivateKey from './wireguard/missing-private-key.ts'
@@ -290,6 +293,7 @@ import wireguardPeerIsSelf from './wireguard/peer-is-self.ts'
 import wireguardPeerWithoutPrefix from './wireguard/peer-without-prefix.ts'
 import wireguardRefusedLine from './wireguard/refused-line.ts'
 import wireguardRefusedValue from './wireguard/refused-value.ts'
+import wireguardRejectedByNetplan from './wireguard/rejected-by-netplan.ts'
 import wireguardRepeatedKey from './wireguard/repeated-key.ts'
 import wireguardRepeatedPeer from './wireguard/repeated-peer.ts'
 import wireguardRewrittenAtDown from './wireguard/rewritten-at-down.ts'
@@ -440,6 +444,7 @@ export const allRules: readonly AnyRule[] = [
   meshEndpointOutOfReach,
   meshLeaksAroundTheTunnel,
   meshMissingPair,
+  meshMissingRoute,
   meshNestedPrefix,
   meshOneSidedPeer,
   meshPassiveSideCutOff,
@@ -575,6 +580,7 @@ export const allRules: readonly AnyRule[] = [
   topologyUnusableName,
   wireguardDeadKey,
   wireguardDefaultRoute,
+  wireguardIgnoredByNetworkd,
   wireguardIgnoredLine,
   wireguardMisreadValue,
   wireguardMissingPrivateKey,
@@ -586,6 +592,7 @@ export const allRules: readonly AnyRule[] = [
   wireguardPeerWithoutPrefix,
   wireguardRefusedLine,
   wireguardRefusedValue,
+  wireguardRejectedByNetplan,
   wireguardRepeatedKey,
   wireguardRepeatedPeer,
   wireguardRewrittenAtDown,

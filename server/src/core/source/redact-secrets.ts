@@ -98,6 +98,13 @@ const secretPatterns: readonly SecretPattern[] = [
   { prefix: /\bLOGIN\s/gi, separator: /\s{0,20}["\w]{1,100}\s{1,20}/y, secret: quotedValuePattern, inMessages: true },
   { prefix: /^\s{0,100}LOGIN\s/g, separator: /\s{0,20}["\w]{1,100}\s{1,20}/y, secret: valuePattern, inMessages: false },
   { prefix: /^\s{0,100}(?:monitor|control)Role\s/g, separator: /\s{0,20}/y, secret: valuePattern, inMessages: false },
+  // The keys of netplan, even if one is too short to look like a key.
+  {
+    prefix: /(?<![\w-])(?:keys?|private|shared):/g,
+    separator: / {1,20}["']?/y,
+    secret: /(?!\/etc\/)[A-Za-z0-9+/]{24,4000}/y,
+    inMessages: false,
+  },
   // Access tokens with a well-known prefix.
   {
     prefix: /\b(?:gh[opsur]_|github_pat_|glpat-|xox[abprs]-|AKIA|hvs\.|eyJ)/g,

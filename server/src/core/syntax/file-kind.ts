@@ -21,6 +21,8 @@ import { mayBeImageScript, parseImageScript } from './image-script.ts'
 import { isOtherProgramJvmOptions } from './jvm/detection.ts'
 import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
+import { detectNetworkTool, parseNetworkdPath } from './network-config/detection.ts'
+import { parseNetworkConfig } from './network-config/network-config.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseSnitchProperties } from './properties/properties.ts'
 import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } from './saved-output/detection.ts'
@@ -44,6 +46,7 @@ export type FileKind = ParsedFile['kind']
  */
 export function detectFileKindByName(path: string): FileKind | undefined {
   const name = baseName(stripTemplateSuffix(path)).toLowerCase()
+  if (parseNetworkdPath(path)) return 'network-config'
   if (name === 'foretell.yaml' || name === 'foretell.yml') return 'foretell-yaml'
   if (/cassandra-rackdc\.properties(?:\.\d{1,3})?$/.test(name)) return 'rackdc'
   if (/cassandra-topology\.properties$/.test(name)) return 'topology'
@@ -100,7 +103,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (file.readError !== undefined) return false
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !mentionsCqlSchema(path, file.text)
-  if (detectUnreadForm(file)) return false
+  if (detectUnreadForm(file) || detectNetworkTool(file)) return false
   if (passesExtraVariables(file.text)) return false
   if (isUnreadFormCandidate(path) || mayDocumentAnsibleCommand(path)) return true
   const kind = detectFileKindByName(path)
@@ -166,7 +169,8 @@ export function parseFile(file: SourceFile, blockCache?: YamlBlockCache): Parsed
 function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileEncryption }): ParsedFile {
   const kind = detectFileKindByName(file.path)
   const emptyFile = { path: file.path, text: '' }
-  const isNameUnambiguous = kind === 'foretell-yaml' || isFileKindCertainFromName(stripTemplateSuffix(file.path))
+  const isNameUnambiguous =
+    kind === 'foretell-yaml' || kind === 'network-config' || isFileKindCertainFromName(stripTemplateSuffix(file.path))
   switch (isNameUnambiguous ? kind : undefined) {
     case 'cassandra-yaml':
       return { ...parseCassandraYaml(emptyFile), file, keysMayBeElsewhere: true, ...cause }
@@ -183,6 +187,8 @@ function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileE
       const iface = { ...parsed.interface, addressesUnknown: true }
       return { ...parsed, file, interface: iface, linesMayBeElsewhere: true, ...cause }
     }
+    case 'network-config':
+      return { ...parseNetworkConfig(emptyFile), file, ...cause }
     case 'jvm-options':
       return { ...parseJvmOptions(emptyFile), file, template: true, ...cause }
     case 'cassandra-env':
@@ -231,6 +237,7 @@ function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): 
       if (script) return script
     }
   }
+  if (detectNetworkTool(file)) return parseNetworkConfig(file)
   return { kind: 'unrecognised', file, problems: [] }
 }
 

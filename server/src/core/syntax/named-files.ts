@@ -130,7 +130,7 @@ function listCopiedNames(text: string): readonly string[] {
     .flatMap(line => line.split(/[\s,"[\]]/).slice(1))
 }
 
-const templateNamePattern = /\.(?:j2|jinja2?|ya?ml|properties|options|conf|sh|tmpl|tpl|template)$/
+const templateNamePattern = /\.(?:j2|jinja2?|ya?ml|properties|options|conf|netdev|network|sh|tmpl|tpl|template)$/
 
 /** Ansible searches several folders for a name, both next to a playbook and in the role of a task file. */
 function listAnsibleNames({ path, text }: SourceFile): readonly string[] {

@@ -2,6 +2,7 @@
  * The result types of all parsers. A parser never fails: it returns syntax errors in `problems`, together with the
  * result.
  */
+import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedCql } from './cql/syntax-tree.ts'
 import type { FileEncryption } from './encrypted-file.ts'
@@ -48,6 +49,17 @@ export interface ParsedForetellYaml {
   readonly problems: readonly (YamlProblem | MergeConflict)[]
 }
 
+/** A file of systemd-networkd or netplan that is part of the configuration of a WireGuard interface. */
+export interface ParsedNetworkConfig {
+  readonly kind: 'network-config'
+  readonly file: SourceFile
+  readonly template: boolean
+  /** The interfaces of which this is the main file. Empty until the files of the folder are assembled. */
+  readonly interfaces: readonly ParsedWireGuard[]
+  readonly notAnalyzed: readonly NotAnalyzed[]
+  readonly problems: readonly (YamlProblem | MergeConflict)[]
+}
+
 export interface UnrecognizedFile {
   readonly kind: 'unrecognised'
   readonly file: SourceFile
@@ -60,6 +72,7 @@ export type ParsedFile = (
   | ParsedCassandraYaml
   | ParsedSnitchProperties
   | ParsedWireGuard
+  | ParsedNetworkConfig
   | ParsedCql
   | ParsedJvmOptions
   | ParsedEnvironmentScript

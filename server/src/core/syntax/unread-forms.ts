@@ -68,11 +68,6 @@ const foreignDetectors: readonly FormDetector[] = [
     find: search(/\bnetworking\.(?:wireguard|wg-quick)\b/),
   },
   {
-    path: /\.netdev$/i,
-    reason: doesNotRead('systemd-networkd', 'WireGuard'),
-    find: search(/^Kind[ \t]*=[ \t]*wireguard/m),
-  },
-  {
     path: /(?:^|\/)(?:recipes|attributes)\/[^/]{1,99}\.rb$/,
     reason: doesNotRead('Chef'),
     find: search(/\bcassandra\.yaml|\b(?:include_recipe|package|service)[ (]{1,3}['"]cassandra(?:-dse)?['":]/),
@@ -91,7 +86,7 @@ const sharedDetectors: readonly FormDetector[] = [
   },
   {
     path: yamlPath,
-    reason: doesNotRead('netplan', 'WireGuard'),
+    reason: 'It embeds a WireGuard tunnel of netplan. Foretell reads only files that start with the `network` key.',
     find: search(/ mode: ["']?wireguard\b/),
   },
   { path: /\.(?:sh|bash)$/i, reason: doesNotRead('a script'), find: findStartCommand },

@@ -29,7 +29,7 @@ export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
 }
 
 const likelyPathPattern =
-  /ssandra|scylla|cql|keyspace|schema|nodetool|status|wireguard|foretell|compose|inventor|_vars\/|\b(?:wg|db|hosts|ring|cluster)/i
+  /ssandra|scylla|cql|keyspace|schema|nodetool|status|wireguard|netdev|netplan|foretell|compose|inventor|_vars\/|\b(?:wg|db|hosts|ring|cluster)/i
 /** Every workspace is searched, so the cost for an unrelated one is bounded. */
 const maxSearchedFiles = { configuration: 1000, content: 100 }
 

@@ -20,8 +20,10 @@ import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
 import { inputLimits } from '../source/limits.ts'
 import type { Span } from '../source/span.ts'
+import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { createRuleErrorFinding, getSubjectSpan } from './internal-error-findings.ts'
+import { translateViolation } from './translate-violation.ts'
 
 /** A rule's check function for one kind of subject. */
 interface RuleCheck<S extends RuleScope> {
@@ -45,7 +47,11 @@ function getChecks<S extends RuleScope>(scope: S): readonly RuleCheck<S>[] {
   return checks as readonly RuleCheck<S>[]
 }
 
-export const runFileRules = memoize((subject: FileSubject) => checkSubject('file', subject, subject.version))
+export const runFileRules = memoize((subject: FileSubject) =>
+  withManagedInterfaces(subject.parsed).flatMap(parsed =>
+    checkSubject('file', parsed === subject.parsed ? subject : { ...subject, parsed }, subject.version),
+  ),
+)
 export const runNodeRules = memoize((node: Node) => {
   const findings = checkSubject('node', node, node.version)
   return isOtherProduct(node) ? dropSettingsFindings(findings) : findings
@@ -206,7 +212,8 @@ function collectFindings(
     let omittedCount = 0
     for (const violation of run()) {
       findings ??= []
-      if (findings.length < inputLimits.findingsPerRule.max) findings.push(createFinding(rule, violation, entities))
+      if (findings.length < inputLimits.findingsPerRule.max)
+        findings.push(createFinding(rule, translateViolation(violation), entities))
       else {
         omitted ??= violation
         if (++omittedCount === maxCountedFindings) break

@@ -9,7 +9,7 @@ import { isTestResource } from '../model/node/node-role.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import { type Coverage, createCoverage, type NotAnalyzed, notAnalyzedAt } from '../source/not-analyzed.ts'
-import { getEmbedding } from '../source/rendered-file.ts'
+import { getEmbedding, listOriginFiles } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import type { CqlStatement, ParsedCql } from '../syntax/cql/syntax-tree.ts'
@@ -41,6 +41,7 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...files.filter(isDeployable).flatMap(listUnreadForms),
     ...files.filter(isDeployable).flatMap(listLimitGaps),
     ...listUnmatchedWireGuardOutputs(model.meshes, files),
+    ...listNetworkConfigGaps(model, files.filter(isDeployable)),
     ...model.deployments.flatMap(listDeploymentGaps),
     ...model.unassignedOutputs,
     ...model.configs.all.flatMap(listOmittedConfigParts),
@@ -85,6 +86,14 @@ function listUnreadForms({ file, kind }: ParsedFile): readonly NotAnalyzed[] {
   const form =
     kind === 'unrecognised' || kind === 'image-script' || kind === 'saved-output' ? detectUnreadForm(file) : undefined
   return form ? [notAnalyzedAt(createSpan(file, form.offset, form.offset), form.reason)] : []
+}
+
+/** A file that a deployment delivers is analyzed on each of its hosts instead. */
+function listNetworkConfigGaps(model: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
+  const rendered = model.renderedFiles.filter(parsed => parsed.kind === 'network-config')
+  const delivered = new Set(rendered.flatMap(({ file }) => listOriginFiles(file).map(({ path }) => path)))
+  const own = files.filter(parsed => parsed.kind === 'network-config').filter(({ file }) => !delivered.has(file.path))
+  return [...own, ...rendered].flatMap(({ notAnalyzed }) => notAnalyzed)
 }
 
 function listDeploymentGaps({ notAnalyzed = [], readError, scope }: Deployment): readonly NotAnalyzed[] {

@@ -27,6 +27,7 @@ import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
 import { isContentCandidate, isIrrelevantFile, isSavedOutputCandidate, parseFile } from '../syntax/file-kind.ts'
 import { collectNamedFiles } from '../syntax/named-files.ts'
+import { assembleNetworkConfigs } from '../syntax/network-config/network-config.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
@@ -198,7 +199,7 @@ function takeSnapshot(
   const included = dropExcludedFiles(recognized, configs, options)
   const duplicates = findLinkedDuplicates(options.isolated ? [] : included.map(({ file }) => file))
   const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
-  const workspaceFiles = options.isolated ? included : applyFileContext(subtract(included, duplicateFiles))
+  const workspaceFiles = applyFileContext(subtract(included, duplicateFiles), options)
   const checkedFiles = config ? [...workspaceFiles, config] : workspaceFiles
   const model: Model = options.isolated
     ? buildIsolatedModel(checkedFiles, configs.getConfig(''), createVersionOverride(options))
@@ -262,8 +263,9 @@ function takeSnapshot(
 }
 
 /** Revises files whose meaning depends on the files around them. */
-function applyFileContext(files: readonly ParsedFile[]): readonly ParsedFile[] {
-  return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(files)))
+function applyFileContext(files: readonly ParsedFile[], { isolated }: WorkspaceOptions): readonly ParsedFile[] {
+  if (isolated) return assembleNetworkConfigs(files, true)
+  return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(files))))
 }
 
 /**

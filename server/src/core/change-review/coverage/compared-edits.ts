@@ -2,6 +2,7 @@
  * Finds the edits of a node's files that `core/changes` compares by value. Such an edit is either a listed change, or
  * proven to have no effect, like a setting that is added with its default.
  */
+
 import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { type BeforeAfter, matchByKeys } from '../../changes/match-by-keys.ts'
@@ -11,6 +12,7 @@ import { baseName } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type FileEdit, listFileEdits } from './file-edits.ts'
+import { listComparedNetworkEdits } from './network-config-edits.ts'
 
 export function listComparedEdits({ clusters, templates }: ModelComparison): readonly FileEdit[] {
   const seen = new Map<ParsedFile, ParsedFile>()
@@ -36,9 +38,11 @@ export function listComparedEdits({ clusters, templates }: ModelComparison): rea
   const interfaceEdits = clusters
     .flatMap(listChangedInterfaces)
     .flatMap(({ before, after }) =>
-      listEdits(before.file, after.file).filter(edit =>
-        isComparedWireGuardLine(edit, before.publicKey !== after.publicKey),
-      ),
+      before.file.managed || after.file.managed
+        ? listComparedNetworkEdits({ before, after })
+        : listEdits(before.file, after.file).filter(edit =>
+            isComparedWireGuardLine(edit, before.publicKey !== after.publicKey),
+          ),
     )
   return [...nodeEdits, ...interfaceEdits]
 }

@@ -4,15 +4,22 @@ import { memoize } from '../../cache/memoize.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { detectNetworkTool } from '../../syntax/network-config/detection.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { parseKubernetesYaml, splitYamlDocuments } from '../../syntax/yaml/tool-yaml.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { outlineCql } from './cql-outline.ts'
 import { diffOutlines, type Outline, type OutlineEdit } from './outline.ts'
-import { outlineAssignments, outlineInventory, outlineLines, outlineWireGuard } from './text-outline.ts'
+import {
+  outlineAssignments,
+  outlineInventory,
+  outlineLines,
+  outlineUnitFile,
+  outlineWireGuard,
+} from './text-outline.ts'
 import { outlineYamlDocuments } from './yaml-outline.ts'
 
-export type OutlineFormat = 'yaml' | 'cql' | 'assignments' | 'inventory' | 'wireguard' | 'lines'
+export type OutlineFormat = 'yaml' | 'cql' | 'assignments' | 'inventory' | 'wireguard' | 'unit' | 'lines'
 
 export interface FileEdit extends OutlineEdit {
   readonly format: OutlineFormat
@@ -41,6 +48,7 @@ function detectFormat(parsed: ParsedFile): OutlineFormat {
     return 'lines'
   if (kind === 'cassandra-yaml') return 'yaml'
   if (kind === 'wireguard') return 'wireguard'
+  if (kind === 'network-config') return detectNetworkTool(file) === 'netplan' ? 'yaml' : 'unit'
   if (kind === 'rackdc' || kind === 'topology' || /^\.env\b|\.env$/.test(baseName(file.path))) return 'assignments'
   if (kind !== 'unrecognised') return 'lines'
   if (/\.(?:ya?ml|json)$|(?:group|host)_vars\//i.test(file.path)) return parseRoots(file) ? 'yaml' : 'lines'
@@ -74,6 +82,8 @@ function outlineFile(parsed: ParsedFile, format: OutlineFormat): Outline {
       return outlineInventory(source)
     case 'wireguard':
       return outlineWireGuard(source)
+    case 'unit':
+      return outlineUnitFile(file)
     case 'lines':
       return { ...outlineLines(source, /\.(?:ya?ml|sls)\b/i.test(file.path)), isOrdered: parsed.kind !== 'jvm-options' }
   }

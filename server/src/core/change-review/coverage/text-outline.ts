@@ -1,5 +1,7 @@
 /** Outlines of line-based files: scripts, templates, properties, variables, inventories and WireGuard files. */
+import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import { parseUnitFile } from '../../syntax/network-config/unit-file.ts'
 import { createLeafPart, createParentPart, type Outline, type OutlinePart } from './outline.ts'
 
 interface Line {
@@ -69,6 +71,20 @@ export function outlineWireGuard(source: Span): Outline {
     const isHook = /^(?:pre|post)(?:up|down)$/.test(key)
     return createLeafPart(key, isHook ? value : value.replace(/\s/g, '').split(',').sort().join(), span)
   })
+}
+
+/** Outlines a file of systemd, in which case matters and a comment must have a line of its own. */
+export function outlineUnitFile(file: SourceFile): Outline {
+  const parts = parseUnitFile(file).sections.map(({ name, header, entries, invalidLines }) => {
+    const leaves = entries.map(({ key, keySpan, value, valueSpan }) => {
+      const normalized = key === 'AllowedIPs' ? value.split(/[\s,]/).filter(Boolean).sort().join() : value
+      return createLeafPart(key, normalized, createSpan(file, keySpan.start, valueSpan.end))
+    })
+    const children = [...leaves, ...invalidLines.map(span => createLeafPart('', getSpanText(span), span))]
+    const span = createSpan(file, header.start, (leaves.at(-1)?.span ?? header).end)
+    return createParentPart(name, { parts: children, isOrdered: false }, span)
+  })
+  return { parts, isOrdered: false }
 }
 
 function outlineSections(lines: readonly Line[], toPart: (line: Line) => OutlinePart): Outline {

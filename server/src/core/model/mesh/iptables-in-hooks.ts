@@ -33,7 +33,7 @@ interface Packet {
 
 /** Evaluates the hooks for a connection to `port` from `sources`, the addresses of the peers. */
 export function evaluateFirewall(file: ParsedWireGuard, port: number, sources: readonly IpAddress[]): FirewallVerdict {
-  const rules = listInputRules(file, { interfaceName: getInterfaceName(file.file.path), port, sources })
+  const rules = listInputRules(file, { interfaceName: getInterfaceName(file), port, sources })
   if (!rules) return unknownVerdict
   for (const { matches, target, hook, command } of rules) {
     const outcome = matches === 'no' ? 'goes on' : getTargetOutcome(target)

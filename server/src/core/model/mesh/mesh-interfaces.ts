@@ -15,9 +15,9 @@ import {
   toIpPrefix,
 } from '../../ip/ip-network.ts'
 import { getRenderedFileHost, type RenderedFileHost } from '../../source/rendered-file.ts'
-
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
+import { compareStrings } from '../../strings/compare-strings.ts'
 import { findPublicKey } from '../../syntax/wireguard/keys.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
@@ -31,9 +31,9 @@ export interface MeshInterfaceDraft extends MeshInterface {
   readonly underlayAddresses: Set<string>
 }
 
-/** Returns the interface name of a file, such as `wg0` for `hosts/db1/wg0.conf.j2`. */
-export function getInterfaceName(path: string): string {
-  return baseName(path).split(/\.conf/i, 1)[0]!
+/** Returns the name of an interface. wg-quick takes it from the file: `wg0` for `hosts/db1/wg0.conf.j2`. */
+export function getInterfaceName({ file, managed }: ParsedWireGuard): string {
+  return managed?.name ?? baseName(file.path).split(/\.conf/i, 1)[0]!
 }
 
 /** Returns the inventory host that the file of an interface is rendered for. */
@@ -41,8 +41,8 @@ export const getInventoryHost = ({ file }: Pick<MeshInterface, 'file'>): Rendere
   getRenderedFileHost(file.file)
 
 /** Lists the files that configure an interface. */
-export function listInterfaceSources({ file }: ParsedWireGuard): readonly SourceFile[] {
-  return [file]
+export function listInterfaceSources({ file, managed }: ParsedWireGuard): readonly SourceFile[] {
+  return managed?.files ?? [file]
 }
 
 const placeholderHost: MeshHost = { kind: 'host', name: '', node: undefined, interfaces: [] }
@@ -63,7 +63,7 @@ export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: 
         file,
         node,
         host: placeholderHost,
-        interfaceName: getInterfaceName(file.file.path),
+        interfaceName: getInterfaceName(file),
         publicKey: findPublicKey(file),
         addresses: getInterfaceAddresses(file),
         peers: [],
@@ -74,7 +74,7 @@ export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: 
         span: header,
       }
     })
-    .sort((a, b) => (a.file.file.path < b.file.file.path ? -1 : 1))
+    .sort((a, b) => compareStrings(a.file.file.path, b.file.file.path))
 }
 
 /** Returns the addresses of an interface: those in Address, and those that hooks add with ip(8). Memoized by file. */
@@ -95,12 +95,12 @@ function unmapIpv4({ family, bits }: IpAddress): IpAddress {
 
 const addAddressPattern = /\bip\s+(?:-[46]\s+)?a(?:ddr(?:ess)?)?\s+(?:add|replace)\s+([^;&|]{1,200})/g
 
-function listAddressesAddedByHooks({ file, interface: { hooks } }: ParsedWireGuard): readonly InterfaceAddress[] {
-  return hooks
+function listAddressesAddedByHooks(file: ParsedWireGuard): readonly InterfaceAddress[] {
+  return file.interface.hooks
     .filter(({ key }) => key === 'PostUp' || key === 'PreUp')
     .flatMap(({ command, setting }) =>
       [...command.matchAll(addAddressPattern)].flatMap(match =>
-        parseAddressArguments(match[1]!.split(/\s+/), getInterfaceName(file.path), setting.valueSpan),
+        parseAddressArguments(match[1]!.split(/\s+/), getInterfaceName(file), setting.valueSpan),
       ),
     )
 }
@@ -143,6 +143,10 @@ export function isShareableSubnet(network: IpPrefix): boolean {
 
 const interfaceNamePattern = /^wg(?:\d+|[-_.].*|)$/i
 
+/** Checks whether the folder of a file stands for its host, as opposed to holding one file for each host. */
+const isInHostFolder = ({ file: { managed }, interfaceName }: MeshInterface): boolean =>
+  managed ? !managed.hasNamesakes : interfaceNamePattern.test(interfaceName)
+
 /**
  * Groups interfaces into hosts. The interfaces of a node are one host, and so are interfaces named `wg…` in one folder.
  * Every other interface is a host of its own. If `arePeers` is true for two interfaces, they are separate hosts
@@ -158,7 +162,7 @@ export function groupInterfacesIntoHosts(
   for (const iface of interfaces) {
     if (iface.node) put(iface.node, iface)
     else if (getInventoryHost(iface)) put(`host ${dirName(iface.file.file.path)}`, iface)
-    else if (interfaceNamePattern.test(iface.interfaceName)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
+    else if (isInHostFolder(iface)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
     else put(iface, iface)
   }
   const namedByFolder = new Set<MeshInterfaceDraft>()
@@ -195,7 +199,8 @@ function chooseHostName(interfaces: readonly MeshInterfaceDraft[], useFolderName
 function getHostNameFromFile({ node, interfaceName, file }: MeshInterface): string {
   const declared = node ?? getInventoryHost({ file })
   if (declared) return declared.name
-  const stem = interfaceName.replace(/^wg\d*[-_.]|[-_.]wg\d*$/i, '')
+  const name = file.managed ? baseName(file.file.path).replace(/^\d{1,3}-|\.(?:netdev|ya?ml)$/g, '') : interfaceName
+  const stem = name.replace(/^wg\d*[-_.]|[-_.]wg\d*$/i, '')
   return stem === '' ? interfaceName : stem
 }
 
@@ -205,7 +210,7 @@ function getHostNameFromFile({ node, interfaceName, file }: MeshInterface): stri
  */
 export function getInterfaceHostAlias(iface: MeshInterface): string {
   const folder = baseName(getHostFolder(iface.file.file.path))
-  return !iface.node && !getInventoryHost(iface) && folder !== '' && interfaceNamePattern.test(iface.interfaceName)
+  return !iface.node && !getInventoryHost(iface) && folder !== '' && isInHostFolder(iface)
     ? folder
     : getHostNameFromFile(iface)
 }

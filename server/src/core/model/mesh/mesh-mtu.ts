@@ -19,6 +19,9 @@ import { getTunnelOuterIpVersion, isSameAddress } from './mesh-queries.ts'
 /** The MTU of internet links, assumed unless foretell.yaml sets another. */
 export const defaultUnderlayMtu = 1500
 
+/** The MTU of a new WireGuard interface, which systemd-networkd and netplan keep. */
+const kernelDefaultMtu = 1420
+
 /**
  * Returns the underlay MTU that foretell.yaml sets for a peer: that of the link between the two datacenters, or else
  * that of the network.
@@ -51,6 +54,7 @@ export function usesSmallestLinkMtu(mesh: Mesh, iface: MeshInterface): boolean {
  * Computes the MTU that wg-quick would choose, assuming 1500 bytes for every link that foretell.yaml does not describe.
  */
 export function computeInterfaceAutoMtu(mesh: Mesh, iface: MeshInterface): number {
+  if (iface.file.managed) return kernelDefaultMtu
   const endpoints = iface.peers.flatMap(peer => {
     const address = peer.endpoint?.address
     if (!address) return []

@@ -40,6 +40,7 @@ export function routesAllowedIps(iface: MeshInterface): boolean {
  * cannot read.
  */
 export function mayHaveCustomRouting(iface: MeshInterface): boolean {
+  if (iface.file.managed) return iface.file.managed.hasUnknownRoutes
   return iface.file.interface.hooks.some(
     ({ key, fullCommand }) =>
       (key === 'PostUp' || key === 'PreUp') &&
@@ -72,12 +73,13 @@ export const getHookRoutes: (iface: MeshInterface) => readonly IpPrefix[] = memo
   return routes
 })
 
-/** Lists the prefixes that are routed to the interface: its own networks, and the routes that wg-quick or hooks add. */
+/** Lists the prefixes that are routed to the interface: its own networks, and the routes that its files add. */
 export function listInterfaceRoutes(iface: MeshInterface): readonly IpPrefix[] {
   const routesPeers = routesAllowedIps(iface) || mayHaveCustomRouting(iface)
   return [
     ...iface.addresses.map(({ network }) => network),
     ...getHookRoutes(iface),
+    ...(iface.file.managed?.routes.map(({ value }) => value) ?? []),
     ...(routesPeers ? iface.peers.flatMap(peer => peer.prefixes.map(({ prefix }) => prefix)) : []),
   ]
 }

@@ -17,10 +17,12 @@ import type { Mesh, MeshInterface } from './mesh.ts'
 import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-queries.ts'
 
 /**
- * Checks whether every possible version of wireguard-tools rejects the file, in which case the interface does not
- * exist.
+ * Checks whether every possible version of wireguard-tools rejects the file, or its network manager does, in which
+ * case the interface does not exist.
  */
 export function isInterfaceRejected(mesh: Mesh, { file, node }: MeshInterface): boolean {
+  if (file.managed)
+    return file.managed.issues.some(({ ignores }) => ignores === 'interface' || ignores === 'configuration')
   const toolsVersion = node?.config.wireguardTools ?? mesh.config.wireguardTools
   return (
     findWgQuickUpErrors(file).length > 0 ||

@@ -321,7 +321,7 @@ function couldBePeers(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
 }
 
 function areInTopLevelHostFolders(...interfaces: readonly MeshInterface[]): boolean {
-  return interfaces.map(({ file }) => getHostFolder(file.file.path)).every(folder => /^[^/]+$/.test(folder))
+  return interfaces.every(({ file }) => file.managed?.hasNamesakes || /^[^/]+$/.test(getHostFolder(file.file.path)))
 }
 
 const allowsAddressOf = (iface: MeshInterface, other: MeshInterface): boolean =>

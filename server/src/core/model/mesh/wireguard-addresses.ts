@@ -34,7 +34,7 @@ export function resolveInterfaceAddress(
   name: string,
   prefersIpv6: boolean,
 ): Fact<string> {
-  const file = files.find(({ file: { path }, template }) => !template && getInterfaceName(path) === name)
+  const file = files.find(candidate => !candidate.template && getInterfaceName(candidate) === name)
   if (!file || file.interface.addressesUnknown || file.linesMayBeElsewhere)
     return unknown(`no file in the workspace gives the address of interface ${name}`)
   const addresses = getInterfaceAddresses(file).map(({ address }) => address)

@@ -96,7 +96,7 @@ function findOwnersByName(
   companion: CompanionFile,
   byName: ReadonlyMap<string, NodeDraft[]>,
 ): readonly NodeDraft[] | undefined {
-  const stem = baseName(companion.file.path).replace(/\.(?:conf|properties|options|sh)(?:\.\w+)?$/, '')
+  const stem = baseName(companion.file.path).replace(/\.(?:conf|properties|options|sh|netdev|yaml)(?:\.\w+)?$/, '')
   for (const name of [baseName(getHostFolder(companion.file.path)), findHostInFileName(companion.file.path), stem]) {
     const group = name ? byName.get(name) : undefined
     if (group?.length === 1) return group

@@ -11,6 +11,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { listInterfaceSources } from '../mesh/mesh-interfaces.ts'
 import { listWireGuardAddresses } from '../mesh/wireguard-addresses.ts'
 import { toNodeName } from '../names.ts'
 import { addObservedFacts } from '../observed/observed-nodes.ts'
@@ -38,8 +39,11 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   const addresses = readNodeAddresses(settings, draft.wireguard)
   const snitch = getRawSettingClassName(settings, 'endpoint_snitch')
   const provider = getRawSettingClassName(settings, 'initial_location_provider')
-  const parsed = [yaml, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions, ...draft.wireguard]
-  const ownFiles = [...parsed.map(file => file?.file), draft.tokenFile].filter(file => file !== undefined)
+  const parsed = [yaml, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions]
+  const wireguardFiles = new Set(draft.wireguard.flatMap(listInterfaceSources))
+  const ownFiles = [...parsed.map(file => file?.file), ...wireguardFiles, draft.tokenFile].filter(
+    file => file !== undefined,
+  )
   const files = draft.deployed ? [...new Set(ownFiles.flatMap(listOriginFiles))] : ownFiles
   const knownAddresses = listKnownAddresses(draft, addresses)
   const tokens = readNodeTokens(draft, version, new Set([...knownAddresses, draft.name]))

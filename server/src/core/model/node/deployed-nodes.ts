@@ -5,8 +5,10 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
+import { isRendered } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import { parseFile } from '../../syntax/file-kind.ts'
+import { assembleNetworkConfigs, withManagedInterfaces } from '../../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { addCompanionFile, isCompanionFile, type NodeDraft } from './node-draft.ts'
@@ -15,13 +17,18 @@ import { isTestResource } from './node-role.ts'
 const emptyNodeConfig: NodeConfig = {}
 
 /** Parses a rendered file. Memoized by object identity. */
-export const parseRenderedFile = memoize((file: SourceFile) => parseFile(file))
+const parseRenderedFile = memoize((file: SourceFile) => parseFile(file))
 
 /** The workspace files that have already been parsed. */
 export type ParsedFiles = ReadonlyMap<SourceFile, ParsedFile>
 
 function parseDeployed(file: SourceFile, parsed: ParsedFiles): ParsedFile {
   return parsed.get(file) ?? parseRenderedFile(file)
+}
+
+/** Parses the WireGuard files of one host, several of which may configure one interface. */
+function parseDeployedWireGuard(files: readonly SourceFile[], parsed: ParsedFiles): readonly ParsedFile[] {
+  return assembleNetworkConfigs(files.map(file => parseDeployed(file, parsed)))
 }
 
 export function createDeployedNodeDrafts(
@@ -59,9 +66,27 @@ function createDeployedDraft(
     config: config.nodes.get(name) ?? emptyNodeConfig,
   }
   const { rackdc, topology, environmentScript, jvmOptions = [], wireguard = [] } = deployed
-  for (const file of [rackdc, topology, environmentScript, ...jvmOptions, ...wireguard]) {
+  for (const file of [rackdc, topology, environmentScript, ...jvmOptions]) {
     const companion = file && parseDeployed(file, parsed)
     if (companion && isCompanionFile(companion)) addCompanionFile(draft, companion)
   }
+  for (const file of parseDeployedWireGuard(wireguard, parsed).flatMap(withManagedInterfaces))
+    if (file.kind === 'wireguard') addCompanionFile(draft, file)
   return draft
+}
+
+/** Lists the files that deployments render for their hosts, and their schemas. */
+export function listRenderedFiles(
+  deployments: readonly Deployment[],
+  drafts: readonly NodeDraft[],
+): readonly ParsedFile[] {
+  const schemas = deployments.flatMap(deployment => deployment.schemas.map(parseRenderedFile))
+  const nodeFiles = drafts.flatMap(({ yaml, rackdc, topology, environmentScript, jvmOptions }) =>
+    [yaml, rackdc, topology, environmentScript, ...jvmOptions].filter(file => file !== undefined),
+  )
+  const hosts = deployments.flatMap(({ nodes, meshHosts = [] }) => [...nodes, ...meshHosts])
+  const meshFiles = hosts.flatMap(({ wireguard = [] }) =>
+    parseDeployedWireGuard(wireguard.filter(isRendered), new Map()),
+  )
+  return [...schemas, ...new Set<ParsedFile>([...nodeFiles, ...meshFiles])].filter(({ file }) => isRendered(file))
 }

@@ -44,7 +44,7 @@ export function isCompanionFile(file: ParsedFile): file is CompanionFile {
 
 /** Folders that are named after their contents rather than after a host. */
 const genericFolders = new Set(
-  'cassandra conf config configs configuration data etc files main resources src system templates wg_confs wireguard'.split(
+  'cassandra conf config configs configuration data etc files main netplan network networkd resources src system systemd systemd-networkd templates wg_confs wireguard'.split(
     ' ',
   ),
 )

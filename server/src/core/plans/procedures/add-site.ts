@@ -2,6 +2,7 @@
  * Procedure: adds hosts to the WireGuard mesh. It writes the file of each new host, then adds a [Peer] section for that
  * host to the file of every other host.
  */
+
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -9,6 +10,7 @@ import { createPlanFileDrafts } from '../file-drafts.ts'
 import { type NewNode, validateNodeCopyable } from '../new-node-files.ts'
 import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
 import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+import { findNetworkTool, requireWgQuick } from '../sync-tunnels.ts'
 
 export const addSiteProcedure: Procedure = {
   name: 'add-site',
@@ -17,6 +19,8 @@ export const addSiteProcedure: Procedure = {
   plan({ datacenter, hosts }, state) {
     if (datacenter === undefined || hosts.length === 0)
       return err('add-site needs --dc NAME, and --new NAME=ADDRESS,,ENDPOINT for each host.')
+    const unsupported = requireWgQuick(state.cluster.mesh)
+    if (unsupported) return unsupported
     const reference = findFullMeshInterfaces(state.cluster.mesh)?.[0]?.node
     if (!reference)
       return err(
@@ -64,8 +68,12 @@ export function createTunnelStep(
         {
           kind: 'do',
           instruction: joinSentences(
-            'Configure the new tunnels yourself, to match your gateways.',
-            'Foretell generates them only for a full mesh.',
+            ...(findNetworkTool(cluster.mesh)
+              ? ['Configure the new tunnels yourself.', 'Foretell generates them only for wg-quick.']
+              : [
+                  'Configure the new tunnels yourself, to match your gateways.',
+                  'Foretell generates them only for a full mesh.',
+                ]),
           ),
         },
       ],

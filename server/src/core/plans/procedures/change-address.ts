@@ -22,7 +22,7 @@ import { getReloadSeedsCommand, nodetoolCommands, quoteShellWord } from '../oper
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildConfigRestartActions } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
-import { buildTunnelSyncActions, formatHosts, listRouteActions } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, formatHosts, listRouteActions, requireWgQuick } from '../sync-tunnels.ts'
 
 interface AddressChange {
   readonly node: Node
@@ -40,6 +40,8 @@ export const changeAddressProcedure: Procedure = {
   usage: '--node db3 --to 10.20.1.33',
   plan({ node: name, to }, state) {
     const { nodes, mesh } = state.cluster
+    const unsupported = requireWgQuick(mesh)
+    if (unsupported) return unsupported
     if (name === undefined || to === undefined) return err('change-address needs --node NAME and --to ADDRESS.')
     const node = nodes.find(candidate => candidate.name === name)
     if (!node) return createUnknownNameError('node', name, nodes)

@@ -13,7 +13,7 @@ import { knownValue } from '../../source/fact.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { quoteShellWord } from '../operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
-import { formatHosts } from '../sync-tunnels.ts'
+import { formatHosts, requireWgQuick } from '../sync-tunnels.ts'
 
 export const changeMtuProcedure: Procedure = {
   name: 'change-mtu',
@@ -23,6 +23,8 @@ export const changeMtuProcedure: Procedure = {
     const newMtu = Number(to)
     if (!/^\d{3,5}$/.test(to) || newMtu < 576 || newMtu > 65535)
       return err(`Invalid --to "${to}". Expected an MTU from 576 to 65535 bytes.`)
+    const unsupported = requireWgQuick(state.cluster.mesh)
+    if (unsupported) return unsupported
     const interfaces = state.cluster.mesh?.interfaces ?? []
     if (interfaces.length === 0) return err('No WireGuard configuration was found for this cluster.')
     if (interfaces.every(iface => getMtu(iface) === newMtu)) return err(`Every interface already has MTU ${to}.`)

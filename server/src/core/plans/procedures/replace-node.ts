@@ -21,7 +21,7 @@ import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { writeSeeds } from '../seed-lists.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
-import { buildTunnelSyncActions, listRouteActions } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, findNetworkTool, listRouteActions } from '../sync-tunnels.ts'
 import { computeRenderedEdits } from './change-address.ts'
 
 const replaceFlag = '-Dcassandra.replace_address_first_boot='
@@ -149,7 +149,7 @@ function listReplaceActions(
   const lookUp = `Look up ADDRESS, the address of the dead node, with \`${nodetoolCommands.status}\`.`
   const tunnel = joinSentences(
     `Bring up WireGuard on the new host.`,
-    `If its key or endpoint is new, update its [Peer] section on the other hosts first.`,
+    `If its key or endpoint is new, update its ${findNetworkTool(cluster.mesh) ? 'peer entry' : '[Peer] section'} on the other hosts first.`,
   )
   return [
     buildConfirmDeadAction([node]),

@@ -13,7 +13,7 @@ import { formatHostPlaceholder } from '../new-tunnels.ts'
 import { quoteShellWord } from '../operator-commands.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
-import { buildTunnelSyncActions, findPrivateKeyFile, formatHosts } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, findPrivateKeyFile, formatHosts, requireWgQuick } from '../sync-tunnels.ts'
 
 export const rotateKeyProcedure: Procedure = {
   name: 'rotate-key',
@@ -22,6 +22,8 @@ export const rotateKeyProcedure: Procedure = {
   plan({ node: name }, state) {
     const { mesh } = state.cluster
     if (!mesh) return err('No WireGuard configuration was found for this cluster.')
+    const unsupported = requireWgQuick(mesh)
+    if (unsupported) return unsupported
     const { hosts } = mesh
     if (name === undefined) return err('rotate-key needs --node NAME.')
     const host = hosts.find(candidate => candidate.name === name)

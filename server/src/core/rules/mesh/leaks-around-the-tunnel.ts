@@ -88,6 +88,7 @@ PersistentKeepalive = 25
     })
     for (const iface of mesh.interfaces) {
       if (
+        iface.file.managed ||
         knownValue(iface.file.interface.table) !== 'off' ||
         mayHaveCustomRouting(iface) ||
         iface.file.interface.addressesUnknown

@@ -118,21 +118,22 @@ function createViolation(mesh: Mesh, meshPeer: MeshPeer, remote: MeshInterface):
   const { iface, section } = meshPeer
   const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote)]
   const { path } = remote.file.file
+  // The two files may have different formats.
+  const addition =
+    iface.file.managed || remote.file.managed ? `${localName} as a peer` : `a [Peer] section for ${localName}`
   return {
     span: section.publicKeySpan ?? section.header,
     message: joinSentences(
       msg`Host ${remoteName} does not list host ${localName} as a peer and will ignore its handshakes,`,
       'so the tunnel will never come up.',
-      msg`Add a [Peer] section for ${localName} to ${path}.`,
+      `Add ${addition} to ${path}.`,
     ),
     related: [{ span: remote.span, message: msg`this file has no [Peer] section for host ${localName}` }],
     entities: [interfaceTunnelEntity(iface, remote)],
     relatedEntities: [hostEntity(iface), hostEntity(remote)],
     fixes: () => {
       const edits = addReversePeer(mesh, meshPeer)
-      return edits.length > 0
-        ? [{ title: msg`Add a [Peer] section for ${localName} to ${path}`, safe: false, edits }]
-        : []
+      return edits.length > 0 ? [{ title: `Add ${addition} to ${path}`, safe: false, edits }] : []
     },
   }
 }

@@ -107,7 +107,8 @@ function isLocalAddress({ iface, remote }: MeshPeer, address: IpAddress): boolea
 
 function describeRoutingLoop({ iface }: MeshPeer, address: IpAddress): string | undefined {
   const assigned = iface.addresses.find(({ network }) => isShareableSubnet(network) && prefixContains(network, address))
-  const routedPeer = routesAllowedIps(iface) ? findPeerForAddress(iface, address) : undefined
+  const hasRoute = iface.file.managed?.routes.some(({ value }) => value.length > 1 && prefixContains(value, address))
+  const routedPeer = (hasRoute ?? routesAllowedIps(iface)) ? findPeerForAddress(iface, address) : undefined
   const allowed = routedPeer?.prefixes.find(({ prefix }) => prefix.length > 1 && prefixContains(prefix, address))
   const tunnelPrefix = assigned?.network ?? allowed?.prefix
   return (

@@ -26,6 +26,7 @@ export default defineRule({
     'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
     'If there are several cards, versions of wg-quick from 2026 choose a different card than older versions.',
     'An upgrade can therefore change the MTU.',
+    'systemd-networkd and netplan always use 1420.',
   ),
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',
@@ -93,13 +94,19 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
   const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh.config, peer) ?? []))
   const budget = findTightestMtuBudget(mesh, iface)
   const safeMtu = budget?.isConfigured ? budget.maxMtu : undefined
+  const { managed } = iface.file
+  const autoMtu = computeInterfaceAutoMtu(mesh, iface)
   return {
     span,
     effect: underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
     message: joinSentences(
       msg`MTU is not set on node ${formatInterfaceName(iface)},`,
-      msg`so wg-quick will probably use ${String(computeInterfaceAutoMtu(mesh, iface))}.`,
-      'wg-quick derives that value from a local network card (its MTU minus 80) and ignores smaller links on the path.',
+      ...(managed
+        ? [`so the interface will have the default of ${autoMtu}, whatever the links on the path allow.`]
+        : [
+            `so wg-quick will probably use ${autoMtu}.`,
+            'wg-quick derives that value from a local network card (its MTU minus 80) and ignores smaller links on the path.',
+          ]),
       safeMtu === undefined
         ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'
         : msg`Set \`MTU = ${String(safeMtu)}\`, the largest value that fits the network MTU in foretell.yaml.`,
@@ -107,7 +114,7 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
     entities: [settingEntity(iface.file, 'MTU')],
     relatedEntities: [hostEntity(iface)],
     fixes: () =>
-      safeMtu === undefined
+      safeMtu === undefined || managed
         ? []
         : [{ title: `Set MTU to ${safeMtu}`, safe: false, edits: [insertLinesBelow(span, `MTU = ${safeMtu}`)] }],
   }

@@ -20,7 +20,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'IPv6 needs an MTU of at least 1280. Below that, the kernel removes IPv6 from the interface.',
-    '`wg-quick up` succeeds, but the IPv6 address is missing.',
+    'The interface comes up, but the IPv6 address is missing.',
     'If the interface also needs an IPv6 route, `wg-quick up` fails.',
   ),
   remedy: 'Set MTU to 1280 or more, or do not use IPv6 in the tunnel.',
@@ -50,7 +50,8 @@ MTU = 1280
     if (parsed.kind !== 'wireguard') return
     const { mtu, addresses, settings, headers } = parsed.interface
     const ipv6Address = addresses.find(({ family }) => family === 6)
-    if (!ipv6Address) return
+    // For netplan, systemd-networkd raises the MTU instead.
+    if (!ipv6Address || parsed.managed?.tool === 'netplan') return
     const explicitMtu = knownValue(mtu)
     if (explicitMtu !== undefined && explicitMtu >= 68 && explicitMtu < minIpv6Mtu) {
       const setting = settings.findLast(({ key }) => key === 'MTU')!
@@ -72,7 +73,7 @@ MTU = 1280
         ],
       }
     }
-    if (mtu.kind !== 'absent' || underlayMtu === undefined || parsed.linesMayBeElsewhere) return
+    if (mtu.kind !== 'absent' || underlayMtu === undefined || parsed.linesMayBeElsewhere || parsed.managed) return
     const autoMtu = computeAutomaticMtu({ endpoints: [], defaultRoute: underlayMtu }, false)
     if (autoMtu >= minIpv6Mtu) return
     yield {

@@ -4,7 +4,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
+import type { ManagedInterface, ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import { deleteLines, insertLinesBelow, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
@@ -25,9 +25,10 @@ export default defineRule({
     'line.',
   ),
   remedy: joinSentences(
-    'Generate a new key on the host and keep it there. Load it with `PostUp = wg set %i private-key FILE`. Load a',
-    'preshared key with `PostUp = wg set %i peer KEY preshared-key FILE`.',
+    'Generate a new key on the host and keep it there. With wg-quick, load it with',
+    '`PostUp = wg set %i private-key FILE`, and a preshared key with `PostUp = wg set %i peer KEY preshared-key FILE`.',
     'FILE is the path of the key file on the host, and KEY is the public key of the peer.',
+    'With systemd-networkd, use `PrivateKeyFile=` and `PresharedKeyFile=`. With netplan, write the path as the key.',
   ),
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
@@ -71,6 +72,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface
+    const fixes = () => (parsed.managed ? [replaceKeysWithPaths(parsed, parsed.managed)] : replaceKeysWithHooks(parsed))
     const presharedSpans = parsed.peers.flatMap(({ presharedKey }) =>
       presharedKey.kind === 'known' && !presharedKey.value.isZero ? [presharedKey.value.span] : [],
     )
@@ -81,11 +83,11 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         message: joinSentences(
           'This private key is in the repository, so anyone with a copy of the repository knows it.',
           presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length} preshared [key|keys].`,
-          'Generate a new key on the host, and load it from a file with a PostUp hook.',
+          `Generate a new key on the host, and load it from a file ${describeKeyFile(parsed, 'PrivateKey') ?? 'with a PostUp hook'}.`,
         ),
         related: toRelatedLocations(presharedSpans),
         entities: [settingEntity(parsed, 'PrivateKey')],
-        fixes: () => replaceKeysWithHooks(parsed),
+        fixes,
       }
     } else if (presharedSpans.length > 0) {
       yield {
@@ -95,11 +97,11 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           presharedSpans.length === 1
             ? 'so anyone with a copy of the repository knows it. Generate a new key, and load it from a file'
             : 'so anyone with a copy of the repository knows them. Generate new keys, and load them from files',
-          'with PostUp.',
+          `${describeKeyFile(parsed, 'PresharedKey') ?? 'with PostUp'}.`,
         ),
         related: toRelatedLocations(presharedSpans.slice(1)),
         entities: [settingEntity(parsed, 'PresharedKey')],
-        fixes: () => replaceKeysWithHooks(parsed),
+        fixes,
       }
     }
     const [commented, ...otherCommented] = parsed.commentedKeys
@@ -114,6 +116,34 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
       }
   },
 })
+
+function describeKeyFile({ managed }: ParsedWireGuard, key: string): string | undefined {
+  return managed && (managed.tool === 'netplan' ? 'by writing its path in place of the key' : `with \`${key}File=\``)
+}
+
+/** Builds a fix that replaces every secret key with the path of a file, which systemd-networkd and netplan accept. */
+function replaceKeysWithPaths({ interface: iface, peers }: ParsedWireGuard, { tool, name }: ManagedInterface): Fix {
+  const secrets = [
+    { secret: iface.privateKey, settings: iface.settings, suffix: '.key' },
+    ...peers
+      .toReversed()
+      .map(({ presharedKey, settings }, i) => ({ secret: presharedKey, settings, suffix: `-peer${i + 1}.psk` })),
+  ]
+  const edits = secrets.flatMap(({ secret, settings, suffix }) => {
+    const setting = secret.kind === 'known' && settings.find(({ valueSpan }) => valueSpan === secret.value.span)
+    if (!setting) return []
+    // The user systemd-network reads the file, and /etc/wireguard is usually closed to it.
+    const path = `/etc/systemd/network/${name}${suffix}`
+    return tool === 'netplan'
+      ? replaceSpan(setting.valueSpan, path)
+      : replaceSpan(setting.lineSpan, `${setting.key}File=${path}`)
+  })
+  return {
+    title: `Load the ${edits.length === 1 ? 'key from a file' : 'keys from files'} on the host`,
+    safe: false,
+    edits,
+  }
+}
 
 /** Builds a fix that replaces every secret key in the file with a hook that reads the key from a file on the host. */
 function replaceKeysWithHooks({ interface: iface, peers }: ParsedWireGuard): readonly Fix[] {

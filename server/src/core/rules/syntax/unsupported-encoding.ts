@@ -121,7 +121,7 @@ rack=r1
 `,
   *check({ parsed }) {
     const { file } = parsed
-    if (file.encoding === undefined || parsed.encryption) return
+    if (file.encoding === undefined || parsed.encryption || (parsed.kind === 'wireguard' && parsed.managed)) return
     const consequence = file.encoding === 'utf-8-bom' ? describeBom(parsed) : describeUtf16(parsed)
     if (!consequence) return
     const [effect, clause] = consequence

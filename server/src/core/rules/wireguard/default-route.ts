@@ -27,7 +27,7 @@ export default defineRule({
     'While the peer with the default route is down, the node also loses access to backups, package mirrors and',
     'monitoring.',
   ),
-  remedy: 'List only the networks of the mesh in AllowedIPs, or set `Table = off` and add the routes yourself.',
+  remedy: 'List only the networks of the mesh in AllowedIPs, or add the routes yourself (`Table = off` in wg-quick).',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_default',
     'Measured with wireguard-tools 1.0.20210914: /0 and both halves',
@@ -54,10 +54,13 @@ PersistentKeepalive = 25
 #- mesh: 2
 `,
   *check({ parsed, belongsToNode }) {
-    if (parsed.kind !== 'wireguard' || !belongsToNode || knownValue(parsed.interface.table) === 'off') return
-    const prefixes = parsed.peers.flatMap(peer =>
-      peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
-    )
+    if (parsed.kind !== 'wireguard' || !belongsToNode) return
+    const routes = new Set(parsed.managed?.routes.map(({ value }) => formatIpPrefix(value)))
+    const prefixes = parsed.peers
+      .flatMap(peer =>
+        peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
+      )
+      .filter(({ text }) => knownValue(parsed.interface.table) !== 'off' || routes.has(text))
     for (const { text, span } of prefixes)
       if (text === '0.0.0.0/0' || text === '::/0')
         yield {

@@ -58,7 +58,7 @@ ListenPort = 51820
 MTU = 1420
 `,
   *check({ parsed }) {
-    if (parsed.kind !== 'wireguard') return
+    if (parsed.kind !== 'wireguard' || parsed.managed) return
     for (const setting of parsed.interface.settings) {
       const fixes = () => [{ title: 'Delete the line', safe: true, edits: [deleteLines(setting.lineSpan)] }]
       if (setting.empty && valueKeys.has(setting.key))

@@ -161,7 +161,8 @@ function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Viola
     span: prefix.span,
     effect: 'breaks-later',
     message: joinSentences(
-      msg`wg interprets ${code(prefix.text)} as the whole network ${network} and routes that network to this peer.`,
+      msg`wg interprets ${code(prefix.text)} as the whole network ${network}`,
+      parsed.managed ? 'and assigns that network to this peer.' : 'and routes that network to this peer.',
       msg`Use ${code(hostPrefix)} for the single address, or ${code(network)} for the network.`,
     ),
     entities: [settingEntity(parsed, 'AllowedIPs')],

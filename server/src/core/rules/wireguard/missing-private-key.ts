@@ -10,7 +10,7 @@ import { defineRule } from '../rule.ts'
 export default defineRule({
   id: 'wireguard/missing-private-key',
   scope: 'file',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard interface without a private key',
@@ -18,11 +18,13 @@ export default defineRule({
   rationale: joinSentences(
     'wg accepts a file without a PrivateKey.',
     'The interface comes up with its address and routes, but never completes a handshake.',
+    'systemd-networkd does not create such an interface.',
   ),
   remedy: joinSentences(
     'Add a PrivateKey.',
     'To keep the key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
     'FILE is the path of a file that contains the key.',
+    'With systemd-networkd, use `PrivateKeyFile=FILE` instead, and with netplan `key: FILE`.',
   ),
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
   invalid: `
@@ -39,6 +41,17 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  moreInvalid: [
+    `
+#- wg0.netdev
+[NetDev]
+Name=wg0
+Kind=wireguard
+[WireGuard]
+#^^^^^^^^^^ warning[wireguard/missing-private-key]: PrivateKeyFile=
+ListenPort=51820
+`,
+  ],
   valid: `
 #- wg0.conf
 [Interface]
@@ -73,10 +86,22 @@ PersistentKeepalive = 25
     )
       return
     const header = headers[0]
+    if (parsed.managed) {
+      // The key is often in a file that is deliberately kept out of the repository.
+      const message = joinSentences(
+        'This interface has no private key, so it will not come up unless',
+        parsed.managed.tool === 'netplan'
+          ? 'another file on the host supplies one. Set `key` to the path of a key file.'
+          : 'a drop-in or a credential on the host supplies one. Add `PrivateKeyFile=`.',
+      )
+      yield { span: header!, effect: 'breaks-later', message, entities: [settingEntity(parsed, 'PrivateKey')] }
+      return
+    }
     // A file with only peers and an unconventional name is a fragment that another tool assembles.
     if (!header && !/^wg\d+\.conf$/i.test(baseName(parsed.file.path))) return
     yield {
       span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
+      effect: 'never-works',
       message: joinSentences(
         header ? 'This interface has no PrivateKey.' : 'This file has no [Interface] section with a PrivateKey.',
         'The interface will come up, but its tunnels will stay down. Add the key, or a hook that sets it.',

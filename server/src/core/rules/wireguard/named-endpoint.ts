@@ -19,6 +19,7 @@ export default defineRule({
     'If no DNS server responds at that time, wg retries for 72 seconds.',
     'Then the whole interface fails, including all other peers.',
     'If the address changes later, wg does not resolve the name again.',
+    'systemd-networkd keeps retrying in the background, but also stops after the first success.',
   ),
   remedy: 'Use the IP address of the peer in Endpoint.',
   errorMessages: ['Temporary failure in name resolution: …', 'Name or service not known: …'],
@@ -60,8 +61,11 @@ PersistentKeepalive = 25
     yield {
       span: first.hostSpan,
       message: joinSentences(
-        msg`wg resolves ${namedEndpoints.map(({ host }) => host)} only once, when the interface starts.`,
-        'If no DNS server responds at that time, the whole interface will fail after 72 s.',
+        parsed.managed ? 'systemd-networkd' : 'wg',
+        msg`resolves ${namedEndpoints.map(({ host }) => host)} only once, when the interface starts.`,
+        parsed.managed
+          ? 'This host cannot connect until a DNS server responds, and will not notice a new address.'
+          : 'If no DNS server responds at that time, the whole interface will fail after 72 s.',
         'Use an IP address instead.',
       ),
       related: rest

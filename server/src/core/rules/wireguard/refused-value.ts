@@ -107,7 +107,7 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   *check({ parsed }) {
-    if (parsed.kind !== 'wireguard') return
+    if (parsed.kind !== 'wireguard' || parsed.managed) return
     for (const error of parsed.errors) {
       const hint = formatHints[error.kind]
       if (!hint || isUnfilledWireGuardValue(error)) continue

@@ -21,6 +21,7 @@ export default defineRule({
     'and the later section replaces the AllowedIPs and Endpoint of the earlier one.',
     'No peer then carries the prefixes of the earlier section.',
     'If the later section has no AllowedIPs, the peer loses all of its prefixes.',
+    'With systemd-networkd and netplan, the earlier section replaces the later one.',
   ),
   remedy: 'Merge the two [Peer] sections.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
@@ -68,14 +69,15 @@ PersistentKeepalive = 25
       const earlier = peersByKey.get(key)
       peersByKey.set(key, peer)
       if (!earlier) continue
+      const order = parsed.managed ? 'later' : 'earlier'
       yield {
         span: peer.header,
         message: joinSentences(
           msg`The [Peer] section on line ${String(getLineNumber(earlier.header))} has the same public key,`,
-          msg`${formatPublicKey(key)}. This section replaces the AllowedIPs and Endpoint of the earlier one.`,
+          msg`${formatPublicKey(key)}. This section replaces the AllowedIPs and Endpoint of the ${order} one.`,
           'Merge the two sections.',
         ),
-        related: [{ span: earlier.header, message: 'the earlier [Peer] section with this key' }],
+        related: [{ span: earlier.header, message: `the ${order} [Peer] section with this key` }],
         entities: [peerEntity(parsed, peer)],
         fixes: () => buildMergeFix(earlier, peer),
       }

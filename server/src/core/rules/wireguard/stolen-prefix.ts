@@ -29,6 +29,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'wg assigns a prefix to only one peer, the last one in the file that lists it.',
+    'With systemd-networkd and netplan, it is the first one.',
     'The other peers get no traffic for the prefix, and their packets from it are dropped.',
     'wg ignores host bits, so 10.0.0.2/24 and 10.0.0.3/24 are the same prefix.',
   ),
@@ -124,7 +125,7 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
       hostClaims.length > 0
         ? msg`wg interprets ${hostClaims.map(claim => code(claim.prefix.text))} as the whole network ${prefix}.`
         : msg`Prefix ${prefix} is in the AllowedIPs of peers ${listNames(claims)}.`,
-      msg`wg assigns the prefix only to the last peer, ${formatPeerName(winner.peer)},`,
+      msg`wg assigns the prefix only to the ${parsed.managed ? 'first' : 'last'} peer, ${formatPeerName(winner.peer)},`,
       msg`so ${listNames(losers)} will get no traffic for it.`,
       hostClaims.length > 0
         ? msg`For a single host, use \`/${getAddressWidth(first.prefix.family)}\`.`

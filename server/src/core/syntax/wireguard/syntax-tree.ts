@@ -3,8 +3,9 @@
  * only their spans are stored.
  */
 
-import type { IpAddress } from '../../ip/ip-network.ts'
+import type { IpAddress, IpPrefix } from '../../ip/ip-network.ts'
 import type { Fact } from '../../source/fact.ts'
+import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../merge-conflict.ts'
@@ -198,6 +199,46 @@ export interface WireGuardWarning {
   readonly prefix: WireGuardPrefix
 }
 
+export type NetworkTool = 'systemd-networkd' | 'netplan'
+
+/** Something that systemd-networkd ignores or netplan rejects. The rules provide the explanation. */
+export interface ManagedIssue {
+  readonly kind:
+    | 'header'
+    | 'section'
+    | 'line'
+    | 'key'
+    | 'value'
+    | 'comment'
+    | 'no-public-key'
+    | 'no-port'
+    | 'no-length'
+    | 'not-a-list'
+  readonly span: Span
+  /** What has no effect as a result. Only netplan discards the whole `configuration` of a host. */
+  readonly ignores: 'entry' | 'line' | 'section' | 'peer' | 'file' | 'interface' | 'configuration'
+  /** The key or section as written, if it resembles a known one. Never a value. */
+  readonly word: string
+  readonly suggestion?: string
+}
+
+/** The facts about an interface that systemd-networkd or netplan manages, beyond those that wg-quick has too. */
+export interface ManagedInterface {
+  readonly tool: NetworkTool
+  readonly name: string
+  /** The main file, followed by drop-ins and the .network file. Spans of the interface may be in any of them. */
+  readonly files: readonly SourceFile[]
+  /** Another interface in the folder has the same name, so the folder holds the files of several hosts. */
+  readonly hasNamesakes: boolean
+  /** The routes into the interface in the main table, other than those to the networks of its addresses. */
+  readonly routes: readonly Located<IpPrefix>[]
+  readonly hasUnknownRoutes: boolean
+  /** Where routes can be added. For netplan, with the indentation and whether the key `routes` is missing. */
+  readonly routeInsertion: { readonly span: Span; readonly indent?: string; readonly needsKey?: boolean } | undefined
+  readonly issues: readonly ManagedIssue[]
+  readonly notAnalyzed: readonly NotAnalyzed[]
+}
+
 export interface ParsedWireGuard {
   readonly kind: 'wireguard'
   readonly file: SourceFile
@@ -220,7 +261,10 @@ export interface ParsedWireGuard {
    * not listed in `errors`.
    */
   readonly amneziaKeys: readonly Located<string>[]
+  /** Set unless wg-quick runs the file. */
+  readonly managed?: ManagedInterface
   readonly interface: WireGuardInterface
+  /** In the order in which the kernel gets them, which for wg-quick is file order. */
   readonly peers: readonly WireGuardPeer[]
   /** Every setting in file order. */
   readonly settings: readonly WireGuardSetting[]

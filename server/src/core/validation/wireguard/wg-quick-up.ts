@@ -17,6 +17,7 @@ export interface WgQuickUpError {
 }
 
 export const findWgQuickUpErrors: (parsed: ParsedWireGuard) => readonly WgQuickUpError[] = memoize(parsed => {
+  if (parsed.managed) return []
   const { addresses, invalidAddresses, settings } = parsed.interface
   const errors: WgQuickUpError[] = invalidAddresses.map(({ text, span }) => ({ kind: 'address', span, value: text }))
   const seen = new Set<string>()

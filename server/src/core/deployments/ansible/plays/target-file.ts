@@ -1,6 +1,7 @@
 /** Identifies which configuration file of a node a task writes, by the path of its destination. */
 
 import { baseName, dirName } from '../../../source/source-file.ts'
+import { parseNetworkdPath } from '../../../syntax/network-config/detection.ts'
 
 export type AnsibleDestinationKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
 
@@ -26,6 +27,8 @@ const otherProgramPattern =
 /** Matches a file name, or a path that may contain placeholders. */
 export function matchAnsibleTargetFile(path: string): AnsibleDestinationFile | undefined {
   const [folder, name] = [dirName(path), baseName(path)]
+  const networkFile = matchNetworkFile(path)
+  if (networkFile) return networkFile
   if (otherProgramPattern.test(folder)) return undefined
   if (baseName(folder) === 'wireguard' && name.endsWith('.conf'))
     return { kind: 'wireguard', name: name.includes('{{') ? 'wg0.conf' : name }
@@ -38,6 +41,14 @@ export function matchAnsibleTargetFile(path: string): AnsibleDestinationFile | u
 
 /** A WireGuard server often stores the files that it hands out to its clients. */
 export const isClientName = (name: string): boolean => /client|peer/i.test(name)
+
+/** Matches the files of systemd-networkd and netplan whose names show that they are about WireGuard. */
+function matchNetworkFile(path: string): AnsibleDestinationFile | undefined {
+  const unit = parseNetworkdPath(path)?.unit ?? (/\/netplan\/[^/]{1,200}\.yaml$/.test(path) ? path : undefined)
+  if (unit === undefined || !/wireguard|(?:^|[^a-z])wg(?![a-z])/i.test(baseName(unit))) return undefined
+  const name = baseName(unit) + path.slice(unit.length)
+  return name.includes('{{') ? undefined : { kind: 'wireguard', name }
+}
 
 export const isOtherProgramPath = (path: string): boolean => otherProgramPattern.test(dirName(path))
 

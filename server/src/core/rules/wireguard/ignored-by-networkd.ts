@@ -1,0 +1,91 @@
+/** Reports the lines of a WireGuard interface that systemd-networkd ignores, and the peers that it drops for them. */
+
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import type { ManagedIssue } from '../../syntax/wireguard/syntax-tree.ts'
+import { defineRule } from '../rule.ts'
+import { createSuggestionFixes, describeManagedIssue } from './managed-issue-messages.ts'
+
+const example = (lines: string) => `
+#- 50-wg0.network
+[Match]
+Name=wg0
+
+[Network]
+Address=10.20.1.11/24
+#- 50-wg0.netdev
+[NetDev]
+Name=wg0
+Kind=wireguard
+
+[WireGuard]
+PrivateKeyFile=/etc/systemd/network/wg0.key
+
+[WireGuardPeer]
+PublicKey=kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs=10.20.1.12/32${lines}`
+
+export default defineRule({
+  id: 'wireguard/ignored-by-networkd',
+  scope: 'file',
+  effects: ['never-works', 'breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'WireGuard line that systemd-networkd ignores',
+  description:
+    'Reports invalid values, unknown keys and unknown sections in the .netdev and .network files of a WireGuard interface.',
+  rationale: joinSentences(
+    'systemd-networkd logs a warning for such a line and starts anyway.',
+    'It drops the whole peer if PublicKey, Endpoint or PersistentKeepalive is invalid,',
+    'and does not create the interface without a valid private key.',
+    'Unlike in wg-quick, names are case-sensitive, and a comment after a value is part of the value.',
+  ),
+  remedy: 'Correct the line. `journalctl -u systemd-networkd` shows the warnings of a running host.',
+  errorMessages: [
+    'Failed to decode wireguard key provided by …, ignoring assignment',
+    'WireGuardPeer section without PublicKey= configured. Ignoring [WireGuardPeer] section from line …',
+    'Network address is invalid, ignoring assignment: …',
+  ],
+  sources: [
+    'Measured with systemd-networkd 252: its log for invalid lines',
+    'systemd: src/network/netdev/wireguard.c, wireguard_verify',
+  ],
+  invalid: example(`
+PersistentKeepalive=25s
+#                   ^^^ error[wireguard/ignored-by-networkd]: ignore this peer
+`),
+  moreInvalid: [
+    example(`
+endpoint=192.0.2.2:51820
+#^^^^^^^ 💡 warning[wireguard/ignored-by-networkd]: Did you mean
+`),
+  ],
+  valid: example(`
+PersistentKeepalive=25
+`),
+  *check({ parsed }) {
+    if (parsed.kind !== 'wireguard') return
+    for (const issue of parsed.managed?.issues ?? []) {
+      const { ignores, kind, span, word } = issue
+      if (ignores === 'configuration') continue
+      const { cause, remedy } = describeManagedIssue(issue)
+      const consequence = kind === 'no-port' ? 'not be able to use this endpoint' : consequences[ignores]
+      yield {
+        span,
+        effect: ignores === 'line' || ignores === 'entry' || ignores === 'section' ? 'breaks-later' : 'never-works',
+        message: joinSentences(`systemd-networkd will ${consequence}, because ${cause}.`, remedy),
+        ...(word === '' ? {} : { entities: [settingEntity(parsed, word)] }),
+        fixes: () => createSuggestionFixes(issue),
+      }
+    }
+  },
+})
+
+const consequences: { readonly [K in Exclude<ManagedIssue['ignores'], 'configuration'>]: string } = {
+  entry: 'ignore this entry',
+  line: 'ignore this line',
+  section: 'ignore this section',
+  peer: 'ignore this peer',
+  file: 'ignore this file',
+  interface: 'not create the interface',
+}

@@ -1,0 +1,61 @@
+/** Reports the keys and values of a WireGuard tunnel that netplan rejects. */
+
+import { joinSentences } from '../../format/message-template.ts'
+import { settingEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
+import { createSuggestionFixes, describeManagedIssue } from './managed-issue-messages.ts'
+
+const example = (lines: string) => `
+#- etc/netplan/60-wg0.yaml
+network:
+  version: 2
+  tunnels:
+    wg0:
+      mode: wireguard
+      key: /etc/wireguard/wg0.key
+      addresses: [10.20.1.11/24]
+      peers:
+        - keys:
+            public: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=${lines}`
+
+export default defineRule({
+  id: 'wireguard/rejected-by-netplan',
+  scope: 'file',
+  effects: ['refuses'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'WireGuard tunnel that netplan rejects',
+  description: 'Reports syntax errors, invalid values and misspelled keys in a WireGuard tunnel of netplan.',
+  rationale: joinSentences(
+    'netplan generates the configuration of all interfaces together, and stops at the first error.',
+    'After the next boot, the host may have no network at all.',
+  ),
+  remedy: 'Correct the line, and run `netplan generate` on the host before you apply the file or reboot.',
+  errorMessages: ["Error in network definition: address '…' is missing /prefixlength"],
+  sources: ['Measured with netplan 0.106: netplan generate', 'netplan: src/validation.c, validate_tunnel_grammar'],
+  invalid: example(`
+          allowed-ips: [10.20.1.12]
+#                       ^^^^^^^^^^ error[wireguard/rejected-by-netplan]: prefix length
+`),
+  valid: example(`
+          allowed-ips: [10.20.1.12/32]
+`),
+  *check({ parsed }) {
+    const consequence = 'netplan will reject the network configuration of this host'
+    if (parsed.kind === 'network-config')
+      for (const { kind, span } of parsed.problems)
+        if (kind !== 'merge-conflict' && kind !== 'over-limit')
+          yield { span, message: `${consequence}, because of a YAML syntax error. Check the indentation and quotes.` }
+    if (parsed.kind !== 'wireguard') return
+    for (const issue of parsed.managed?.issues ?? []) {
+      if (issue.ignores !== 'configuration') continue
+      const { cause, remedy } = describeManagedIssue(issue)
+      yield {
+        span: issue.span,
+        message: joinSentences(`${consequence}, because ${cause}.`, remedy),
+        entities: [settingEntity(parsed, issue.word)],
+        fixes: () => createSuggestionFixes(issue),
+      }
+    }
+  },
+})
