@@ -174,7 +174,7 @@ const faults: readonly (readonly [string, string, string, string])[] = [
   [editNetworkd('=10.20.1.13/32', '=10.20.1.14/32'), 'mesh/address-not-allowed', '10.20.1.14/32', 'AllowedIPs'],
   [editNetplan('[10.20.1.13/32]', '[10.20.1.14/32]'), 'mesh/address-not-allowed', '10.20.1.14/32', 'allowed-ips'],
   [editNetplan(' [10.20.1.13/32]', '\n          - 10.20.1.14/32'), 'mesh/address-not-allowed', '10.20.1.14/32', ''],
-  [editNetplan('192.0.2.3:51820', '"192.0.2.3:51821"'), 'mesh/wrong-endpoint-port', '51821', ''],
+  [editNetplan('[10.20.1.13/32]', '["10.20.1.13/24"]'), 'wireguard/misread-value', '10.20.1.13/24', 'WireGuard'],
   [editNetplan(netplanPeer(3), ''), 'mesh/one-sided-peer', exampleKeys[1].public, 'Add db3 as a peer'],
   [mixed.replace(/\[WireGuardPeer\]\nPublicKey=3sf[^#]*/, ''), 'mesh/one-sided-peer', exampleKeys[0].public, ''],
   [

@@ -21,7 +21,8 @@ const netplanNames: Readonly<Record<string, readonly [key: string, term: string]
   PublicKey: ['keys.public', 'public key'],
 }
 /** A name that is quoted by itself is what the file has, so it stays. */
-const namePattern = /\b(AllowedIPs|Endpoint|ListenPort|MTU|PersistentKeepalive|P(?:reshared|rivate|ublic)Key)\b(?!`)( = )?/g
+const namePattern =
+  /\b(AllowedIPs|Endpoint|ListenPort|MTU|PersistentKeepalive|P(?:reshared|rivate|ublic)Key)\b(?!`)( = )?/g
 
 export function translateViolation(violation: Violation): Violation {
   const { span, message, related, fixes } = violation

@@ -7,6 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { formatIpAddress, formatIpPrefix, getAddressWidth, type IpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder } from '../../source/source-file.ts'
@@ -98,7 +99,8 @@ function chooseMeshName(group: readonly Mesh[]): string {
   const interfaces = listInterfaces(group)
   const byName = groupBy(interfaces, ({ interfaceName }) => interfaceName)
   const [name, namesakes] = [...byName].reduce((best, entry) => (entry[1].length > best[1].length ? entry : best))
-  return namesakes.length > 1 || interfaces.length === 1 ? name : 'wireguard'
+  const isCommon = namesakes.length > 1 || interfaces.length === 1
+  return isCommon && name !== '' && !containsPlaceholder(name) ? name : 'wireguard'
 }
 
 function describeLocation(group: readonly Mesh[]): string {

@@ -39,8 +39,8 @@ export function matchAnsibleTargetFile(path: string): AnsibleDestinationFile | u
   return match && { kind: match[1], name: match[2] ?? name }
 }
 
-/** A WireGuard server often stores the files that it hands out to its clients. */
-export const isClientName = (name: string): boolean => /client|peer/i.test(name)
+/** A WireGuard server often stores the files that it hands out to its clients. A drop-in is never one. */
+export const isClientName = (name: string): boolean => /client|peer/i.test(name) && !parseNetworkdPath(name)
 
 /** Matches the files of systemd-networkd and netplan whose names show that they are about WireGuard. */
 function matchNetworkFile(path: string): AnsibleDestinationFile | undefined {
