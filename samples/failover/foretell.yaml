@@ -1,7 +1,4 @@
-# Clients use datacenter us-east and fail over to us-west when us-east is down.
+# The applications under apps/ use datacenter us-east and fail over to us-west. Foretell reads that from their own files.
 cassandra: "5.0"
-workloads:
-  - { keyspace: orders, read: TWO, write: TWO, clients: [us-east], failover: [us-west] }
-  - { keyspace: sessions, read: TWO, write: TWO, clients: [us-east], failover: [us-west] }
 assertions:
   - orders survives any 1 datacenter

@@ -13,6 +13,8 @@ import {
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { code } from '../format/message-template.ts'
+import { canFailOverAt } from '../model/client/client-routing.ts'
+import type { ClientProfile } from '../model/client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
 import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
@@ -49,22 +51,31 @@ export function listAssertedRequests(
         cluster.datacenters.length > 1
       )
         return err(`foretell.yaml does not say which datacenter the clients of keyspace ${code(keyspace)} are in`)
-      for (const client of resolved.clients) {
-        const key = `${operation} ${level} ${client}`
-        const failover = [...(requests.get(key)?.failover ?? []), ...resolved.failover].filter(name => name !== client)
-        requests.set(key, {
-          operation,
-          level,
-          ...getDefaultCommitLevel(operation, level),
-          client,
-          failover: [...new Set(failover)],
-        })
-      }
+      for (const client of resolved.clients)
+        addRequest(requests, { operation, level, client, failover: resolved.failover }, workload?.config?.failoverFrom)
     }
   }
   if (requests.size > 0) return ok([...requests.values()])
   const operationClause = assertion.operation ? ` for ${requestOperationNouns[assertion.operation]}` : ''
   return err(`it names no consistency level, and keyspace ${code(keyspace)} has no known workload${operationClause}`)
+}
+
+/** Adds a request, and joins its failover datacenters with those of equal ones. One driver does not help another. */
+function addRequest(
+  requests: Map<string, ClientRequest>,
+  request: ClientRequest,
+  driver: ClientProfile | undefined,
+): void {
+  const { operation, level, client } = request
+  const key = JSON.stringify([operation, level, client, driver?.client.id, driver?.profile.name])
+  const targets = driver && !canFailOverAt(driver.profile, level) ? [] : request.failover
+  const failover = [...(requests.get(key)?.failover ?? []), ...targets].filter(name => name !== client)
+  requests.set(key, {
+    ...request,
+    ...getDefaultCommitLevel(operation, level),
+    failover: [...new Set(failover)],
+    ...(driver && { loadBalancing: driver.profile.loadBalancing }),
+  })
 }
 
 const locateAnywhere = (datacenters: readonly string[]): ClientDatacenters => ({

@@ -59,6 +59,8 @@ export type RevisionChangeKind =
   | 'resource'
   /** A key of an interface or a peer. Examples of `key`: `wg0 MTU`, `wg0 Endpoint of db2`, `wg0 peer db7`. */
   | 'wireguard'
+  /** A client, or one of its settings. Examples of `key`: `shop`, `shop consistency`. */
+  | 'client'
 
 export interface RevisionChange {
   readonly kind: RevisionChangeKind

@@ -6,6 +6,7 @@
 import { memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import type { Model } from '../model/build-model.ts'
+import type { Client } from '../model/client/client.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { isTestResource } from '../model/node/node-role.ts'
@@ -13,6 +14,7 @@ import { dirName } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { matchClients } from './client-changes.ts'
 import { type ManagedDatacenter, matchOperatorDatacenters } from './deployment/match-operators.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 import { matchNodesAcrossRevisions } from './match-nodes.ts'
@@ -21,7 +23,8 @@ import { matchStatements } from './schema/match-statements.ts'
 import type { SchemaChange } from './schema/schema-change.ts'
 
 /** The part of a snapshot that a comparison uses. */
-export interface ModelRevision extends Pick<Model, 'clusters' | 'nodes' | 'templates' | 'keyspaces' | 'configs'> {
+export interface ModelRevision
+  extends Pick<Model, 'clusters' | 'nodes' | 'templates' | 'keyspaces' | 'clients' | 'configs'> {
   readonly parsed: ReadonlyMap<string, ParsedFile>
 }
 
@@ -54,6 +57,8 @@ export interface ChangedCluster extends ClusterEdit {
   readonly added: readonly Node[]
   /** Nodes of the old revision. They keep running even though the files no longer describe them. */
   readonly removed: readonly Node[]
+  /** The clients of the old cluster that the new revision still has, wherever their contact points now lead. */
+  readonly clients: readonly BeforeAfter<Client>[]
   /** Procedures are defined in a higher layer, so the change review adds these. */
   readonly misorderedProcedures?: readonly MisorderedProcedure[]
 }
@@ -79,6 +84,7 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
   const scripts = { before: listScripts(before), after: listScripts(after) }
   const statements = matchStatements(scripts)
   const operators = matchOperatorDatacenters({ before: before.nodes, after: after.nodes }, after.parsed)
+  const clients = matchClients(before.clients, after.clients).pairs
   const matchedBefore = new Set<Cluster>()
   const clusters = after.clusters.flatMap(cluster => {
     const nodes = byCluster.get(cluster) ?? []
@@ -95,6 +101,7 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
         nodes,
         added: added.filter(node => newClusterByNode.get(node) === cluster),
         removed: removed.filter(node => oldClusterByNode.get(node) === origin),
+        clients: clients.filter(pair => origin.clients.includes(pair.before)),
         keyspaces: matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
         schemaChanges: compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements),
         operators: filterOperators(

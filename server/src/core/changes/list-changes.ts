@@ -13,6 +13,7 @@ import type { Span } from '../source/span.ts'
 import type { ChangeEffect, RevisionChange } from './change.ts'
 import { changeEffects } from './change.ts'
 import { listChangedInterfaces } from './changed-interfaces.ts'
+import { createClientMembershipChange, listClientChanges } from './client-changes.ts'
 import type { ChangedCluster, ModelComparison } from './comparison.ts'
 import { listContainerChanges, listImageChanges, listResourceChanges } from './deployment/list-deployment-changes.ts'
 import { listOverriddenNodes } from './deployment/operator-changes.ts'
@@ -29,6 +30,7 @@ export const listRevisionChanges: (comparison: ModelComparison) => readonly Revi
   const { clusters, templates, outsideClusters } = comparison
   const changes = removeRepeatedSchemaChanges([
     ...clusters.flatMap(listClusterChanges),
+    ...clusters.flatMap(listChangesOfClients),
     ...mergeIdenticalChanges(templates.flatMap(pair => listNodeChanges(pair, undefined))),
     ...mergeIdenticalChanges(listResourceChanges(outsideClusters)),
     ...listSchemaChanges(outsideClusters),
@@ -52,6 +54,19 @@ export const listClusterChanges: (cluster: ChangedCluster) => readonly RevisionC
     ...mergeIdenticalChanges(listChangedInterfaces(cluster).flatMap(listWireGuardChanges)),
   ]
 })
+
+function listChangesOfClients({ before, after, clients }: ChangedCluster): readonly RevisionChange[] {
+  const matched = new Set(clients.flatMap(pair => [pair.before, pair.after]))
+  return [
+    ...clients.flatMap(listClientChanges),
+    ...after.clients
+      .filter(client => !matched.has(client))
+      .map(client => createClientMembershipChange(client, 'after')),
+    ...before.clients
+      .filter(client => !matched.has(client))
+      .map(client => createClientMembershipChange(client, 'before')),
+  ]
+}
 
 const operatorSettings: ReadonlySet<string> = new Set(['cluster_name', 'seed_provider', 'num_tokens'])
 

@@ -24,7 +24,7 @@ const readers = [
  * Runs all readers. A reader that throws loses only its own deployments, and leaves a single one with `readError` set.
  */
 export function collectDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
-  const sources = createSources(files, cache)
+  const sources = createDeploymentSources(files, cache)
   return readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {
     try {
       return readIntactDeployments(kind, read, sources)
@@ -35,7 +35,7 @@ export function collectDeployments(files: readonly SourceFile[], cache: Generati
   })
 }
 
-function createSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {
+export function createDeploymentSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {
   const byPath = new Map(files.map(file => [file.path, file]))
   const paths = [...byPath.keys()].sort()
   return { byPath, cache, listPaths: folder => paths.filter(path => isInFolder(path, folder)) }

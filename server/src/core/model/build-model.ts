@@ -11,6 +11,7 @@ import { allVersionSeries, latestStableSeries } from '../catalog/versions/versio
 import { addToGroup } from '../collections/group-by.ts'
 import { collectDeployments } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
+import type { SkippedInput } from '../deployments/skipped-input.ts'
 import { knownValue } from '../source/fact.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
@@ -19,6 +20,9 @@ import { withManagedInterfaces } from '../syntax/network-config/network-config.t
 import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
 import { inferVersion, narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
+import type { Client } from './client/client.ts'
+import { assignClients } from './client/contact-nodes.ts'
+import { gatherClients } from './client/gather-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { defaultClusterName } from './cluster/cluster-name.ts'
@@ -73,6 +77,9 @@ export interface Model {
    * first.
    */
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
+  /** All clients, including those that lead to no cluster. */
+  readonly clients: readonly Client[]
+  readonly skippedClients: readonly SkippedInput[]
   readonly meshes: readonly Mesh[]
   readonly configs: ProjectConfigIndex
   readonly deployments: readonly Deployment[]
@@ -124,9 +131,17 @@ export function buildModel(
   const { parts, unusedFiles } = nameDrafts(allParts, getOverride, caches)
   const provisional = parts.map(part => buildProvisionalPart(part, getOverride, caches))
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
+  const deployments = parts.flatMap(part => part.deployments)
+  const { clients, skipped } = gatherClients({ files, deployments, configs, cache: caches.deployments })
+  const clientsByGroup = assignClients(clients, provisional, configs)
   const models = provisional.map(part => {
     const offset = provisional.slice(0, provisional.indexOf(part)).reduce((sum, { groups }) => sum + groups.length, 0)
-    return buildPartModel(part, names.slice(offset, offset + part.groups.length), getOverride, caches)
+    return buildPartModel(
+      { ...part, clientsByGroup },
+      names.slice(offset, offset + part.groups.length),
+      getOverride,
+      caches,
+    )
   })
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
   const nodes = internNodeList(
@@ -154,7 +169,9 @@ export function buildModel(
     unassignedOutputs: provisional.flatMap(part => part.unassignedOutputs),
     meshes: models.flatMap(model => model.meshes),
     configs,
-    deployments: parts.flatMap(part => part.deployments),
+    deployments,
+    clients,
+    skippedClients: skipped,
     renderedFiles: parts.flatMap(part => part.renderedFiles),
     projects,
     getFallbackVersion: path =>
@@ -241,6 +258,10 @@ interface ProvisionalPart extends ProjectPart {
   readonly unassignedOutputs: readonly NotAnalyzed[]
 }
 
+interface PartWithClients extends ProvisionalPart {
+  readonly clientsByGroup: ReadonlyMap<readonly Node[], readonly Client[]>
+}
+
 function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, caches: ModelCaches): ProvisionalPart {
   const draftByNode = new Map<Node, NodeDraft>()
   const toNode = (draft: NodeDraft) =>
@@ -277,7 +298,7 @@ function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: Mo
 }
 
 function buildPartModel(
-  { config, files, deployments, groups, nodes: provisional, draftByNode }: ProvisionalPart,
+  { config, files, deployments, groups, nodes: provisional, draftByNode, clientsByGroup }: PartWithClients,
   names: readonly string[],
   getOverride: VersionOverride,
   caches: ModelCaches,
@@ -318,10 +339,11 @@ function buildPartModel(
       findNearestClusterIndexes(template.yaml, finalGroups).includes(i),
     )
     const name = names[i]!
+    const clients = clientsByGroup.get(groups[i]!) ?? []
     const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, meshes, config, finalGroups.length]
     const isOnlyCluster = finalGroups.length === 1
-    return caches.clusters.getOrCompute(name, inputs, () =>
-      assembleCluster({ name, nodes: group, templates: ownTemplates, schemas, meshes, config, isOnlyCluster }),
+    return caches.clusters.getOrCompute(name, [...inputs, ...clients], () =>
+      assembleCluster({ name, nodes: group, templates: ownTemplates, schemas, clients, meshes, config, isOnlyCluster }),
     )
   })
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion

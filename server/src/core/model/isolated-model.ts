@@ -32,6 +32,8 @@ export function buildIsolatedModel(
     omittedSchemas: [],
     unassignedOutputs: [],
     reportingClusters: new Map(),
+    clients: [],
+    skippedClients: [],
     meshes: [],
     configs,
     deployments: [],

@@ -2,6 +2,7 @@
  * Lists the files of a workspace that are not part of any cluster, with the reasons: templates, files that are not
  * nodes, and files that are not read.
  */
+
 import type { Deployment } from '../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
@@ -12,6 +13,8 @@ import { detectFileKindByName } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { findLookalikeYamlProduct } from '../syntax/yaml/cassandra-yaml-detection.ts'
 import type { Model } from './build-model.ts'
+import { describeClient } from './client/client.ts'
+import { listClientsWithoutCluster } from './client/client-gaps.ts'
 import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
 import type { Node } from './node/node.ts'
 import { describeNonNodeRole } from './node/node-role.ts'
@@ -81,6 +84,10 @@ export function listOmittedFiles(
   )
   const skipped = [
     ...listOmittedSchemas(model, files),
+    ...listClientsWithoutCluster(model).map(client => ({
+      file: resolveOrigin(client.span).file.path,
+      why: `the contact points of ${describeClient(client)} lead to no cluster here`,
+    })),
     ...[...duplicates].map(([file, why]) => ({ file, why })),
     ...excluded.map(({ file }) => ({ file: file.path, why: 'foretell.yaml excludes it' })),
     ...files.flatMap(({ kind, file }) => {

@@ -7,6 +7,7 @@ import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import type { Node } from '../model/node/node.ts'
 import { listCmsReplicationFactors } from '../rules/migration/upgrade-steps-table.ts'
+import { draftClientMove } from './client-edits.ts'
 import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildConfirmDeadAction, listDatacenterNodes, listNames } from './data-commands.ts'
 import { checkKeyspacesKnown, listAssumedAuthPreconditions } from './data-preconditions.ts'
@@ -67,6 +68,7 @@ export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
           failover: failover.filter(name => name !== datacenter),
         }
       })
+      draftClientMove(drafts, state.cluster, { from: datacenter, to: successor, isPermanent: true })
       return drafts.contents
     },
     actions({ cluster }) {

@@ -2,6 +2,7 @@
 
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
+import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRestartPlan } from '../reports/restart-plan.ts'
@@ -25,11 +26,13 @@ export function listRestartBatches(
  * because a problem there does the least harm.
  */
 export function groupNodesByDatacenter(
-  { datacenters, nodesWithoutDatacenter, config }: Cluster,
+  cluster: Cluster,
   nodes: readonly Node[],
 ): readonly { readonly label: string; readonly nodes: readonly Node[] }[] {
+  const { datacenters, nodesWithoutDatacenter } = cluster
   const selected = new Set(nodes)
-  const hasClients = (name: string) => Number(config.workloads.some(({ clients }) => clients.includes(name)))
+  const hasClients = (name: string) =>
+    Number(listWorkloadConfigs(cluster).some(({ clients }) => clients.includes(name)))
   return [
     ...datacenters
       .toSorted((a, b) => hasClients(a.name) - hasClients(b.name))

@@ -2,8 +2,10 @@
  * Simulates the outage that a step causes, to find out whether clients are affected and what recovery is needed
  * afterwards.
  */
+
 import { formatDuration } from '../format/duration.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { buildFailureReport } from '../reports/failure-report.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { parseFailure } from '../simulation/failure-targets.ts'
@@ -30,7 +32,7 @@ export function buildOutagePrecondition(
   const { lines: allLines, scenario } = result.value.pages[0]!
   // A plan moves the clients away before it stops a datacenter. Only declared clients can show that it has not.
   const hasMoved = (client: string) =>
-    targets.includes(`dc:${client}`) && !cluster.config.workloads.some(({ clients }) => clients.includes(client))
+    targets.includes(`dc:${client}`) && !listWorkloadConfigs(cluster).some(({ clients }) => clients.includes(client))
   const lines = allLines.filter(
     ({ results }) => results.length === 0 || !results.every(({ client }) => hasMoved(client)),
   )

@@ -111,7 +111,7 @@ function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): strin
     ...(withTunnels ? [formatVerdict(row.tunnel)] : []),
     ...(withGateways ? [formatVerdict(row.gateway)] : []),
   ])
-  const legend = inUse.size > 0 ? '\n\nLevels in bold are used by your clients (foretell.yaml).' : ''
+  const legend = inUse.size > 0 ? '\n\nLevels in bold are used by your clients.' : ''
   return renderMarkdownTable(columns, rows) + legend
 }
 

@@ -119,7 +119,7 @@ export function buildReportFootnote(
   hiddenDetail: string | undefined,
 ): readonly ReportBlock[] {
   const text = joinSentences(
-    hasLevelInUse && '* used by your clients (foretell.yaml).',
+    hasLevelInUse && '* used by your clients.',
     hiddenDetail && `Use \`--verbose\` for ${hiddenDetail}.`,
     scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.',
   )

@@ -10,6 +10,7 @@ import assertionsUndecidable from './assertions/undecidable.ts'
 import changeAddressMoved from './change/address-moved.ts'
 import changeAuthenticationDisabled from './change/authentication-disabled.ts'
 import changeBootstrapsInNewDatacenter from './change/bootstraps-in-new-datacenter.ts'
+import changeClientBroken from './change/client-broken.ts'
 import changeClientEncryptionAtOnce from './change/client-encryption-at-once.ts'
 import changeClientPortMoved from './change/client-port-moved.ts'
 import changeCompactionChanged from './change/compaction-changed.ts'
@@ -51,6 +52,18 @@ import changeStorageReplaced from './change/storage-replaced.ts'
 import changeToleranceLost from './change/tolerance-lost.ts'
 import changeTunnelMoved from './change/tunnel-moved.ts'
 import changeTunnelRekeyed from './change/tunnel-rekeyed.ts'
+import clientAuthenticationMismatch from './client/authentication-mismatch.ts'
+import clientDefaultSerialLevel from './client/default-serial-level.ts'
+import clientDriverFileIgnored from './client/driver-file-ignored.ts'
+import clientFailoverWithoutEffect from './client/failover-without-effect.ts'
+import clientFragileContactPoints from './client/fragile-contact-points.ts'
+import clientInvalidValue from './client/invalid-value.ts'
+import clientNoLocalReplicas from './client/no-local-replicas.ts'
+import clientStaleReadsAfterFailover from './client/stale-reads-after-failover.ts'
+import clientTimeoutTooShort from './client/timeout-too-short.ts'
+import clientTlsMismatch from './client/tls-mismatch.ts'
+import clientUnknownDatacenter from './client/unknown-datacenter.ts'
+import clientWrongPort from './client/wrong-port.ts'
 import compactionThrottlePerCompactor from './compaction/throttle-per-compactor.ts'
 import consistencyAnalyticsInThePath from './consistency/analytics-in-the-path.ts'
 import consistencyLevelNeverMet from './consistency/level-never-met.ts'
@@ -310,6 +323,7 @@ export const allRules: readonly AnyRule[] = [
   changeAddressMoved,
   changeAuthenticationDisabled,
   changeBootstrapsInNewDatacenter,
+  changeClientBroken,
   changeClientEncryptionAtOnce,
   changeClientPortMoved,
   changeCompactionChanged,
@@ -351,6 +365,18 @@ export const allRules: readonly AnyRule[] = [
   changeToleranceLost,
   changeTunnelMoved,
   changeTunnelRekeyed,
+  clientAuthenticationMismatch,
+  clientDefaultSerialLevel,
+  clientDriverFileIgnored,
+  clientFailoverWithoutEffect,
+  clientFragileContactPoints,
+  clientInvalidValue,
+  clientNoLocalReplicas,
+  clientStaleReadsAfterFailover,
+  clientTimeoutTooShort,
+  clientTlsMismatch,
+  clientUnknownDatacenter,
+  clientWrongPort,
   compactionThrottlePerCompactor,
   consistencyAnalyticsInThePath,
   consistencyLevelNeverMet,

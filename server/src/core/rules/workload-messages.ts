@@ -6,6 +6,7 @@
 import type { SinglePointOfFailure } from '../analysis/failure/single-points-of-failure.ts'
 import { code, msg } from '../format/message-template.ts'
 import { formatDecimal, formatList } from '../format/text-format.ts'
+import { describeClient } from '../model/client/client.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { datacenterEntity, type Entity, workloadEntity } from '../model/entity.ts'
 import type { Workload, WorkloadOperation, WorkloadUse } from '../model/keyspace/workload.ts'
@@ -20,13 +21,18 @@ export function describeWorkloadUse(keyspace: Keyspace, use: WorkloadUse): strin
   return msg`${use.kinds.map(kind => operationNames[kind])} of keyspace ${code(keyspace)} at ${use.level}`
 }
 
-export const assumedLevelNote =
-  '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level for these requests.)'
+/** Explains where the level of a workload with `levelsAssumed` comes from. */
+export function describeAssumedLevel({ config }: Workload): string {
+  if (!config?.levelsFrom)
+    return '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level for these requests.)'
+  const { client, profile } = config.levelsFrom
+  return `(${config.write} is the default of ${describeClient(client, profile)}. The application may set another level.)`
+}
 
 /**
- * Returns the span of a consistency level in foretell.yaml, with the keyspace's statement as a related location.
- * Without a configured workload, returns the span of the statement. `kind` selects the span if several operations use
- * the same level.
+ * Returns the span of a configured consistency level, with the keyspace's statement as a related location. Without a
+ * configured workload, returns the span of the statement. `kind` selects the span if several operations use the same
+ * level.
  */
 export function locateConsistencyLevel(
   { keyspace, config }: Workload,
@@ -95,6 +101,15 @@ export function groupBySmallestFailure(
   return [...groups.values()]
 }
 
+/** Warns that the advice to use a local level would end the failover of a client's driver. */
+export function describeLocalLevelFailover({ config, failover }: Workload): string | false {
+  const allowed = config?.failoverFrom?.profile.loadBalancing.allowsLocalLevels
+  const endsFailover = failover.length > 0 && allowed?.kind === 'known' && !allowed.value
+  return (
+    endsFailover && 'At a local level, the driver fails over only with `allow-for-local-consistency-levels = true`.'
+  )
+}
+
 /** Returns the datacenter-local counterpart of a consistency level, or undefined if the level is already local. */
 export function toLocalLevel(level: string): string | undefined {
   if (level === 'ONE') return 'LOCAL_ONE'
@@ -111,7 +126,8 @@ export function createLevelFixes(
   level: string | undefined,
 ): readonly Fix[] {
   const { config } = workload
-  if (!config || level === undefined) return []
+  // In a client's file, the level also decides on failover.
+  if (!config || config.levelsFrom || config.failoverFrom || level === undefined) return []
   const spans = use.kinds.flatMap(kind => (config[kind] === use.level ? (config.spans.get(kind) ?? []) : []))
   if (spans.length === 0) return []
   return [{ title: `Use ${level}`, safe: false, edits: spans.map(span => ({ span, newText: level })) }]

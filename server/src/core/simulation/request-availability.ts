@@ -3,11 +3,13 @@
  * tokens are known, and otherwise bounds that hold for every token assignment. Clients whose datacenter is down move to
  * their failover datacenters.
  */
+
 import { isDatacenterDown, isNetworkOnlyFailure } from '../analysis/failure/failure-summary.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { formatList } from '../format/text-format.ts'
 import type { ClusterAnalysisInput } from './cluster-projection.ts'
+import { findCoordinatingDatacenter } from './driver-failover.ts'
 import { explainUnavailability, type OutcomeSummary } from './shortage-messages.ts'
 import { simulateRequestIfCertain } from './simulate-failure.ts'
 import type { ClientRequest } from './workload-requests.ts'
@@ -25,8 +27,10 @@ export type RequestAvailability =
   /** The result depends on tokens that are unknown. */
   | { readonly kind: 'unknown' }
 
+const worstFirst: readonly RequestAvailability['kind'][] = ['fails', 'unknown', 'served']
+
 export function evaluateAvailability(context: RequestInCluster, failure: Failure): RequestAvailability {
-  const { client, failover } = context.request
+  const { client, failover, loadBalancing } = context.request
   const { topology } = context.projection
   if (!isDatacenterDown(topology, failure, client)) return evaluateFromDatacenter(context, client, failure)
   const liveFailover = failover.filter(name => !isDatacenterDown(topology, failure, name))
@@ -39,7 +43,12 @@ export function evaluateAvailability(context: RequestInCluster, failure: Failure
       from: client,
       reason: `${noNodeLeft} or in ${formatList(failover)}, where its clients would fail over`,
     }
-  const results = liveFailover.map(name => evaluateFromDatacenter(context, name, failure))
+  const rank = (name: string) => worstFirst.indexOf(evaluateFromDatacenter(context, name, failure).kind)
+  const chosen =
+    loadBalancing && findCoordinatingDatacenter({ client, failover, loadBalancing }, { topology, failure }, rank)
+  const results = (chosen === undefined ? liveFailover : [chosen]).map(name =>
+    evaluateFromDatacenter(context, name, failure),
+  )
   const best =
     results.find(({ kind }) => kind === 'served') ?? results.find(({ kind }) => kind === 'unknown') ?? results[0]!
   return best.kind === 'fails'

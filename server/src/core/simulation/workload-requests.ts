@@ -2,10 +2,12 @@
  * Expands the workloads of a keyspace into individual requests: each use from each client datacenter, with the
  * datacenters that the clients fail over to. Assertions, simulations and restart batches all evaluate this same list.
  */
+
 import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
+import type { LoadBalancing } from '../model/client/client.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
 import { isNonexistentDatacenter } from './workload-tolerance.ts'
@@ -18,10 +20,12 @@ export interface ClientRequest {
   readonly client: string
   /** The datacenters that the clients fail over to when their own is down. Never includes their own. */
   readonly failover: readonly string[]
+  /** Set if the driver decides where the request fails over to. Otherwise the best datacenter is chosen. */
+  readonly loadBalancing?: LoadBalancing
 }
 
 export interface KeyspaceRequest extends ClientRequest {
-  /** True if foretell.yaml declares the request, and false if it is a default. */
+  /** True if foretell.yaml or a client declares the request, and false if it is a default. */
   readonly isDeclared: boolean
 }
 
@@ -84,6 +88,7 @@ export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequ
   if (!cluster || !replication) return []
   return getWorkloads(keyspace).flatMap(workload => {
     const { clients, failover, clientsUnknown } = resolveClientDatacenters(cluster, replication, workload)
+    const loadBalancing = workload.config?.failoverFrom?.profile.loadBalancing
     return workload.uses
       .filter(({ level }) => !(clientsUnknown && isLocalLevel(level) && cluster.datacenters.length > 1))
       .flatMap(({ level, kinds }) =>
@@ -96,6 +101,7 @@ export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequ
               client,
               failover: failover.filter(name => name !== client),
               isDeclared: workload.config !== undefined,
+              ...(loadBalancing && { loadBalancing }),
             }),
           ),
         ),

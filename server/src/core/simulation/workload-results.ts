@@ -12,6 +12,7 @@ import { memoize } from '../cache/memoize.ts'
 import type { Task } from '../control-flow/task.ts'
 import { authKeyspaceName, superuserReadLevel } from '../model/keyspace/logins.ts'
 import { getClusterAnalysisInput } from './cluster-projection.ts'
+import { findCoordinatingDatacenter } from './driver-failover.ts'
 import type { KeyspaceRepresentatives } from './representative-keyspaces.ts'
 import type { Scenario } from './scenario.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
@@ -139,11 +140,16 @@ function evaluateRequest(
   const local = findOutcome(request.client)
   if (!local) return undefined
   const { topology } = getClusterAnalysisInput(scenario.cluster)
-  const bestFailover = request.failover
+  const isLocalDown = isDatacenterDown(topology, failure, request.client)
+  const { loadBalancing } = request
+  const rank = (name: string) => worstFirst.indexOf(findOutcome(name)?.verdict ?? 'unknown')
+  const targets = loadBalancing
+    ? [findCoordinatingDatacenter({ ...request, loadBalancing }, { topology, failure }, rank) ?? request.client]
+    : request.failover
+  const bestFailover = targets
     .filter(name => !isDatacenterDown(topology, failure, name))
     .flatMap(name => findOutcome(name) ?? [])
     .reduce<ExplainedOutcome | undefined>((a, b) => (a && !isBetter(b, a) ? a : b), undefined)
-  const isLocalDown = isDatacenterDown(topology, failure, request.client)
   // Clients whose datacenter still has nodes stay there, unless the result is better elsewhere.
   const failsOver = bestFailover && local.verdict !== 'survives' && (isLocalDown || isBetter(bestFailover, local))
   return {

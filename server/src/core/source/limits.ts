@@ -40,6 +40,11 @@ export const inputLimits = {
   kustomizeObjects: { max: 200_000, counted: 'objects in one Kustomize overlay, summed over its levels' },
   operatorSettings: { max: 50_000, counted: 'values in the settings of an operator resource' },
 
+  // Clients
+  clientConfigDepth: { max: 100, counted: 'levels of nesting, includes or references in the settings of a client' },
+  clientConfigEntries: { max: 100_000, counted: 'fields in a HOCON file and the files that it includes' },
+  clientConfigSteps: { max: 5_000_000, counted: 'steps to resolve the settings of a client' },
+
   // Ansible
   ansibleHosts: { max: 50_000, counted: 'hosts in one Ansible inventory' },
   ansibleGroupDepth: { max: 100, counted: 'levels of nested Ansible groups' },

@@ -24,11 +24,11 @@ export function mayDeclareNodes(path: string): boolean {
 
 /** A file that declares nodes contains at least one of these keywords. */
 const keywordPattern =
-  /cassandra|scylla|datastax|k8ssandra|elassandra|cqlsh|wireguard|\[interface\]|ansible_|seedCount|endpointSnitch|\bcreate[ \t]+keyspace\b/i
+  /cassandra|scylla|datastax|k8ssandra|elassandra|cqlsh|spring[._]profiles|wireguard|\[interface\]|ansible_|seedCount|endpointSnitch|\bcreate[ \t]+keyspace\b/i
 const hostsKeyPattern = /^[ \t-]*(?:hosts|(?:ansible\.builtin\.)?import_playbook)[ \t]*:/im
 /** Kubernetes objects that pods are built from or controlled by, even if they contain none of the keywords. */
 const podResourcePattern =
-  /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|List|HorizontalPodAutoscaler|ScaledObject|NetworkPolicy|PodDisruptionBudget|Application|HelmRelease|HelmRepository|OCIRepository)\b/m
+  /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|Deployment|List|HorizontalPodAutoscaler|ScaledObject|NetworkPolicy|PodDisruptionBudget|Application|HelmRelease|HelmRepository|OCIRepository)\b/m
 /** The names of small files that supply values to other files. */
 const variableFilePattern =
   /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg)$/i

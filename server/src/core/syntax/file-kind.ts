@@ -6,6 +6,7 @@
 import { hasCustomDelimiters, stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { mayDocumentAnsibleCommand, passesExtraVariables } from './ansible-commands.ts'
+import { isSpringConfigName, parseClientConfig } from './client-config.ts'
 import { looksLikeCql } from './cql/detection.ts'
 import { parseCql } from './cql/parser.ts'
 import {
@@ -69,6 +70,7 @@ function isConfigCandidate(path: string): boolean {
   return (
     detectFileKindByName(path) !== undefined ||
     mayDeclareNodes(path) ||
+    isSpringConfigName(path) ||
     mayDocumentAnsibleCommand(path) ||
     isUnreadFormCandidate(path) ||
     isArchivingConfig(path)
@@ -100,7 +102,8 @@ function isSearchedOnlyForOutput(path: string): boolean {
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
-  if (file.readError !== undefined) return false
+  // A Spring file without Cassandra settings may still select a profile or define a placeholder.
+  if (file.readError !== undefined || isSpringConfigName(path)) return false
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !mentionsCqlSchema(path, file.text)
   if (detectUnreadForm(file) || detectNetworkTool(file)) return false
@@ -203,7 +206,7 @@ function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileE
 }
 
 function parsePlainText(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
-  const parsed = parseByName(file, blockCache)
+  const parsed = parseClientConfig(file) ?? parseByName(file, blockCache)
   return (parsed.kind === 'unrecognised' && recognizeSavedOutput(file)) || parsed
 }
 

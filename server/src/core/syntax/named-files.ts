@@ -5,8 +5,10 @@
  * This is a line scan, not a parse, because it runs on every candidate before the workspace is complete. It may list
  * paths that do not exist, and hosts ignore those.
  */
+
 import { memoize } from '../cache/memoize.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
+import { isSpringConfigName, listSpringImports } from './client-config.ts'
 import { hasComposeStructure } from './deployment-candidates.ts'
 
 /** Lists the workspace paths that a file may refer to. */
@@ -38,6 +40,7 @@ export function collectNamedFiles(
 function listNames(file: SourceFile): readonly string[] {
   const name = baseName(file.path)
   if (name === '.env') return readListOption(file.text, /^(?:export )?COMPOSE_(?:FILE|ENV_FILES)=(.*)/m)
+  if (isSpringConfigName(name) && file.text.includes('spring')) return listSpringImports(file)
   if (name === 'ansible.cfg') return readListOption(file.text, /^inventory[ \t]*[=:](.*)/m)
   if (/^kustomization(?:\.ya?ml)?$/i.test(name))
     return listValues(removeSection(file.text, 'secretGenerator'), kustomizeKeyPattern)

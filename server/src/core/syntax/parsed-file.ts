@@ -3,7 +3,9 @@
  * result.
  */
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
+
 import type { SourceFile } from '../source/source-file.ts'
+import type { ParsedClientConfig } from './client-config.ts'
 import type { ParsedCql } from './cql/syntax-tree.ts'
 import type { FileEncryption } from './encrypted-file.ts'
 import type { ParsedImageScript } from './image-script.ts'
@@ -78,6 +80,7 @@ export type ParsedFile = (
   | ParsedEnvironmentScript
   | ParsedForetellYaml
   | ParsedImageScript
+  | ParsedClientConfig
   | ParsedSavedOutput
   | UnrecognizedFile
 ) & {

@@ -4,6 +4,7 @@ import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
+import { listClientGaps } from '../model/client/client-gaps.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { isTestResource } from '../model/node/node-role.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
@@ -45,6 +46,7 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...model.deployments.flatMap(listDeploymentGaps),
     ...model.unassignedOutputs,
     ...model.configs.all.flatMap(listOmittedConfigParts),
+    ...listClientGaps(model),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, files.filter(isDeployable))),
   ])
 }

@@ -56,6 +56,8 @@ export interface Snapshot {
   readonly keyspaces: readonly Keyspace[]
   readonly unassignedKeyspaces: Model['unassignedKeyspaces']
   readonly reportingClusters: Model['reportingClusters']
+  /** All clients, including those that lead to no cluster. */
+  readonly clients: Model['clients']
   readonly meshes: readonly Mesh[]
   readonly configs: ProjectConfigIndex
   /** The deployments that Compose files, manifests, operator resources and inventories declare. */

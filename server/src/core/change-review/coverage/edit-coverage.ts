@@ -17,6 +17,7 @@ import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { RevisionReview } from '../review-revisions.ts'
+import { listClientEditGaps } from './client-edits.ts'
 import { listComparedEdits } from './compared-edits.ts'
 import { createExplainedOffsets, type ExplainedOffsets } from './explained-offsets.ts'
 import type { FileEdit } from './file-edits.ts'
@@ -50,7 +51,10 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     return isWhole && parts.length > 1 ? [edit] : remaining
   }
   const unexplained = [...[...edits, ...embeddedEdits].flatMap(findUnexplained), ...supportingEdits]
-  const isEdited = [edits, embeddedEdits, supportingEdits, changes, added, fixed].some(list => list.length > 0)
+  const clientGaps = listClientEditGaps(comparison)
+  const isEdited = [edits, clientGaps, embeddedEdits, supportingEdits, changes, added, fixed].some(
+    list => list.length > 0,
+  )
   const listGaps = (snapshot: Snapshot) =>
     snapshot.coverage.notAnalyzed.filter(({ file }) => isEdited || !isReadable(snapshot.parsed.get(file)))
   const gaps = listGaps(current)
@@ -60,7 +64,12 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     .map(({ file, reason }) => ({ file, reason: `In the base revision: ${reason}` }))
   // A reader's own entry for a line says more than the fact that the line was edited.
   const gapLines = new Set(gaps.flatMap(({ file, line }) => (line === undefined ? [] : `${line} ${file}`)))
-  const entries = [...listRemovedClusters(review), ...describeEdits(unexplained), ...listUnknownSettings(comparison)]
+  const entries = [
+    ...listRemovedClusters(review),
+    ...describeEdits(unexplained),
+    ...listUnknownSettings(comparison),
+    ...clientGaps,
+  ]
   return createCoverage([...entries.filter(({ file, line }) => !gapLines.has(`${line} ${file}`)), ...gaps, ...baseGaps])
 }
 

@@ -34,7 +34,9 @@ export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
     )
     .flatMap(candidate => {
       if (isDataScript(candidate)) return parseCql(candidate.file)
-      const { file, kind } = candidate
+      const { file, kind, problems } = candidate
+      // client-edits.ts compares the options of clients.
+      if (kind === 'client-config' && problems.length === 0) return []
       return paths.has(file.path) || kind === 'image-script' || isArchivingConfig(file.path) ? candidate : []
     })
 }

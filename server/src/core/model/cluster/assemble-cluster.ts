@@ -10,6 +10,7 @@ import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import type { Client } from '../client/client.ts'
 import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
@@ -26,6 +27,7 @@ export interface ClusterAssemblyInput {
   readonly nodes: readonly Node[]
   readonly templates: readonly Node[]
   readonly schemas: readonly ParsedCql[]
+  readonly clients: readonly Client[]
   readonly meshes: readonly Mesh[]
   readonly config: ProjectConfig
   readonly isOnlyCluster: boolean
@@ -36,6 +38,7 @@ export function assembleCluster({
   nodes,
   templates,
   schemas,
+  clients,
   meshes,
   config,
   isOnlyCluster,
@@ -54,6 +57,7 @@ export function assembleCluster({
     isOnlyCluster,
     keyspaces,
     schemas,
+    clients,
     mesh:
       meshes.find(mesh => mesh.interfaces.some(iface => iface.node !== undefined && members.has(iface.node))) ??
       findGatewayMesh(meshes, nodes),

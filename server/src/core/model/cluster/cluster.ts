@@ -6,6 +6,7 @@ import type { Located, Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
+import type { Client } from '../client/client.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
@@ -33,6 +34,8 @@ export interface Cluster {
   readonly keyspaces: readonly Keyspace[]
   /** The CQL files that apply to the cluster, including rollback scripts. */
   readonly schemas: readonly ParsedCql[]
+  /** The clients whose contact points lead to the cluster. */
+  readonly clients: readonly Client[]
   readonly mesh: Mesh | undefined
   readonly version: CassandraVersion
   readonly config: ProjectConfig

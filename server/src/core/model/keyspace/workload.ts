@@ -1,7 +1,8 @@
 /**
  * The workloads of a keyspace: the datacenters and consistency levels at which clients read and write it.
  *
- * Workloads come from foretell.yaml. The default is LOCAL_QUORUM in every datacenter that has replicas and nodes.
+ * Workloads come from foretell.yaml and from the configuration of clients. The default is LOCAL_QUORUM in every
+ * datacenter that has replicas and nodes.
  */
 
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
@@ -9,8 +10,9 @@ import { getReplicationKey, type RingReplication } from '../../analysis/ring/clu
 import { memoize } from '../../cache/memoize.ts'
 import type { Span } from '../../source/span.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
+import { isStated } from '../client/client.ts'
+import { type EffectiveWorkloadConfig, listWorkloadConfigs } from '../client/client-workloads.ts'
 import type { Keyspace } from '../cluster/cluster.ts'
-import type { WorkloadConfig } from '../project-config/project-config.ts'
 
 export type WorkloadOperation = 'read' | 'write' | 'serial'
 
@@ -18,16 +20,16 @@ export type WorkloadOperation = 'read' | 'write' | 'serial'
 export interface WorkloadUse {
   readonly level: ConsistencyLevel
   readonly kinds: readonly WorkloadOperation[]
-  /** The span of the level in foretell.yaml. Undefined if the level is assumed. */
+  /** The span of the level in foretell.yaml or in a client's file. Undefined if the level is assumed. */
   readonly span: Span | undefined
 }
 
 export interface Workload {
   readonly keyspace: Keyspace
-  /** Undefined if foretell.yaml has no workload for the keyspace. */
-  readonly config: WorkloadConfig | undefined
+  /** Undefined if neither foretell.yaml nor a client describes a workload for the keyspace. */
+  readonly config: EffectiveWorkloadConfig | undefined
   readonly uses: readonly WorkloadUse[]
-  /** The consistency levels are not configured. */
+  /** The consistency levels are not configured. They are Foretell's assumption, or a default of a client. */
   readonly levelsAssumed: boolean
   /** The datacenters of the clients. Empty if a configured workload does not list them. */
   readonly clients: readonly string[]
@@ -40,7 +42,9 @@ export interface Workload {
  */
 export const getWorkloads: (keyspace: Keyspace) => readonly Workload[] = memoize(keyspace => {
   const { cluster } = keyspace
-  const configured = cluster?.config.workloads.filter(workload => workload.keyspace === keyspace.name) ?? []
+  const configured = (cluster ? listWorkloadConfigs(cluster) : []).filter(
+    workload => workload.keyspace === keyspace.name,
+  )
   if (configured.length > 0) return configured.map(workload => createWorkload(keyspace, workload))
   const replication = getRingReplication(keyspace)
   if (!cluster || keyspace.isSystem || !replication) return []
@@ -51,12 +55,12 @@ export const getWorkloads: (keyspace: Keyspace) => readonly Workload[] = memoize
   return [{ keyspace, config: undefined, uses: [use], levelsAssumed: true, clients, failover: [] }]
 })
 
-/** Lists the consistency levels that foretell.yaml configures for the keyspace. */
+/** Lists the consistency levels that foretell.yaml and clients configure for the keyspace. */
 export function listConfiguredLevels(keyspace: Keyspace): readonly ConsistencyLevel[] {
   return getWorkloads(keyspace).flatMap(({ config, uses }) => (config ? uses.map(({ level }) => level) : []))
 }
 
-function createWorkload(keyspace: Keyspace, config: WorkloadConfig): Workload {
+function createWorkload(keyspace: Keyspace, config: EffectiveWorkloadConfig): Workload {
   const byLevel = new Map<ConsistencyLevel, { readonly kinds: WorkloadOperation[]; readonly span: Span | undefined }>()
   for (const kind of ['read', 'write', 'serial'] as const) {
     const level = config[kind]
@@ -71,7 +75,7 @@ function createWorkload(keyspace: Keyspace, config: WorkloadConfig): Workload {
     keyspace,
     config,
     uses: [...byLevel].map(([level, use]) => ({ level, ...use })),
-    levelsAssumed: configuredLevel === undefined,
+    levelsAssumed: config.levelsFrom ? !isStated(config.levelsFrom.profile.consistency) : configuredLevel === undefined,
     clients: [...new Set(config.clients)],
     failover: config.failover,
   }

@@ -6,6 +6,7 @@
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -55,7 +56,7 @@ function getClientAddress(node: Node | undefined): string {
  * show it. It is not met if there are declared clients and no other datacenter.
  */
 function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition {
-  const hasClients = cluster.config.workloads.some(({ clients }) => clients.includes(datacenter))
+  const hasClients = listWorkloadConfigs(cluster).some(({ clients }) => clients.includes(datacenter))
   const description =
     cluster.datacenters.length === 1
       ? joinSentences(

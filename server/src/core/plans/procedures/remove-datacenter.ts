@@ -7,6 +7,7 @@ import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
+import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../../simulation/joining-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
@@ -135,7 +136,7 @@ function chooseCopiedFactors({ start: { cluster }, datacenter, successor }: Data
     const isElsewhere = cluster.datacenters.some(
       ({ name }) => name !== datacenter && !joining.has(name) && getRfIn(keyspace, name) > 0,
     )
-    const clientsMove = cluster.config.workloads.some(
+    const clientsMove = listWorkloadConfigs(cluster).some(
       ({ keyspace: name, clients }) =>
         name === keyspace.name && clients.length > 0 && clients.every(client => client === datacenter),
     )

@@ -7,8 +7,9 @@ import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
-import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findJoiningNodes } from '../../simulation/joining-nodes.ts'
+import { draftClientMove, listClientMoveEdits } from '../client-edits.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
@@ -39,7 +40,7 @@ export const switchClientsProcedure: Procedure = {
       steps: [
         createSwitchAwayStep(from, to),
         createMaintenanceStep(from),
-        createSwitchBackStep(from, state.cluster.config.workloads),
+        createSwitchBackStep(from, to, state.cluster),
       ],
     })
   },
@@ -55,6 +56,7 @@ const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
       clients: clients.includes(from) ? [...new Set(clients.map(name => (name === from ? to : name)))] : clients,
       failover,
     }))
+    draftClientMove(drafts, state.cluster, { from, to, isPermanent: false })
     return drafts.contents
   },
   actions: () => [
@@ -101,8 +103,8 @@ function checkTargetReplicas({ cluster }: PlanClusterState, from: string, to: st
     : { description: `${description} It has no replicas of ${missing.map(code).join(', ')}.`, isMet: false }
 }
 
-/** Creates the step that moves clients back. `original` holds the workloads as they were before the move. */
-const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[]): PlanStep => ({
+/** Creates the step that moves clients back. `original` is the cluster before the move. */
+const createSwitchBackStep = (from: string, to: string, original: Cluster): PlanStep => ({
   title: `Move the clients back to datacenter ${from}`,
   guarantee: 'as before',
   preconditions: state => [
@@ -111,7 +113,9 @@ const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[])
   ],
   edit(state) {
     const drafts = createPlanFileDrafts(state)
-    writeWorkloadClients(drafts, state, (workload, index) => original[index] ?? workload)
+    writeWorkloadClients(drafts, state, (workload, index) => original.config.workloads[index] ?? workload)
+    for (const { span } of listClientMoveEdits(original, { from, to, isPermanent: false }))
+      drafts.write(span.file.path, span.file.text)
     return drafts.contents
   },
   actions: (): readonly PlanStepAction[] => [

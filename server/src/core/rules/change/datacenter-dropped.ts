@@ -22,7 +22,7 @@ export default defineRule({
   title: 'datacenter removed from a keyspace while its nodes remain',
   description:
     'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
-    'if clients in that datacenter use a local consistency level, according to foretell.yaml.',
+    'if clients in that datacenter use a local consistency level, according to foretell.yaml or their own files.',
   rationale:
     'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
@@ -117,7 +117,7 @@ function* checkWithoutNodes({ keyspaces }: ClusterEdit): Iterable<Violation> {
         }
 }
 
-/** Finds a local consistency level that clients in the datacenter use. Only workloads from foretell.yaml count. */
+/** Finds a local consistency level that clients in the datacenter use. Default workloads do not count. */
 function findLocalClientLevel(keyspace: Keyspace, datacenter: string): string | undefined {
   return getWorkloads(keyspace)
     .filter(({ config, clients }) => config && clients.includes(datacenter))

@@ -5,7 +5,13 @@ import { capitalize, formatList } from '../../format/text-format.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
-import { createLevelFixes, describeWorkloadUse, locateConsistencyLevel, toLocalLevel } from '../workload-messages.ts'
+import {
+  createLevelFixes,
+  describeLocalLevelFailover,
+  describeWorkloadUse,
+  locateConsistencyLevel,
+  toLocalLevel,
+} from '../workload-messages.ts'
 
 const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
 
@@ -71,6 +77,7 @@ workloads:
             msg`${capitalize(describeWorkloadUse(keyspace, use))} may wait for [datacenter|datacenters] ${remote},`,
             msg`which you use for ${roles}. If you do not need consistency across datacenters,`,
             msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
+            describeLocalLevelFailover(workload),
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace), ...remote],

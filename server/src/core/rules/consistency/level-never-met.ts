@@ -14,7 +14,12 @@ import {
 import { adviseOnUnmetLevel } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared-supersessions.ts'
-import { assumedLevelNote, describeWorkloadUse, formatClientClause, locateWorkloadUse } from '../workload-messages.ts'
+import {
+  describeAssumedLevel,
+  describeWorkloadUse,
+  formatClientClause,
+  locateWorkloadUse,
+} from '../workload-messages.ts'
 
 /** Describes a shortage, such as `2 replicas in dc1 must respond, but only 1 exists`. */
 function describeMissingReplicas({ datacenter, needed, remaining }: ReplicaShortage): string {
@@ -53,6 +58,7 @@ export default defineRule({
   supersededBy: [
     ...supersededByLocationName,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
+    { rule: 'client/no-local-replicas', sharing: ['keyspace', 'datacenter'] },
     { rule: 'replication/factor-exceeds-nodes', sharing: ['keyspace', 'datacenter'], maxOwnSeverity: 'info' },
   ],
   invalid: `
@@ -98,7 +104,8 @@ workloads:
     const uses = evaluateWorkloadUses(keyspace)
     for (const tolerance of uses) {
       addShortage(tolerance)
-      for (const client of tolerance.workload.failover)
+      // A driver fails over to any datacenter, which client/failover-without-effect checks.
+      for (const client of tolerance.workload.config?.failoverFrom ? [] : tolerance.workload.failover)
         if (!isNonexistentDatacenter(cluster, client))
           addShortage({
             ...tolerance,
@@ -117,7 +124,7 @@ workloads:
           msg`${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(group)} will always fail,`,
           msg`even with every node up: ${describeMissingReplicas(healthyShortage)}.`,
           adviseOnUnmetLevel({ cluster, replication, level: use.level }, healthyShortage),
-          workload.levelsAssumed ? assumedLevelNote : 'Alternatively, use another consistency level.',
+          workload.levelsAssumed ? describeAssumedLevel(workload) : 'Alternatively, use another consistency level.',
         ),
         entities: [keyspace],
         relatedEntities: [

@@ -10,6 +10,7 @@ import { getRingReplication, getWorkloads, type Workload } from '../../model/key
 import { defineRule } from '../rule.ts'
 import {
   createLevelFixes,
+  describeLocalLevelFailover,
   describeWorkloadUse,
   findLinkWithRoundTrip,
   formatDatacenters,
@@ -70,6 +71,7 @@ workloads:
             msg`${capitalize(describeWorkloadUse(keyspace, use))} may wait for replicas in ${remote}.`,
             'If you do not need consistency across datacenters,',
             msg`use ${toLocalLevel(use.level)}, which waits only for local replicas.`,
+            describeLocalLevelFailover(workload),
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],

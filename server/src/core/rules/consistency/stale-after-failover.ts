@@ -60,7 +60,8 @@ workloads:
       const failover = workload.failover.filter(
         name => !(workload.clients.length === 1 && workload.clients[0] === name) && hasReplicas(name),
       )
-      if (!workload.config || !use || failover.length === 0) continue
+      // client/stale-reads-after-failover reports the failover of a driver.
+      if (!workload.config || workload.config.failoverFrom || !use || failover.length === 0) continue
       yield {
         ...locateConsistencyLevel(workload, use, 'write'),
         message: joinSentences(

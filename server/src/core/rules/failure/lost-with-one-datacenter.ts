@@ -8,8 +8,9 @@ import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  assumedLevelNote,
   createLevelFixes,
+  describeAssumedLevel,
+  describeLocalLevelFailover,
   describeWorkloadUse,
   getFailureEntities,
   groupBySmallestFailure,
@@ -84,7 +85,8 @@ workloads:
         message: joinSentences(
           msg`${capitalize(describeWorkloadUse(keyspace, use))} will fail ${uses.map(describeFailureCase).join(', and ')}:`,
           `${describeReplicaShortage(short)}.`,
-          workload.levelsAssumed ? assumedLevelNote : suggestLocalQuorum(use.level),
+          workload.levelsAssumed ? describeAssumedLevel(workload) : suggestLocalQuorum(use.level),
+          !workload.levelsAssumed && suggestLocalQuorum(use.level) && describeLocalLevelFailover(workload),
         ),
         // The clients' datacenters are left out of the related entities because they are not the ones that fail.
         ...getFailureEntities(keyspace, [], failures),

@@ -8,7 +8,7 @@ import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  assumedLevelNote,
+  describeAssumedLevel,
   describeWorkloadUse,
   formatClientClause,
   getFailureEntities,
@@ -151,7 +151,7 @@ workloads:
           describeUnreachableReplicas(failures[0]!),
           `This gateway carries the traffic of ${formatList(routedNodes, 4)}.`,
           gateways.length > 1 && msg`The same applies to [gateway|gateways] ${gateways.slice(1)}.`,
-          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
+          workload.levelsAssumed ? describeAssumedLevel(workload) : 'WireGuard does not fail over to another route.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

@@ -9,7 +9,7 @@ import { adviseOnNodeFailure, findWeakerLevel, type ReplicaAdviceQuery } from '.
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  assumedLevelNote,
+  describeAssumedLevel,
   describeWorkloadUse,
   formatClientClause,
   getFailureEntities,
@@ -89,7 +89,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         message: joinSentences(
           msg`While any one node${datacenterClause} is down, ${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
           msg`${isUncertain ? 'may fail' : 'will fail'} for part of the data: ${describeReplicaShortage(worst.short)}.`,
-          workload.levelsAssumed ? assumedLevelNote : describeRemedies(request, shortages),
+          workload.levelsAssumed ? describeAssumedLevel(workload) : describeRemedies(request, shortages),
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

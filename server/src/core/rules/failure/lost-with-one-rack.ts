@@ -8,7 +8,7 @@ import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  assumedLevelNote,
+  describeAssumedLevel,
   describeWorkloadUse,
   formatClientClause,
   formatShare,
@@ -103,7 +103,7 @@ workloads:
           msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
           `${worst.certainty === 'possible' ? 'may fail' : 'will fail'} for part of the data.`,
           ...failures.map(describeReplicasInRack),
-          levelsAssumed ? assumedLevelNote : 'Use as many racks as the replication factor.',
+          levelsAssumed ? describeAssumedLevel(workload) : 'Use as many racks as the replication factor.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

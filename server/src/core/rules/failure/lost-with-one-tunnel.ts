@@ -5,7 +5,7 @@ import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  assumedLevelNote,
+  describeAssumedLevel,
   describeWorkloadUse,
   formatClientClause,
   getFailureEntities,
@@ -126,7 +126,7 @@ workloads:
           msg`While [WireGuard tunnel|any one of the WireGuard tunnels] ${tunnels} is down,`,
           msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
           gateways.length > 0 && msg`The same will happen while [gateway|any one of the gateways] ${gateways} is down.`,
-          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not fail over to another route.',
+          workload.levelsAssumed ? describeAssumedLevel(workload) : 'WireGuard does not fail over to another route.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

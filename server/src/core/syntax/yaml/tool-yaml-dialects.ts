@@ -42,6 +42,15 @@ export const yamlDialects = {
     mergeOverridesEarlierKeys: false,
     localTags: ['!vault', '!vault-encrypted', '!unsafe'],
   },
+  /** SnakeYAML, as Spring Boot configures it. */
+  spring: {
+    allowsDuplicateKeys: false,
+    allowsSeveralDocuments: true,
+    allowsEscapedApostrophe: false,
+    allowsTabsAfterComments: false,
+    mergeOverridesEarlierKeys: false,
+    localTags: [],
+  },
   /** Duplicate keys are reported when the file is validated, so that the rest of their section still applies. */
   foretell: {
     allowsDuplicateKeys: true,

@@ -22,7 +22,7 @@ export interface KustomizeOutput {
   readonly usedPaths: ReadonlySet<string>
 }
 
-export function buildKustomizations(sources: DeploymentSources): KustomizeOutput {
+export function buildKustomizations(sources: DeploymentSources, isRelevant = mentionsDatabase): KustomizeOutput {
   const { byPath } = sources
   const all = [...byPath.values()].filter(isKustomization).map(readKustomization)
   const listBases = ({ resources, components }: Kustomization) =>
@@ -33,7 +33,7 @@ export function buildKustomizations(sources: DeploymentSources): KustomizeOutput
   ]
   const users = new Map<Kustomization, Kustomization[]>()
   for (const kustomization of all) for (const base of listBases(kustomization)) addToGroup(users, base, kustomization)
-  const mentioning = all.filter(kustomization => listFiles(kustomization).some(mentionsDatabase))
+  const mentioning = all.filter(kustomization => listFiles(kustomization).some(isRelevant))
   const relevant = [...findReachable(mentioning, kustomization => users.get(kustomization) ?? [])]
   const tops = relevant.filter(kustomization => !users.has(kustomization))
   const reached = findReachable(tops, listBases)

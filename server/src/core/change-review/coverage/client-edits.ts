@@ -1,0 +1,53 @@
+/**
+ * Accounts for the edits of clients by their effective options instead of by lines, because most lines of an
+ * application's files have nothing to do with Cassandra, and its options also come from other files.
+ */
+import { listDisplayedSettings, matchClients } from '../../changes/client-changes.ts'
+import type { ModelComparison } from '../../changes/comparison.ts'
+import { type Client, describeClient } from '../../model/client/client.ts'
+import { isDevelopmentClient } from '../../model/client/client-gaps.ts'
+import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+
+/** Lists the edited options that are not compared as settings. Values are never quoted, because they may be secret. */
+export function listClientEditGaps({ before, after, clusters }: ModelComparison): readonly NotAnalyzed[] {
+  const compared = new Set(clusters.flatMap(({ clients }) => clients.map(pair => pair.after)))
+  const connected = new Set([...before.clusters, ...after.clusters].flatMap(({ clients }) => clients))
+  const { pairs, added } = matchClients(before.clients, after.clients)
+  const describeUnchecked = (client: Client) =>
+    connected.has(client) || isDevelopmentClient(client)
+      ? []
+      : [
+          notAnalyzedAt(
+            client.span,
+            `The settings of ${describeClient(client)} were changed, but it leads to no cluster in these files.`,
+          ),
+        ]
+  const edited = pairs.flatMap(pair => {
+    const isCompared = compared.has(pair.after)
+    const [oldOptions, newOptions] = [pair.before, pair.after].map(client => listOptions(client, isCompared))
+    const names = [...new Set([...newOptions!.keys(), ...oldOptions!.keys()])].filter(name => {
+      const [oldSpan, newSpan] = [oldOptions!.get(name), newOptions!.get(name)]
+      return !oldSpan || !newSpan || getSpanText(oldSpan) !== getSpanText(newSpan)
+    })
+    if (!isCompared) return names.length === 0 ? [] : describeUnchecked(pair.after)
+    return names.map(name => {
+      const subject = /^[\w.-]{1,120}$/.test(name) ? `\`${name}\`` : 'An option'
+      const reason = `${subject} of ${describeClient(pair.after)} was changed. Foretell cannot tell what effect that has.`
+      return notAnalyzedAt(newOptions!.get(name) ?? pair.after.span, reason)
+    })
+  })
+  return [...edited, ...added.flatMap(describeUnchecked)]
+}
+
+function listOptions(client: Client, skipsModeled: boolean): ReadonlyMap<string, Span> {
+  if (!skipsModeled) return client.options
+  const modeled = [...listDisplayedSettings(client).values()].flatMap(({ spans }) => spans)
+  const isModeled = ({ file, start, end }: Span) =>
+    modeled.some(span => span.file === file && start <= span.start && span.end <= end)
+  return new Map([...client.options].filter(([name, span]) => !isModeled(span) && !modeledPropertyPattern.test(name)))
+}
+
+/** Spring properties that become settings. Their values may be placeholders, whose replacements have other spans. */
+const modeledPropertyPattern =
+  /\.cassandra\.(?:contact\.?points(?:\.\d{0,9}){0,2}|port|keyspace\.?name|local\.?datacenter|request\.(?:consistency|serial\.?consistency|timeout))$/

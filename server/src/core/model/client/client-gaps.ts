@@ -1,0 +1,77 @@
+/** Lists the clients that were not analyzed, or only in part. */
+import { listNotAnalyzed, type SkippedInput } from '../../deployments/skipped-input.ts'
+import { capitalize } from '../../format/text-format.ts'
+import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { type Client, describeClient } from './client.ts'
+import { listLocalDatacenters } from './client-routing.ts'
+import { isLocalHost } from './contact-nodes.ts'
+
+interface ModelClients {
+  readonly clusters: readonly Cluster[]
+  readonly clients: readonly Client[]
+  readonly skippedClients: readonly SkippedInput[]
+}
+
+/** Checks whether a client connects only to its own machine, as a profile for development does. */
+export const isDevelopmentClient = ({ contactPoints, hasUnknownContactPoints }: Client): boolean =>
+  !hasUnknownContactPoints &&
+  contactPoints.length > 0 &&
+  contactPoints.every(({ host, unlessVariable }) => isLocalHost(host) && unlessVariable === undefined)
+
+export function listClientsWithoutCluster({
+  clusters,
+  clients,
+}: Omit<ModelClients, 'skippedClients'>): readonly Client[] {
+  const connected = new Set(clusters.flatMap(cluster => cluster.clients))
+  return clients.filter(client => !connected.has(client))
+}
+
+export function listClientGaps(model: ModelClients): readonly NotAnalyzed[] {
+  const getApplication = ({ application, id }: Client) => application ?? id
+  const checked = new Set(model.clusters.flatMap(({ clients }) => clients.map(getApplication)))
+  // Beside a configuration that leads to a cluster, others with known hosts are for other environments.
+  const isForOtherCluster = (client: Client) =>
+    !client.hasUnknownContactPoints && !client.deployment && checked.has(getApplication(client))
+  const unconnected = listClientsWithoutCluster(model).filter(
+    client => !isDevelopmentClient(client) && !isForOtherCluster(client),
+  )
+  return listNotAnalyzed([
+    ...model.skippedClients,
+    ...unconnected.map(describeUnconnected),
+    ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listConnectedGaps(cluster, client))),
+  ])
+}
+
+function describeUnconnected(client: Client): SkippedInput {
+  const cause =
+    client.contactPoints.length > 0 && !client.hasUnknownContactPoints
+      ? 'its contact points do not identify a cluster in these files'
+      : 'the files do not show its contact points'
+  const span = client.options.get('basic.contact-points') ?? client.options.get('basic.contact-points.0') ?? client.span
+  return { span, reason: `${capitalize(describeClient(client))} was not checked, because ${cause}.` }
+}
+
+function listConnectedGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
+  const { keyspace, span, skipped } = client
+  const notSimulated = (cause: string, at = span) => ({
+    span: at,
+    reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.`,
+  })
+  const gaps = client.profiles.flatMap(profile => {
+    const { policy, localDatacenter } = profile.loadBalancing
+    if (listLocalDatacenters(cluster, client, profile).length === 0)
+      return localDatacenter.kind === 'known'
+        ? notSimulated('no node is known to be in its local datacenter', localDatacenter.span)
+        : notSimulated('the files do not show its local datacenter')
+    if (profile.consistency.kind !== 'known') return notSimulated('its consistency level is unknown')
+    const reason = `${capitalize(describeClient(client))} has its own load balancing, so its failover is not simulated.`
+    return policy === 'custom' ? { span, reason } : []
+  })
+  if (keyspace.kind === 'known' && !cluster.keyspaces.some(({ name }) => name === keyspace.value))
+    gaps.push(notSimulated('no schema in these files creates its keyspace', keyspace.span))
+  // Without a keyspace, the workloads of foretell.yaml may describe the client.
+  if (keyspace.kind !== 'known' && cluster.config.workloads.length === 0)
+    gaps.push(notSimulated('the files do not show its keyspace'))
+  return [...skipped, ...gaps]
+}

@@ -1,0 +1,60 @@
+/** Where the driver sends the requests of an execution profile, following BasicLoadBalancingPolicy. */
+
+import { type ConsistencyLevel, isLocalLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { Node } from '../node/node.ts'
+import type { Client, ExecutionProfile } from './client.ts'
+import { listContactNodes } from './contact-nodes.ts'
+
+/** Lists the datacenters of the nodes that a client's contact points name. */
+export function listContactDatacenters({ nodes }: Cluster, client: Client): readonly string[] {
+  return [...new Set(listContactNodes(nodes, client).flatMap(({ location }) => knownValue(location.datacenter) ?? []))]
+}
+
+/** Lists the datacenters whose nodes the driver treats as local. Empty if there are none, or if they are unknown. */
+export function listLocalDatacenters(cluster: Cluster, client: Client, profile: ExecutionProfile): readonly string[] {
+  const { policy, localDatacenter } = profile.loadBalancing
+  const names = cluster.datacenters.map(({ name }) => name as string)
+  if (localDatacenter.kind === 'known') return names.filter(name => name === localDatacenter.value)
+  if (localDatacenter.kind === 'absent' && policy === 'basic') return names
+  const isInferred = localDatacenter.kind === 'absent' && policy === 'inferring'
+  // Whatever sets the name, only one can work in a cluster with a single datacenter.
+  const candidates = isInferred ? listContactDatacenters(cluster, client) : names
+  return candidates.length === 1 ? candidates : []
+}
+
+/**
+ * Checks whether query plans include nodes of other datacenters. `level` is the level of a statement that sets its own.
+ * Unknown settings count as no failover.
+ */
+export function canFailOver({ loadBalancing }: ExecutionProfile, level?: ConsistencyLevel): boolean {
+  const { policy, localDatacenter, maxNodesPerRemoteDc, allowsLocalLevels, consistency } = loadBalancing
+  if (policy === 'basic' && localDatacenter.kind === 'absent') return true
+  if (policy === 'custom' || (knownValue(maxNodesPerRemoteDc) ?? 0) <= 0) return false
+  const decidingLevel = level ?? knownValue(consistency)
+  return knownValue(allowsLocalLevels) === true || (decidingLevel !== undefined && !isLocalLevel(decidingLevel))
+}
+
+/** Like `canFailOver`, for requests at any level. One that is not the profile's must be set on each statement. */
+export function canFailOverAt(profile: ExecutionProfile, level: ConsistencyLevel): boolean {
+  return canFailOver(profile, level === knownValue(profile.consistency) || isSerialLevel(level) ? undefined : level)
+}
+
+/** Lists the datacenters that a profile fails over to. The driver uses all others, with or without replicas. */
+export function listFailoverDatacenters(
+  cluster: Cluster,
+  client: Client,
+  profile: ExecutionProfile,
+): readonly string[] {
+  if (!canFailOver(profile)) return []
+  const local = listLocalDatacenters(cluster, client, profile)
+  return cluster.datacenters.map(({ name }) => name as string).filter(name => local.length > 1 || name !== local[0])
+}
+
+/** Lists the nodes that a client connects to with all nodes up: the local ones, or else those of its contact points. */
+export function listUsedNodes(cluster: Cluster, client: Client): readonly Node[] {
+  const names = client.profiles.flatMap(profile => listLocalDatacenters(cluster, client, profile))
+  const local = cluster.datacenters.filter(({ name }) => names.includes(name)).flatMap(({ nodes }) => nodes)
+  return local.length > 0 ? local : listContactNodes(cluster.nodes, client)
+}

@@ -1,0 +1,123 @@
+/** Turns the clients of a cluster into workloads, and combines them with those of foretell.yaml. */
+import { isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { WorkloadConfig } from '../project-config/project-config.ts'
+import { type Client, type ExecutionProfile, isStated } from './client.ts'
+import { canFailOverAt, listFailoverDatacenters, listLocalDatacenters } from './client-routing.ts'
+
+/** A workload of foretell.yaml, of a client, or of both. */
+export interface EffectiveWorkloadConfig extends WorkloadConfig {
+  /** The client that supplies the consistency levels. */
+  readonly levelsFrom?: ClientProfile
+  /** The client whose driver decides on failover. */
+  readonly failoverFrom?: ClientProfile
+}
+
+export interface ClientProfile {
+  readonly client: Client
+  readonly profile: ExecutionProfile
+}
+
+/**
+ * Lists the workloads of a cluster. If foretell.yaml has workloads for a keyspace, only those count, and clients supply
+ * what they leave open.
+ */
+export const listWorkloadConfigs: (cluster: Cluster) => readonly EffectiveWorkloadConfig[] = memoize(cluster => {
+  const declared = cluster.config.workloads
+  const fromClients = cluster.clients.flatMap(client =>
+    client.profiles.flatMap(profile => toWorkloadConfig(cluster, { client, profile }) ?? []),
+  )
+  return [
+    ...declared.flatMap(config => completeWorkload(cluster, config, fromClients)),
+    ...removeDuplicates(fromClients.filter(({ keyspace }) => !declared.some(config => config.keyspace === keyspace))),
+  ]
+})
+
+function toWorkloadConfig(cluster: Cluster, source: ClientProfile): EffectiveWorkloadConfig | undefined {
+  const { client, profile } = source
+  const { consistency, serialConsistency, loadBalancing } = profile
+  const clients = listLocalDatacenters(cluster, client, profile)
+  if (client.keyspace.kind !== 'known' || consistency.kind !== 'known' || clients.length === 0) return undefined
+  const span = client.keyspace.span ?? client.span
+  // Many applications run no lightweight transactions, so the default serial level is no evidence of any.
+  const serial = serialConsistency.kind === 'known' && serialConsistency.span ? serialConsistency : undefined
+  const spans = new Map<string, Span>([['keyspace', span]])
+  if (consistency.span) spans.set('read', consistency.span).set('write', consistency.span)
+  if (serial?.span) spans.set('serial', serial.span)
+  if (isStated(loadBalancing.localDatacenter)) spans.set('clients[0]', loadBalancing.localDatacenter.span)
+  return {
+    keyspace: client.keyspace.value,
+    read: consistency.value,
+    write: consistency.value,
+    ...(serial && { serial: serial.value }),
+    strong: false,
+    clients,
+    failover: listFailoverDatacenters(cluster, client, profile),
+    span,
+    spans,
+    levelsFrom: source,
+    failoverFrom: source,
+  }
+}
+
+function completeWorkload(
+  cluster: Cluster,
+  config: WorkloadConfig,
+  fromClients: readonly EffectiveWorkloadConfig[],
+): readonly EffectiveWorkloadConfig[] {
+  const matching = fromClients.filter(
+    ({ keyspace, clients }) =>
+      keyspace === config.keyspace &&
+      (config.clients.length === 0 || clients.every(name => config.clients.includes(name))),
+  )
+  const isCovered = config.clients.every(name => matching.some(({ clients }) => clients.includes(name)))
+  const isComplete = hasLevels(config) && config.clients.length > 0 && config.spans.has('failover')
+  const changesNothing = (merged: EffectiveWorkloadConfig) =>
+    hasLevels(config) && config.clients.length > 0 && merged.failover.length === 0
+  if (matching.length === 0 || !isCovered || isComplete) return [config]
+  const merged = removeDuplicates(matching.map(fromClient => mergeWorkloads(cluster, config, fromClient)))
+  if (merged.every(changesNothing)) return [config]
+  // The rates in foretell.yaml are totals.
+  const rates = (['writesPerSecond', 'readsPerSecond'] as const).flatMap(key => {
+    const total = config[key]
+    return total === undefined ? [] : [[key, total / merged.length]]
+  })
+  return merged.map(workload => ({ ...workload, ...Object.fromEntries(rates) }))
+}
+
+const hasLevels = ({ read, write, serial }: WorkloadConfig): boolean => (read ?? write ?? serial) !== undefined
+
+function mergeWorkloads(
+  cluster: Cluster,
+  config: WorkloadConfig,
+  fromClient: EffectiveWorkloadConfig,
+): EffectiveWorkloadConfig {
+  const { failoverFrom, ...withLevels } = fromClient
+  const base = hasLevels(config)
+    ? { ...config, clients: fromClient.clients }
+    : { ...withLevels, ...config, clients: fromClient.clients, spans: new Map([...fromClient.spans, ...config.spans]) }
+  if (config.spans.has('failover')) return base
+  const { profile } = failoverFrom!
+  const levels = [base.read, base.write, base.serial].filter(level => level !== undefined).filter(isConsistencyLevel)
+  const failsOver = levels.length > 0 && levels.every(level => canFailOverAt(profile, level))
+  const others = cluster.datacenters.map(({ name }) => name as string)
+  const failover = others.filter(name => base.clients.length > 1 || name !== base.clients[0])
+  return failsOver ? { ...base, failover, failoverFrom: failoverFrom! } : base
+}
+
+/** Several services often run one application, and many profiles differ only in their timeout. */
+function removeDuplicates(configs: readonly EffectiveWorkloadConfig[]): readonly EffectiveWorkloadConfig[] {
+  const seen = new Set<string>()
+  return configs.filter(({ keyspace, read, write, serial, clients, failover, failoverFrom }) => {
+    const { maxNodesPerRemoteDc, preferredRemoteDcs = [] } = failoverFrom?.profile.loadBalancing ?? {}
+    const plan = failover.length > 0 && [
+      maxNodesPerRemoteDc && knownValue(maxNodesPerRemoteDc),
+      preferredRemoteDcs.map(knownValue),
+    ]
+    const key = JSON.stringify([keyspace, read, write, serial, clients, failover, plan])
+    return !seen.has(key) && seen.add(key)
+  })
+}

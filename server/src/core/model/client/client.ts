@@ -1,0 +1,100 @@
+/**
+ * Model of a client: an application that uses the Java driver 4, in one of its configurations. It has no passwords,
+ * only their spans.
+ */
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import type { SkippedInput } from '../../deployments/skipped-input.ts'
+import type { Absent, Known, Unknown } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+
+/** A known value without a span is a default of the driver or of Spring Boot. */
+export interface KnownSetting<T> extends Known<T> {
+  /** The value holds unless this variable is set, which the files do not show. */
+  readonly unlessVariable?: string
+}
+export type ClientSetting<T> = KnownSetting<T> | Absent | Unknown
+
+export interface ContactPoint {
+  /** In lower case, without brackets. */
+  readonly host: string
+  /** Absent if the driver ignores the contact point because it has no valid port. */
+  readonly port: ClientSetting<number>
+  /** Covers the host, and the port if it is written beside it. */
+  readonly span: Span
+  readonly unlessVariable?: string
+}
+
+/** The load balancing policy that builds the query plans of one or more execution profiles. */
+export interface LoadBalancing {
+  /** `basic` needs no local datacenter, and `inferring` takes it from the contact points. */
+  readonly policy: 'default' | 'basic' | 'inferring' | 'custom'
+  readonly localDatacenter: ClientSetting<string>
+  readonly maxNodesPerRemoteDc: ClientSetting<number>
+  readonly allowsLocalLevels: ClientSetting<boolean>
+  readonly preferredRemoteDcs: readonly KnownSetting<string>[]
+  /** The level by which the policy decides on failover. It is that of the first profile that uses the policy. */
+  readonly consistency: ClientSetting<ConsistencyLevel>
+}
+
+export interface ExecutionProfile {
+  /** Undefined for the default profile. */
+  readonly name: string | undefined
+  readonly consistency: ClientSetting<ConsistencyLevel>
+  readonly serialConsistency: ClientSetting<ConsistencyLevel>
+  /** Zero disables the timeout. */
+  readonly timeoutMillis: ClientSetting<number>
+  readonly loadBalancing: LoadBalancing
+}
+
+export interface Client {
+  /** The name of the service or workload that runs the application, or else of its folder. */
+  readonly name: string
+  /** The Spring profile or the file that distinguishes this configuration from others of the application. */
+  readonly variant: string | undefined
+  /** The root of the application's classpath. Undefined if its files are not in the workspace. */
+  readonly application: string | undefined
+  /** Identifies the client across revisions. */
+  readonly id: string
+  readonly format: 'hocon' | 'spring'
+  /** The contact points, or else another of its settings. Findings about absent settings are reported here. */
+  readonly span: Span
+  /** The Compose project or the manifest that runs the application, if any. */
+  readonly deployment: { readonly scope: string; readonly namespace: string | undefined } | undefined
+  /** Unknown entries are left out. */
+  readonly contactPoints: readonly ContactPoint[]
+  readonly hasUnknownContactPoints: boolean
+  /** The name as Cassandra stores it: in lower case, unless it is quoted. */
+  readonly keyspace: ClientSetting<string>
+  readonly usesTls: ClientSetting<boolean>
+  readonly hasCredentials: ClientSetting<boolean>
+  /** The default profile is first. */
+  readonly profiles: readonly [ExecutionProfile, ...ExecutionProfile[]]
+  /** Values that the driver or Spring Boot rejects. Their settings are unknown. */
+  readonly invalidValues: readonly InvalidClientValue[]
+  /** A driver file beside Spring's files that Spring Boot does not load. */
+  readonly unusedDriverFile: Span | undefined
+  /** The effective value of every option that is set, whether it is modeled or not. */
+  readonly options: ReadonlyMap<string, Span>
+  /** What was not read or resolved, although it may change the settings. */
+  readonly skipped: readonly SkippedInput[]
+}
+
+export interface InvalidClientValue {
+  readonly span: Span
+  readonly option: string
+  /** A noun phrase, such as `a duration`. */
+  readonly expected: string
+  readonly replacement?: string | undefined
+}
+
+/** Checks whether a file states the value, and no variable is expected to replace it. */
+export function isStated<T>(setting: ClientSetting<T>): setting is KnownSetting<T> & { readonly span: Span } {
+  return setting.kind === 'known' && setting.span !== undefined && setting.unlessVariable === undefined
+}
+
+/** Returns text such as "client `shop` (profile prod)". */
+export function describeClient({ name, variant }: Client, profile?: ExecutionProfile): string {
+  const details = [variant, profile?.name === undefined ? undefined : `execution profile ${profile.name}`]
+  const suffix = details.filter(Boolean).join(', ')
+  return `client \`${name}\`${suffix === '' ? '' : ` (${suffix})`}`
+}

@@ -1,0 +1,100 @@
+/** Flattens a HOCON file and the files that it includes into assignments, in the order in which they apply. */
+import type { SkippedInput } from '../../deployments/skipped-input.ts'
+import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
+import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import type {
+  HoconExpression,
+  HoconField,
+  HoconInclude,
+  HoconMember,
+  HoconPart,
+} from '../../syntax/hocon/hocon-tree.ts'
+import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
+import { type ConfigValue, emptyConfigObject } from './config-value.ts'
+
+export type HoconAssignment = { readonly path: readonly string[] } & (
+  | { readonly value: ConfigValue }
+  /** `scope` is the path at which the expression's file is included. Substitutions are tried there first. */
+  | { readonly expression: HoconExpression; readonly scope: readonly string[] }
+)
+
+export interface FlatHocon {
+  readonly assignments: readonly HoconAssignment[]
+  /** The file itself and all that it includes. */
+  readonly files: ReadonlySet<SourceFile>
+  readonly skipped: readonly SkippedInput[]
+}
+
+export interface HoconFiles {
+  readonly byPath: ReadonlyMap<string, SourceFile>
+  /** The root of the classpath. */
+  readonly folder: string
+}
+
+export function flattenHocon(root: SourceFile, sources: HoconFiles): FlatHocon {
+  const assignments: HoconAssignment[] = []
+  const files = new Set([root])
+  const skipped: SkippedInput[] = []
+  let memberCount = 0
+  const addMembers = (members: readonly HoconMember[], prefix: readonly string[], includes: IncludeChain): void => {
+    for (const member of members) {
+      const span = member.kind === 'field' ? member.keySpan : member.span
+      throwIfOverLimit(inputLimits.clientConfigEntries, ++memberCount, span)
+      throwIfOverLimit(inputLimits.clientConfigDepth, prefix.length + includes.files.length, span)
+      if (member.kind === 'include') addInclude(member, prefix, includes)
+      else addField(member, [...prefix, ...member.path], includes)
+    }
+  }
+  const addInclude = (include: HoconInclude, prefix: readonly string[], includes: IncludeChain): void => {
+    const file = findIncludedFile(include, sources)
+    if (file && !includes.files.includes(file) && !parseHocon(file).errorSpan) {
+      files.add(file)
+      addMembers(parseHocon(file).members, prefix, { files: [...includes.files, file], scope: prefix })
+    } else
+      skipped.push({
+        span: include.span,
+        reason: 'The included file was not read. It may change the settings of a client.',
+      })
+  }
+  const addField = (
+    { value, isAppended, keySpan }: HoconField,
+    path: readonly string[],
+    includes: IncludeChain,
+  ): void => {
+    const { scope } = includes
+    const assign = (parts: readonly HoconPart[], span = value.span) =>
+      assignments.push({ path, scope, expression: { parts, span } })
+    if (isAppended)
+      assign([
+        { kind: 'substitution', path: path.slice(scope.length), isOptional: true, span: keySpan },
+        ...value.parts,
+      ])
+    else if (!value.parts.some(({ kind }) => kind === 'object')) assign(value.parts)
+    // Concatenating objects is the same as assigning them one after another.
+    else
+      for (const part of value.parts)
+        if (part.kind === 'object') {
+          assignments.push({ path, value: emptyConfigObject })
+          addMembers(part.members, path, includes)
+        } else if (part.kind === 'substitution') assign([part], part.span)
+  }
+  addMembers(parseHocon(root).members, [], { files: [root], scope: [] })
+  return { assignments, files, skipped }
+}
+
+interface IncludeChain {
+  readonly files: readonly SourceFile[]
+  readonly scope: readonly string[]
+}
+
+/** `file()` and `url()` depend on the machine that runs the application. */
+function findIncludedFile(
+  { name, source, span }: HoconInclude,
+  { byPath, folder }: HoconFiles,
+): SourceFile | undefined {
+  if (source === 'file' || source === 'url') return undefined
+  const base = source === 'classpath' || name.startsWith('/') ? folder : dirName(span.file.path)
+  const path = joinPath(base, name.replace(/^\//, ''))
+  const file = byPath.get(path.endsWith('.conf') ? path : `${path}.conf`)
+  return file?.readError === undefined ? file : undefined
+}

@@ -1,0 +1,162 @@
+/** Maps Spring Boot's Cassandra properties to the driver's options, as CassandraAutoConfiguration does. */
+import { absent, known, unknown } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { parseJavaInteger } from '../../strings/java-number.ts'
+import { isSpringCassandraName, toUniformVariableName } from '../../syntax/client-config.ts'
+import type { ClientSetting } from './client.ts'
+import type { ConfigValue } from './config-value.ts'
+import {
+  assignDriverOption,
+  type DriverSettings,
+  driverLevels,
+  driverOptions,
+  type SettingProblems,
+  toKnownSetting,
+} from './driver-settings.ts'
+import type { HoconAssignment } from './hocon-assignments.ts'
+import { getSpringList, getSpringValue, type SpringEnvironment, type SpringValue } from './spring-environment.ts'
+
+const [currentPrefix, oldPrefix] = ['spring.cassandra', 'spring.data.cassandra']
+
+export interface SpringCassandraProperties {
+  /** They take precedence over the file that `config` names. */
+  readonly assignments: readonly HoconAssignment[]
+  readonly driverFile: SpringValue | undefined
+  /** Adds what Spring Boot sets on the session builder, and the spans of the ports. */
+  readonly revise: (settings: DriverSettings) => DriverSettings
+  /** The spans of all properties that are set. */
+  readonly options: ReadonlyMap<string, Span>
+}
+
+export function readSpringCassandra(
+  environment: SpringEnvironment,
+  problems: SettingProblems,
+): SpringCassandraProperties {
+  const options = listCassandraProperties(environment)
+  const prefix = selectPrefix(options, problems)
+  const getValue = (name: string) => {
+    const value = getSpringValue(environment, `${prefix}.${name}`)
+    return value?.kind === 'string' && value.text.trim() === '' ? undefined : value
+  }
+  const bind = (name: string, type: PropertyType): SpringValue | undefined => {
+    const value = getValue(name)
+    if (value?.kind !== 'string') return value
+    const text = type.convert(value.text.trim())
+    if (text !== undefined) return { ...value, text }
+    const { expected, suggest } = type
+    const option = name.split('.').at(-1)!
+    problems.invalidValues.push({ span: value.span!, option, expected, replacement: suggest?.(value.text) })
+    return unknown(`it is not ${expected}`, value.span)
+  }
+  const port = bind('port', portType)
+  const hosts = getSpringList(environment, `${prefix}.contact-points`) ?? []
+  const items = hosts.map(host => addPort(host, port))
+  const values: readonly (readonly [string, ConfigValue | undefined])[] = [
+    [driverOptions.contactPoints, hosts[0] && { kind: 'list', items, span: hosts[0].span! }],
+    [driverOptions.keyspace, getValue('keyspace-name')],
+    [driverOptions.localDatacenter, getValue('local-datacenter')],
+    [driverOptions.consistency, bind('request.consistency', levelType)],
+    [driverOptions.serialConsistency, bind('request.serial-consistency', levelType)],
+    [driverOptions.timeout, bind('request.timeout', durationType)],
+  ]
+  const tls = readTls(bind('ssl.enabled', booleanType) ?? bind('ssl', booleanType), getValue('ssl.bundle'))
+  const username = getSpringValue(environment, `${prefix}.username`)
+  const portless = new Set(hosts.flatMap(host => (host.kind === 'string' && !hasPort(host.text) ? host.span : [])))
+  const sharedPort = port?.kind === 'string' ? toKnownSetting(Number(port.text), port) : (port ?? known(defaultPort))
+  return {
+    assignments: values.flatMap(([option, value]) => (value ? assignDriverOption(option, value) : [])),
+    driverFile: getValue('config'),
+    options,
+    revise: settings => ({
+      ...settings,
+      contactPoints: settings.contactPoints.map(point =>
+        portless.has(point.span) ? { ...point, port: sharedPort } : point,
+      ),
+      usesTls: settings.usesTls.kind === 'absent' || (tls.kind === 'known' && tls.value) ? tls : settings.usesTls,
+      // The name itself does not matter, so it need not be known.
+      hasCredentials: username ? known(true, username.span) : settings.hasCredentials,
+    }),
+  }
+}
+
+function listCassandraProperties({ sources }: SpringEnvironment): ReadonlyMap<string, Span> {
+  const entries = sources.toReversed().flatMap(({ kind, properties }) =>
+    [...properties].flatMap(([key, { name, span }]): [string, Span][] => {
+      const uniformName = kind === 'variables' ? toUniformVariableName(name) : key
+      if (!isSpringCassandraName(uniformName)) return []
+      return [[uniformName, span]]
+    }),
+  )
+  return new Map(entries)
+}
+
+/**
+ * Spring Boot 3 reads only the current prefix, and Spring Boot 2 only the old one. The files do not show the version,
+ * so the prefix that has the contact points is taken to be the one that works.
+ */
+function selectPrefix(options: ReadonlyMap<string, Span>, problems: SettingProblems): string {
+  const list = (prefix: string) => [...options].filter(([name]) => name.startsWith(`${prefix}.`))
+  const hasContactPoints = (prefix: string) => list(prefix).some(([name]) => name.includes('.contact'))
+  const usesOld = list(currentPrefix).length === 0 || (hasContactPoints(oldPrefix) && !hasContactPoints(currentPrefix))
+  const [used, ignored] = usesOld ? [oldPrefix, currentPrefix] : [currentPrefix, oldPrefix]
+  const [first] = list(ignored)
+  if (first)
+    problems.skipped.push({
+      span: first[1],
+      reason: `Spring Boot 3 reads only \`${currentPrefix}\`, and Spring Boot 2 only \`${oldPrefix}\`. Foretell used \`${used}\`.`,
+    })
+  return used
+}
+
+const defaultPort = 9042
+
+function hasPort(contactPoint: string): boolean {
+  const colon = contactPoint.lastIndexOf(':')
+  const port = (colon >= 0 && parseJavaInteger(contactPoint.slice(colon + 1), 32)) || 0
+  return port > 0 && port < 65_535
+}
+
+/** If the port is unknown, the host still leads to a node. `revise` then replaces the default. */
+function addPort(host: SpringValue, port: SpringValue | undefined): SpringValue {
+  if (host.kind === 'unknown' || hasPort(host.text)) return host
+  return { ...host, text: `${host.text}:${port?.kind === 'string' ? port.text : defaultPort}` }
+}
+
+function readTls(enabled: SpringValue | undefined, bundle: SpringValue | undefined): ClientSetting<boolean> {
+  if (enabled) return enabled.kind === 'string' ? toKnownSetting(enabled.text === 'true', enabled) : enabled
+  return bundle ? known(true, bundle.span) : absent
+}
+
+interface PropertyType {
+  readonly expected: string
+  /** Returns the value as the driver's configuration would have it. */
+  readonly convert: (text: string) => string | undefined
+  readonly suggest?: (text: string) => string | undefined
+}
+
+const toLetters = (text: string) => text.toUpperCase().replace(/[^A-Z\d]/g, '')
+const levelType: PropertyType = {
+  expected: 'a consistency level',
+  convert: text => driverLevels.find(level => toLetters(level) === toLetters(text)),
+  suggest: text => findClosestName(text.toUpperCase(), driverLevels),
+}
+const portType: PropertyType = { expected: 'a number', convert: text => parseJavaInteger(text, 32)?.toString() }
+const booleanType: PropertyType = {
+  expected: '`true` or `false`',
+  convert: text =>
+    /^(?:true|on|yes|false|off|no|[01])$/i.test(text) ? String(/^(?:true|on|yes|1)$/i.test(text)) : undefined,
+}
+
+const millisByUnit: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 36e5, d: 864e5 }
+const isoDurationPattern = /^P(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9}(?:\.\d{0,9})?)S)?)?$/i
+const durationType: PropertyType = {
+  expected: 'a duration such as `500ms` or `2s`',
+  convert(text) {
+    const [, amount, unit = 'ms'] = /^([-+]?\d{1,15})(ns|us|ms|[smhd])?$/i.exec(text) ?? []
+    if (amount !== undefined) return String(Math.trunc(Number(amount) * millisByUnit[unit.toLowerCase()]!))
+    const parts = /\d/.test(text) ? isoDurationPattern.exec(text)?.slice(1) : undefined
+    const millis = parts?.reduce((sum, part = '0', index) => sum + Number(part) * millisByUnit['dhms'[index]!]!, 0)
+    return millis === undefined ? undefined : String(Math.round(millis))
+  },
+}

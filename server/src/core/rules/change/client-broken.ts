@@ -1,0 +1,111 @@
+/** Reports an edit after which a client can no longer use the cluster. */
+
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import { type Client, describeClient } from '../../model/client/client.ts'
+import { listLocalDatacenters, listUsedNodes } from '../../model/client/client-routing.ts'
+import { listContactNodes } from '../../model/client/contact-nodes.ts'
+import { datacenterEntity, fileEntity } from '../../model/entity.ts'
+import { getClientEncryption } from '../../model/node/encryption.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getClassSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { locateSetting } from '../client/client-messages.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'change/client-broken',
+  scope: 'change',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'edit that disconnects a client',
+  description: joinSentences(
+    'Reports an edit that removes the last contact point or the local datacenter of a client, or that requires',
+    'TLS or a password from a client that has neither configured.',
+  ),
+  rationale: joinSentences(
+    'A running application does not need its contact points, so it fails only at its next restart, long after',
+    'the edit. Without its local datacenter, or without the TLS or credentials that the nodes require, it fails',
+    'at once.',
+  ),
+  remedy: 'Change and restart the client first. Then edit the cluster.',
+  sources: ['Java driver: BasicLoadBalancingPolicy.computeNodeDistance', 'Java driver: ContactPoints.merge'],
+  supersededBy: [{ rule: 'client/unknown-datacenter', sharing: ['file', 'datacenter'], minSeverity: 'warning' }],
+  invalid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.13
+#                   ^^^^^^^^^^ warning[change/client-broken]: db3
+    local-datacenter: dc1
+#- edit
+#- removed: dc1/db3
+`,
+  valid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+#- edit
+#- removed: dc1/db3
+`,
+  *check({ before: oldCluster, after: cluster, clients }) {
+    for (const { before, after } of clients) {
+      const name = capitalize(describeClient(after))
+      const entities = [cluster, fileEntity(resolveOrigin(after.span).file)]
+      const oldNames = listLocalDatacenters(oldCluster, before, before.profiles[0])
+      const { localDatacenter } = after.profiles[0].loadBalancing
+      const local = knownValue(localDatacenter)
+      const isRemoved =
+        local !== undefined &&
+        oldNames.includes(local) &&
+        cluster.nodesWithoutDatacenter.length === 0 &&
+        !cluster.datacenters.some(datacenter => datacenter.name === local)
+      if (isRemoved)
+        yield {
+          span: locateSetting(after, localDatacenter),
+          message: joinSentences(
+            `${name} will have no local nodes, because this edit removes its datacenter ${local}.`,
+            'Move the client to another datacenter first.',
+          ),
+          entities: [...entities, datacenterEntity(cluster, local)],
+        }
+      const message = cluster.clients.includes(after)
+        ? describeNewRequirement(listUsedNodes(oldCluster, before), listUsedNodes(cluster, after), after)
+        : !isRemoved && describeDisconnection(listContactNodes(oldCluster.nodes, after), after)
+      if (message) yield { span: after.span, message: `${name} ${message}`, entities }
+    }
+  },
+})
+
+/** `oldNodes` are the nodes of the old revision that the client's new contact points name. */
+function describeDisconnection(oldNodes: readonly Node[], client: Client): string | undefined {
+  if (client.hasUnknownContactPoints) return undefined
+  if (oldNodes.length === 0)
+    return 'no longer has a contact point that is a node of this cluster. Make sure that the new ones lead to it.'
+  return joinSentences(
+    'will not connect at its next start, because this edit removes or moves',
+    msg`its last contact [point|points], [node|nodes] ${oldNodes}. Give the client other contact points first.`,
+  )
+}
+
+/** A setting that the client states is checked by the rules about clients. */
+function describeNewRequirement(oldNodes: readonly Node[], nodes: readonly Node[], client: Client): string | undefined {
+  const isNew = (requires: (node: Node) => boolean) => nodes.some(requires) && !oldNodes.some(requires)
+  const missing = [
+    client.usesTls.kind === 'absent' && isNew(node => knownValue(getClientEncryption(node)) === 'on') && 'TLS',
+    client.hasCredentials.kind === 'absent' &&
+      isNew(node => knownValue(getClassSetting(node, 'authenticator')) === 'PasswordAuthenticator') &&
+      'a password',
+  ].filter(name => name !== false)
+  if (missing.length === 0) return undefined
+  return joinSentences(
+    msg`is not configured with ${missing}, which the nodes will require after this edit.`,
+    'Unless the application sets that in code, it will not connect. Update the client first.',
+  )
+}

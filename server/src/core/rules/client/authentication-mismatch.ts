@@ -1,0 +1,94 @@
+/** Reports a client whose credentials, or lack of them, contradict the authenticator of the nodes. */
+
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { listUsedNodes } from '../../model/client/client-routing.ts'
+import { getClassSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { checkClients, codeNote, locateSetting } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/authentication-mismatch',
+  scope: 'cluster',
+  effects: ['informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'credentials that contradict the nodes',
+  description: joinSentences(
+    'Reports a client without credentials for nodes that require a password, or with credentials for nodes that',
+    'do not check them.',
+  ),
+  rationale: joinSentences(
+    'A node with PasswordAuthenticator rejects a client without credentials. A node with AllowAllAuthenticator',
+    'never asks for them, so credentials in the client do not mean that the cluster is protected.',
+  ),
+  remedy: joinSentences(
+    'Give the client a role of its own, and pass its password in a variable. To enable authentication without',
+    'downtime, follow `foretell plan login`.',
+  ),
+  errorMessages: ['Node … requires authentication (…), but no authenticator configured'],
+  sources: ['cassandra.yaml: authenticator', 'Java driver: ProtocolInitHandler'],
+  invalid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+#                   ^^^^^^^^^^ info[client/authentication-mismatch]: no credentials
+    local-datacenter: dc1
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    username: shop
+#             ^^^^ info[client/authentication-mismatch]: AllowAllAuthenticator
+`,
+  ],
+  valid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    username: shop
+`,
+  check: cluster =>
+    checkClients(cluster, function* ({ client, name }) {
+      const { hasCredentials } = client
+      const used = listUsedNodes(cluster, client)
+      const listWith = (authenticator: string) =>
+        used.filter(node => knownValue(getClassSetting(node, 'authenticator')) === authenticator)
+      const requiring = listWith('PasswordAuthenticator')
+      const span = locateSetting(client, hasCredentials)
+      if (hasCredentials.kind === 'absent' && requiring.length > 0)
+        yield {
+          span,
+          effect: 'informs',
+          message: joinSentences(
+            msg`${name} has no credentials, but [node|nodes] ${requiring} [requires|require] a password.`,
+            'The client will not connect.',
+            client.format === 'spring' ? 'Set `username` and `password`.' : 'Set `advanced.auth-provider`.',
+            codeNote,
+          ),
+        }
+      if (hasCredentials.kind === 'known' && listWith('AllowAllAuthenticator').length === used.length)
+        yield {
+          span,
+          effect: 'informs',
+          message: joinSentences(
+            `${name} has credentials, but the nodes use AllowAllAuthenticator and will not check them.`,
+            'Anyone who can reach the client port has full access.',
+          ),
+        }
+    }),
+})

@@ -1,0 +1,104 @@
+/** Message text, entities and fixes shared by the rules about clients. */
+
+import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
+import { type Client, type ClientSetting, describeClient, type ExecutionProfile } from '../../model/client/client.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { type Entity, fileEntity } from '../../model/entity.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+import type { FindingEffect, Fix, Violation } from '../rule.ts'
+
+export interface ClientSubject {
+  readonly cluster: Cluster
+  readonly client: Client
+  /** The start of a sentence, such as "Client `shop`". */
+  readonly name: string
+}
+
+export interface ProfileSubject extends ClientSubject {
+  readonly profile: ExecutionProfile
+  /** Undefined unless the client names a keyspace whose replication is known. */
+  readonly target: { readonly keyspace: Keyspace; readonly replication: RingReplication } | undefined
+}
+
+export interface ClientViolation extends Omit<Violation, 'entities' | 'effect'> {
+  readonly effect: FindingEffect
+  /** The settings that the finding rests on. If a variable may replace one of them, the finding only informs. */
+  readonly basis?: readonly (ClientSetting<unknown> | { readonly unlessVariable?: string })[]
+  /** The entities at fault, besides the cluster and the file. */
+  readonly entities?: readonly Entity[]
+}
+
+/** Runs a check on each client of a cluster. Clients share lines, so each line is reported once. */
+export function* checkClients(
+  cluster: Cluster,
+  check: (subject: ClientSubject) => Iterable<ClientViolation>,
+): Generator<Violation> {
+  const seen = new Set<string>()
+  for (const client of cluster.clients)
+    for (const { basis = [], entities = [], ...violation } of check({
+      cluster,
+      client,
+      name: capitalize(describeClient(client)),
+    })) {
+      const [variable] = basis.flatMap(setting => ('unlessVariable' in setting ? (setting.unlessVariable ?? []) : []))
+      const effect = variable === undefined ? violation.effect : 'informs'
+      const { file, start } = resolveOrigin(violation.span)
+      const key = `${effect} ${start} ${file.path}`
+      if (seen.has(key)) continue
+      seen.add(key)
+      const note = variable !== undefined && `This does not apply if \`${variable}\` sets another value.`
+      yield {
+        ...violation,
+        effect,
+        message: joinSentences(violation.message, note),
+        entities: [cluster, fileEntity(file), ...entities],
+      }
+    }
+}
+
+/** Runs a check on each execution profile of each client. */
+export function checkProfiles(
+  cluster: Cluster,
+  check: (subject: ProfileSubject) => Iterable<ClientViolation>,
+): Iterable<Violation> {
+  return checkClients(cluster, function* ({ client }) {
+    const keyspace = cluster.keyspaces.find(
+      ({ name }) => client.keyspace.kind === 'known' && name === client.keyspace.value,
+    )
+    const replication = keyspace && getRingReplication(keyspace)
+    const target = replication && { keyspace, replication }
+    for (const profile of client.profiles)
+      yield* check({ cluster, client, profile, target, name: capitalize(describeClient(client, profile)) })
+  })
+}
+
+export const hasReplicasIn = (replication: RingReplication, datacenter: string): boolean =>
+  replication.kind === 'simple' || getDatacenterRf(replication, datacenter) > 0
+
+/** Returns the span of the first setting that a file states, or else that of the client. */
+export function locateSetting(client: Client, ...settings: readonly ClientSetting<unknown>[]): Span {
+  return settings.flatMap(setting => (setting.kind === 'known' && setting.span) || [])[0] ?? client.span
+}
+
+/** Creates a fix that replaces a value, unless the value is composed of several parts. */
+export function createValueFix(
+  span: Span,
+  oldText: string,
+  fix: Omit<Fix, 'edits'> & { newText: string },
+): readonly Fix[] {
+  const { newText, ...rest } = fix
+  return getSpanText(span) === oldText && /^[\w.:-]+$/.test(newText) ? [{ ...rest, edits: [{ span, newText }] }] : []
+}
+
+/** Returns the effect of a total or partial failure. A default only informs, because code may replace it. */
+export function selectEffect({ isDefault, isTotal }: { isDefault: boolean; isTotal: boolean }): FindingEffect {
+  if (isDefault) return 'informs'
+  return isTotal ? 'never-works' : 'breaks-later'
+}
+
+export const codeNote = 'Ignore this if the application sets it in code.'

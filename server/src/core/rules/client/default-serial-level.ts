@@ -1,0 +1,79 @@
+/** Reports a client at a local consistency level whose lightweight transactions use the default SERIAL. */
+
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { checkProfiles, hasReplicasIn, locateSetting } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/default-serial-level',
+  scope: 'cluster',
+  effects: ['informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'default SERIAL across datacenters',
+  description: joinSentences(
+    'Reports a client that uses a local consistency level but sets no serial consistency level, if its keyspace',
+    'has replicas in several datacenters.',
+  ),
+  rationale: joinSentences(
+    'The serial consistency level is separate from the normal one, and its default is SERIAL. Lightweight',
+    'transactions (`IF NOT EXISTS`, `IF …`) then need a majority of the replicas of all datacenters. They wait',
+    'for cross-datacenter round trips, and can fail while another datacenter is down.',
+  ),
+  remedy: joinSentences(
+    'Set `serial-consistency` to LOCAL_SERIAL if only one datacenter updates each row. Otherwise keep SERIAL,',
+    'because LOCAL_SERIAL lets two datacenters apply conflicting updates.',
+  ),
+  sources: ['Java driver: reference.conf, basic.request.serial-consistency', 'Cassandra: ConsistencyLevel'],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+#                             ^^^^^^^^^^^^ info[client/default-serial-level]: SERIAL
+}
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+  basic.request.serial-consistency = LOCAL_SERIAL
+}
+`,
+  check: cluster =>
+    checkProfiles(cluster, function* ({ client, profile, target, name }) {
+      const { consistency, serialConsistency } = profile
+      if (!target || serialConsistency.kind !== 'known' || serialConsistency.span) return
+      if (consistency.kind !== 'known' || !isLocalLevel(consistency.value)) return
+      const { keyspace, replication } = target
+      const datacenters = cluster.datacenters.filter(datacenter => hasReplicasIn(replication, datacenter.name))
+      // The other profiles inherit the fix.
+      if (
+        datacenters.length < 2 ||
+        (profile.name !== undefined && isLocalLevel(knownValue(client.profiles[0].consistency) ?? 'ONE'))
+      )
+        return
+      yield {
+        span: locateSetting(client, consistency, client.keyspace),
+        effect: 'informs',
+        message: joinSentences(
+          `${name} uses ${consistency.value}, but its lightweight transactions use the default SERIAL.`,
+          msg`They need a majority of the replicas of keyspace ${code(keyspace)} across datacenters ${datacenters}.`,
+          'If it runs any, and only one datacenter updates each row, set `serial-consistency` to LOCAL_SERIAL.',
+        ),
+      }
+    }),
+})

@@ -1,0 +1,61 @@
+/** Reports an application.conf that Spring Boot does not load. */
+
+import { joinSentences } from '../../format/message-template.ts'
+import { defineRule } from '../rule.ts'
+import { checkClients } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/driver-file-ignored',
+  scope: 'cluster',
+  effects: ['informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'driver file that Spring Boot ignores',
+  description: joinSentences(
+    'Reports an application.conf with driver settings in a Spring Boot application that does not set',
+    '`spring.cassandra.config`.',
+  ),
+  rationale: joinSentences(
+    "The driver loads application.conf by itself, but Spring Boot builds the driver's configuration from its",
+    'own properties. It reads a HOCON file only if `spring.cassandra.config` names it.',
+  ),
+  remedy: joinSentences(
+    "Set `spring.cassandra.config` to `classpath:application.conf`. Spring's properties take precedence over",
+    'that file.',
+  ),
+  sources: ['Spring Boot: CassandraAutoConfiguration.cassandraConfiguration'],
+  invalid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+#- app/application.conf
+  datastax-java-driver.basic.request.consistency = LOCAL_QUORUM
+# ^^^^^^^^^^^^^^^^^^^^ info[client/driver-file-ignored]: spring.cassandra.config
+`,
+  valid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    config: classpath:application.conf
+#- app/application.conf
+datastax-java-driver.basic.request.consistency = LOCAL_QUORUM
+`,
+  check: cluster =>
+    checkClients(cluster, function* ({ client: { unusedDriverFile: span }, name }) {
+      if (span)
+        yield {
+          span,
+          effect: 'informs',
+          message: joinSentences(
+            `${name} will ignore these settings, because Spring Boot does not load application.conf by itself.`,
+            'Set `spring.cassandra.config` to `classpath:application.conf`, unless the application builds its own session.',
+          ),
+        }
+    }),
+})

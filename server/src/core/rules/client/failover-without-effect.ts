@@ -1,0 +1,202 @@
+/** Reports failover settings of a client that cannot lead to a failover that works. */
+
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { isStated } from '../../model/client/client.ts'
+import { canFailOver, listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { formatDatacenters } from '../workload-messages.ts'
+import {
+  type ClientViolation,
+  checkProfiles,
+  hasReplicasIn,
+  locateSetting,
+  type ProfileSubject,
+} from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/failover-without-effect',
+  scope: 'cluster',
+  effects: ['breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'failover that can never happen',
+  description: joinSentences(
+    'Reports a client that is configured to fail over to another datacenter, but never will, or whose requests',
+    'will fail there.',
+  ),
+  rationale: joinSentences(
+    'The driver uses other datacenters only if `max-nodes-per-remote-dc` is above 0. At LOCAL_ONE and',
+    'LOCAL_QUORUM, it also needs `allow-for-local-consistency-levels`. An execution profile shares the failover',
+    'settings and the deciding consistency level of the default profile, unless its',
+    '`basic.load-balancing-policy` differs. The driver picks a remote datacenter without regard to replicas,',
+    'unless `preferred-remote-dcs` names one.',
+  ),
+  remedy: joinSentences(
+    'Set both options if the application can tolerate stale reads after a failover. Otherwise remove them, and',
+    'fail over by sending traffic to instances of the application in the other datacenter.',
+  ),
+  sources: [
+    'Java driver: BasicLoadBalancingPolicy.maybeAddDcFailover',
+    'Java driver: Reflection.buildFromConfigProfiles',
+  ],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+  advanced.load-balancing-policy.dc-failover {
+    max-nodes-per-remote-dc = 2
+#                             ^ warning[client/failover-without-effect]: LOCAL_QUORUM
+  }
+}
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+  advanced.load-balancing-policy.dc-failover {
+    allow-for-local-consistency-levels = true
+#                                        ^^^^ warning[client/failover-without-effect]: max-nodes-per-remote-dc
+  }
+}
+`,
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  advanced.load-balancing-policy.dc-failover {
+    max-nodes-per-remote-dc = 2
+#                             ^ info[client/failover-without-effect]: LOCAL_ONE
+  }
+}
+`,
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+  advanced.load-balancing-policy.dc-failover {
+    max-nodes-per-remote-dc = 2
+#                             ^ warning[client/failover-without-effect]: no replicas
+    allow-for-local-consistency-levels = true
+  }
+}
+`,
+  ],
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+  advanced.load-balancing-policy.dc-failover {
+    max-nodes-per-remote-dc = 2
+    allow-for-local-consistency-levels = true
+  }
+}
+`,
+  check: cluster => checkProfiles(cluster, checkFailover),
+})
+
+function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
+  const { cluster, client, profile, name } = subject
+  const {
+    policy,
+    maxNodesPerRemoteDc: maxNodes,
+    allowsLocalLevels,
+    preferredRemoteDcs,
+    consistency,
+  } = profile.loadBalancing
+  const [local, second] = listLocalDatacenters(cluster, client, profile)
+  if (policy === 'custom' || local === undefined || second !== undefined) return
+  if (maxNodes.kind !== 'known' || allowsLocalLevels.kind !== 'known' || consistency.kind !== 'known') return
+  const outage = `Its requests will fail while datacenter ${local} is down.`
+  const basis = [maxNodes, allowsLocalLevels, consistency]
+  if (maxNodes.value <= 0) {
+    const span =
+      (allowsLocalLevels.value && allowsLocalLevels.span) || preferredRemoteDcs.find(({ value }) => value)?.span
+    const problem = `${name} will never fail over, because \`max-nodes-per-remote-dc\` is ${maxNodes.value}.`
+    const message = joinSentences(problem, outage, 'Set that option to 2 or more to allow failover.')
+    if (span) yield { span, effect: 'breaks-later', basis: [maxNodes, allowsLocalLevels], message }
+  } else if (canFailOver(profile)) yield* checkTargets(subject, local)
+  else if (maxNodes.span && !client.profiles.some(other => canFailOver(other)))
+    yield {
+      span: maxNodes.span,
+      effect: consistency.span ? 'breaks-later' : 'informs',
+      basis,
+      message: joinSentences(
+        `${name} will not fail over, because ${consistency.span ? '' : 'the default level '}${consistency.value} is a local consistency level.`,
+        outage,
+        'Set `allow-for-local-consistency-levels = true` if the application can tolerate stale reads after a failover.',
+      ),
+    }
+}
+
+/** Checks that the datacenters that the driver may choose exist and have replicas. */
+function* checkTargets(
+  { cluster, client, profile, target, name }: ProfileSubject,
+  local: string,
+): Generator<ClientViolation> {
+  const { maxNodesPerRemoteDc, preferredRemoteDcs } = profile.loadBalancing
+  const remote = listFailoverDatacenters(cluster, client, profile)
+  if (!isClusterComplete(cluster)) return
+  const span = locateSetting(client, maxNodesPerRemoteDc)
+  if (remote.length === 0) {
+    yield { span, effect: 'informs', message: `${name} cannot fail over, because ${local} is the only datacenter.` }
+    return
+  }
+  for (const { value, span: nameSpan = span } of preferredRemoteDcs)
+    if (value !== '' && value !== local && !remote.includes(value))
+      yield {
+        span: nameSpan,
+        effect: 'informs',
+        message: `${name} prefers datacenter ${code(value)} for failover, but no node is in it. The driver will skip it.`,
+      }
+  const level = knownValue(profile.consistency)
+  if (!target || level === undefined) return
+  const preferred = preferredRemoteDcs.find(({ value }) => remote.includes(value))?.value
+  const isEmpty = (datacenter: string) => !hasReplicasIn(target.replication, datacenter)
+  const empty = (preferred === undefined ? remote : [preferred]).filter(isEmpty)
+  const usable = remote.find(datacenter => !isEmpty(datacenter))
+  // At other levels, any coordinator can reach the replicas.
+  if (empty.length === 0 || (usable !== undefined && !isLocalLevel(level))) return
+  yield {
+    span,
+    effect: usable === undefined || isStated(profile.consistency) ? 'breaks-later' : 'informs',
+    basis: [maxNodesPerRemoteDc, client.keyspace],
+    message: joinSentences(
+      `${name} may fail over to ${formatDatacenters(empty)}, where keyspace ${code(target.keyspace)} has no replicas.`,
+      `Its requests ${usable === undefined ? 'will' : 'may'} fail while datacenter ${local} is down.`,
+      usable === undefined ? 'Add replicas in another datacenter.' : `Put ${usable} first in \`preferred-remote-dcs\`.`,
+    ),
+  }
+}

@@ -1,0 +1,59 @@
+/** Reports a value that the driver or Spring Boot cannot convert. */
+
+import { code, joinSentences } from '../../format/message-template.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { checkClients, createValueFix } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/invalid-value',
+  scope: 'cluster',
+  effects: ['never-works'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'client setting that is rejected',
+  description: 'Reports a consistency level, timeout, port, number or list that the driver or Spring Boot rejects.',
+  rationale: joinSentences(
+    "Spring Boot accepts any spelling of a consistency level, such as `local-quorum`. In the driver's own file,",
+    'only the exact name in upper case works. A value that cannot be converted stops the application at',
+    'startup, or fails its requests.',
+  ),
+  remedy: 'Correct the value.',
+  sources: ['Java driver: DefaultConsistencyLevelRegistry.nameToLevel'],
+  invalid: `
+#- cluster: 1x3
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = local_quorum
+#                             ^^^^^^^^^^^^ 💡 error[client/invalid-value]: LOCAL_QUORUM
+}
+`,
+  valid: `
+#- cluster: 1x3
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+}
+`,
+  check: cluster =>
+    checkClients(cluster, ({ client, name }) =>
+      client.invalidValues.map(({ span, option, expected, replacement }) => ({
+        span,
+        effect: 'never-works',
+        message: joinSentences(
+          `${name} will fail, because its ${code(option)} is not ${expected}.`,
+          replacement !== undefined && `Did you mean ${code(replacement)}?`,
+        ),
+        fixes() {
+          const text = getSpanText(span)
+          if (replacement === undefined || !/^[\w -]+$/.test(text)) return []
+          const safe = text.toUpperCase().replaceAll('-', '_') === replacement
+          return createValueFix(span, text, { title: `Replace with ${replacement}`, safe, newText: replacement })
+        },
+      })),
+    ),
+})

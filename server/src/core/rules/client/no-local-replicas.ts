@@ -1,0 +1,99 @@
+/** Reports a client whose keyspace has no replicas in its local datacenter. */
+
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { listLocalDatacenters } from '../../model/client/client-routing.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
+import { checkProfiles, hasReplicasIn, locateSetting } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/no-local-replicas',
+  scope: 'cluster',
+  effects: ['never-works', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'no replicas in the local datacenter of a client',
+  description: 'Reports a client whose keyspace has no replicas in its local datacenter.',
+  rationale: joinSentences(
+    'LOCAL_ONE and LOCAL_QUORUM count only the replicas in the datacenter of the coordinator, so without any',
+    'they always fail. Failover does not help, because the driver tries the local nodes first and retries only',
+    'once. At other consistency levels, every request waits for another datacenter.',
+  ),
+  remedy: joinSentences(
+    'Point the client at a datacenter with replicas. To add replicas instead, follow `foretell plan',
+    'change-factor`, because new replicas are empty until they are rebuilt.',
+  ),
+  errorMessages: ['Not enough replicas available for query at consistency …'],
+  sources: ['Cassandra: ConsistencyLevel.blockFor', 'Java driver: DefaultRetryPolicy.onUnavailable'],
+  supersededBy: [
+    ...supersededByLocationName,
+    { rule: 'replication/unknown-datacenter', sharing: 'keyspace', minSeverity: 'error' },
+  ],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.2.11:9042", "10.20.2.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc2
+#                                                ^^^ error[client/no-local-replicas]: LOCAL_QUORUM
+  basic.request.consistency = LOCAL_QUORUM
+}
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.2.11:9042", "10.20.2.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc2
+#                                                ^^^ info[client/no-local-replicas]: default level LOCAL_ONE
+}
+`,
+  ],
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+}
+`,
+  check: cluster =>
+    checkProfiles(cluster, function* ({ client, profile, target, name }) {
+      const { consistency, loadBalancing } = profile
+      const [local, second] = listLocalDatacenters(cluster, client, profile)
+      if (!target || local === undefined || second !== undefined || consistency.kind !== 'known') return
+      const { keyspace, replication } = target
+      if (hasReplicasIn(replication, local)) return
+      const fails = isLocalLevel(consistency.value)
+      const others = cluster.datacenters.filter(datacenter => hasReplicasIn(replication, datacenter.name))
+      yield {
+        span: locateSetting(client, loadBalancing.localDatacenter, client.keyspace),
+        effect: fails && consistency.span ? 'never-works' : 'informs',
+        basis: [loadBalancing.localDatacenter, client.keyspace, consistency],
+        message: joinSentences(
+          `${name} uses datacenter ${local}, where keyspace ${code(keyspace)} has no replicas.`,
+          fails
+            ? `Every request at ${consistency.span ? '' : 'the default level '}${consistency.value} will fail.`
+            : 'Every request will wait for another datacenter.',
+          others.length > 0
+            ? msg`Move the client to a datacenter with replicas (${others}), or add replicas in ${local}.`
+            : `Add replicas in ${local}.`,
+        ),
+        related: [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }],
+        entities: [keyspace, datacenterEntity(cluster, local)],
+      }
+    }),
+})

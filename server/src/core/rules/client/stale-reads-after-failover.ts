@@ -1,0 +1,85 @@
+/** Reports a client that fails over at a local consistency level. */
+
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { formatDatacenters } from '../workload-messages.ts'
+import { checkProfiles, hasReplicasIn, locateSetting } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/stale-reads-after-failover',
+  scope: 'cluster',
+  effects: ['informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'stale reads after a failover of the driver',
+  description: 'Reports a client that fails over to another datacenter at LOCAL_ONE or LOCAL_QUORUM.',
+  rationale: joinSentences(
+    'Only local replicas acknowledge a write at a local consistency level, so the other datacenter may not have',
+    'it yet when the driver fails over. The driver also returns to the local nodes as soon as they accept',
+    'connections. They then lack the writes of the outage until hints are delivered. After an outage that is',
+    'longer than the hint window, only a repair restores those writes.',
+  ),
+  remedy: joinSentences(
+    'After an outage, start the nodes with `-Dcassandra.start_native_transport=false`. Run `nodetool',
+    'enablebinary` when hints are delivered or the repair has finished. If reads must never be stale, remove',
+    '`allow-for-local-consistency-levels`.',
+  ),
+  sources: ['Java driver: BasicLoadBalancingPolicy.onUp', 'cassandra.yaml: max_hint_window'],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+  advanced.load-balancing-policy.dc-failover {
+    max-nodes-per-remote-dc = 2
+    allow-for-local-consistency-levels = true
+#                                        ^^^^ info[client/stale-reads-after-failover]: 3 h
+  }
+}
+`,
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  basic.load-balancing-policy.local-datacenter = dc1
+  basic.request.consistency = LOCAL_QUORUM
+}
+`,
+  check: cluster =>
+    checkProfiles(cluster, function* ({ client, profile, target, name }) {
+      const level = knownValue(profile.consistency)
+      const [local] = listLocalDatacenters(cluster, client, profile)
+      const remote = listFailoverDatacenters(cluster, client, profile).filter(
+        datacenter => !target || hasReplicasIn(target.replication, datacenter),
+      )
+      if (level === undefined || !isLocalLevel(level) || local === undefined || remote.length === 0) return
+      const { allowsLocalLevels, localDatacenter } = profile.loadBalancing
+      if (localDatacenter.kind === 'absent' && remote.includes(local)) return
+      const windows = cluster.nodes.flatMap(node => knownValue(getNumberSetting(node, 'max_hint_window')) ?? [])
+      const window = windows.length > 0 && ` (${formatDuration(windows.reduce((a, b) => Math.min(a, b)))})`
+      yield {
+        span: locateSetting(client, allowsLocalLevels, profile.consistency),
+        effect: 'informs',
+        message: joinSentences(
+          `${name} may read stale data at ${level} after it fails over to ${formatDatacenters(remote, 3)},`,
+          `and again when it returns to ${local}. The driver returns as soon as the nodes accept connections.`,
+          'Keep their client port closed until hints are delivered,',
+          msg`or until a repair has finished if the outage was longer than the hint window${window}.`,
+        ),
+      }
+    }),
+})

@@ -1,0 +1,141 @@
+/** Reports a request timeout of a client that is too short for the round trips of its consistency level. */
+
+import { formatDuration } from '../../format/duration.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { listLocalDatacenters } from '../../model/client/client-routing.ts'
+import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
+import { computeRequestMinLatency } from '../../simulation/estimates/min-latency.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import {
+  type ClientViolation,
+  checkProfiles,
+  locateSetting,
+  type ProfileSubject,
+  selectEffect,
+} from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/timeout-too-short',
+  scope: 'cluster',
+  effects: ['never-works', 'breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'client timeout below the minimum latency',
+  description: joinSentences(
+    'Reports a client whose request timeout is below, or less than twice, the time that its consistency level',
+    'needs for cross-datacenter round trips. Uses the round-trip times (`network.links`) in foretell.yaml.',
+  ),
+  rationale: joinSentences(
+    'A request that waits for replicas in another datacenter takes at least one round trip, and a lightweight',
+    'transaction takes several. The driver gives up when `basic.request.timeout` ends, although a write may',
+    'still be applied.',
+  ),
+  remedy: 'Raise the timeout, or use a consistency level that local replicas can meet.',
+  errorMessages: ['Query timed out after …'],
+  sources: ['Java driver: reference.conf, basic.request.timeout', 'Cassandra: ConsistencyLevel.blockFor'],
+  invalid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 150ms }] }
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    keyspace-name: shop
+    local-datacenter: dc1
+    request:
+      consistency: quorum
+      timeout: 100ms
+#              ^^^^^ error[client/timeout-too-short]: 150 ms
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 150ms }] }
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    keyspace-name: shop
+    local-datacenter: dc1
+    request:
+      consistency: quorum
+      timeout: 200ms
+#              ^^^^^ warning[client/timeout-too-short]: 150 ms
+`,
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 150ms }] }
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    keyspace-name: shop
+    local-datacenter: dc1
+    request:
+      consistency: local_quorum
+      timeout: 100ms
+#              ^^^^^ info[client/timeout-too-short]: lightweight transactions
+`,
+  ],
+  valid: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 150ms }] }
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    keyspace-name: shop
+    local-datacenter: dc1
+    request:
+      consistency: local_quorum
+      serial-consistency: local_serial
+      timeout: 100ms
+`,
+  check: cluster => checkProfiles(cluster, checkTimeout),
+})
+
+function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubject): Generator<ClientViolation> {
+  const { timeoutMillis: timeout, consistency, serialConsistency: serial } = profile
+  const [clientDatacenter] = listLocalDatacenters(cluster, client, profile)
+  if (!target || clientDatacenter === undefined || consistency.kind !== 'known') return
+  if (timeout.kind !== 'known' || timeout.value <= 0) return
+  const paxos = getClusterAnalysisInput(cluster).simulated.paxos ?? 'v1'
+  const serialLevel = knownValue(serial) === 'LOCAL_SERIAL' ? 'LOCAL_SERIAL' : 'SERIAL'
+  const getMinMillis = (operation: 'write' | 'lwt') => {
+    const request = { operation, level: consistency.value, serial: serialLevel, paxos, clientDatacenter } as const
+    const result = computeRequestMinLatency(cluster, target.replication, request)
+    return result?.kind === 'floor' ? result.time.minMillis : 0
+  }
+  const isPlain = getMinMillis('write') * 2 > timeout.value
+  const millis = getMinMillis(isPlain ? 'write' : 'lwt')
+  if (millis * 2 <= timeout.value || (!isPlain && serial.kind !== 'known')) return
+  const isCertain = millis >= timeout.value
+  const level = isPlain ? consistency : serial
+  const isConfigured = timeout.span !== undefined && level.kind === 'known' && level.span !== undefined
+  if (!isConfigured && !isCertain) return
+  yield {
+    span: locateSetting(client, timeout, level),
+    effect: selectEffect({ isDefault: !isConfigured, isTotal: isCertain }),
+    basis: [timeout, level],
+    message: joinSentences(
+      `${name} has a timeout of ${formatDuration(timeout.value)}, but`,
+      isPlain ? `${consistency.value} requests` : `lightweight transactions at ${serialLevel}`,
+      `from datacenter ${clientDatacenter} take at least ${formatDuration(millis)} for their round trips.`,
+      isCertain ? 'They will always time out.' : 'A small delay will make them time out.',
+      `Raise the timeout to at least ${formatDuration(millis * 2)}.`,
+    ),
+  }
+}

@@ -1,0 +1,110 @@
+/** Reports a client whose TLS setting contradicts that of the nodes. */
+
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { listUsedNodes } from '../../model/client/client-routing.ts'
+import { getClientEncryption } from '../../model/node/encryption.ts'
+import { knownValue } from '../../source/fact.ts'
+import { defineRule } from '../rule.ts'
+import { checkClients, codeNote, locateSetting, selectEffect } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/tls-mismatch',
+  scope: 'cluster',
+  effects: ['never-works', 'breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'TLS setting that contradicts the nodes',
+  description: joinSentences(
+    'Reports a client that uses TLS with nodes that do not offer it, or that does not use TLS with nodes that',
+    'require it.',
+  ),
+  rationale: joinSentences(
+    'The driver does not negotiate TLS. If one side expects a TLS handshake and the other does not, every',
+    'connection fails.',
+  ),
+  remedy: 'Enable TLS on both sides. To do so without downtime, follow `foretell plan client-encryption`.',
+  sources: ['cassandra.yaml: client_encryption_options', 'Java driver: reference.conf, advanced.ssl-engine-factory'],
+  invalid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    ssl.enabled: true
+#                ^^^^ error[client/tls-mismatch]: not enabled
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  keystore: conf/node.jks
+  keystore_password: changeit
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    ssl.enabled: true
+#                ^^^^ warning[client/tls-mismatch]: db2
+`,
+    `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  keystore: conf/node.jks
+  keystore_password: changeit
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+#                   ^^^^^^^^^^ info[client/tls-mismatch]: require
+    local-datacenter: dc1
+`,
+  ],
+  valid: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  keystore: conf/node.jks
+  keystore_password: changeit
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    ssl.enabled: true
+`,
+  check: cluster =>
+    checkClients(cluster, function* ({ client, name }) {
+      const { usesTls } = client
+      if (usesTls.kind === 'unknown') return
+      const isEnabled = usesTls.kind === 'known' && usesTls.value
+      const used = listUsedNodes(cluster, client)
+      const nodes = used.filter(node => knownValue(getClientEncryption(node)) === (isEnabled ? 'off' : 'on'))
+      if (nodes.length === 0) return
+      const isTotal = nodes.length === used.length
+      const failure = isTotal ? 'The client will not connect.' : 'The client can use only the other nodes.'
+      yield {
+        span: locateSetting(client, usesTls),
+        effect: selectEffect({ isDefault: usesTls.kind === 'absent', isTotal }),
+        basis: [usesTls],
+        message: isEnabled
+          ? joinSentences(
+              msg`${name} uses TLS, but client encryption is not enabled on [node|nodes] ${nodes}.`,
+              failure,
+              'Enable `client_encryption_options` with `optional: true` on the nodes first.',
+            )
+          : joinSentences(
+              msg`${name} does not use TLS, but [node|nodes] ${nodes} [requires|require] it.`,
+              failure,
+              `Set ${code(client.format === 'spring' ? 'ssl.enabled: true' : 'advanced.ssl-engine-factory.class')} in the client.`,
+              usesTls.kind === 'absent' && codeNote,
+            ),
+      }
+    }),
+})

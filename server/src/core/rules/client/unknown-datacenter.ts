@@ -1,0 +1,129 @@
+/** Reports a local datacenter of a client that no node is in. */
+
+import { code, joinSentences } from '../../format/message-template.ts'
+import { canFailOver, listContactDatacenters } from '../../model/client/client-routing.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { defineRule } from '../rule.ts'
+import { supersededByLocationName } from '../shared-supersessions.ts'
+import { formatDatacenters } from '../workload-messages.ts'
+import {
+  type ClientViolation,
+  checkProfiles,
+  codeNote,
+  createValueFix,
+  type ProfileSubject,
+} from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/unknown-datacenter',
+  scope: 'cluster',
+  effects: ['never-works', 'breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'local datacenter that does not exist',
+  description: 'Reports a client whose `local-datacenter` is not the datacenter of any node, or that has none.',
+  rationale: joinSentences(
+    'The driver ignores all nodes outside its local datacenter, and compares the names with their case. If no',
+    'node matches, the session opens, but every request fails. Examples often use `datacenter1`, which is only',
+    'the name that SimpleSnitch gives.',
+  ),
+  remedy: 'Set `local-datacenter` to the name that `nodetool status` prints for the nodes near the application.',
+  errorMessages: [
+    'No node was available to execute the query',
+    'Since you provided explicit contact points, the local DC must be explicitly set',
+  ],
+  sources: [
+    'Java driver: BasicLoadBalancingPolicy.computeNodeDistance',
+    'Java driver: MandatoryLocalDcHelper.discoverLocalDc',
+  ],
+  supersededBy: supersededByLocationName,
+  invalid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: datacenter1
+#                     ^^^^^^^^^^^ 💡 error[client/unknown-datacenter]: dc1
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.load-balancing-policy.local-datacenter = DC1
+#                                                ^^^ 💡 warning[client/unknown-datacenter]: case
+  basic.request.consistency = TWO
+  advanced.load-balancing-policy.dc-failover.max-nodes-per-remote-dc = 2
+}
+`,
+    `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+#                   ^^^^^^^^^^ info[client/unknown-datacenter]: does not set
+`,
+  ],
+  valid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+`,
+  check: cluster => checkProfiles(cluster, checkLocalDatacenter),
+})
+
+function* checkLocalDatacenter({ cluster, client, profile, name }: ProfileSubject): Generator<ClientViolation> {
+  const { localDatacenter, policy } = profile.loadBalancing
+  const names = cluster.datacenters.map(datacenter => datacenter.name as string)
+  const contacted = listContactDatacenters(cluster, client)
+  if (localDatacenter.kind === 'absent' && policy === 'default')
+    yield {
+      span: client.span,
+      effect: 'informs',
+      message: joinSentences(
+        `${name} does not set \`local-datacenter\`, so the driver will not open a session.`,
+        contacted.length === 1 && `Set it to ${code(contacted[0]!)}.`,
+        codeNote,
+      ),
+    }
+  if (localDatacenter.kind !== 'known' || !localDatacenter.span || policy === 'custom' || names.length === 0) return
+  const { value, span } = localDatacenter
+  if (names.includes(value)) return
+  const sameLetters = names.find(other => other.toLowerCase() === value.trim().toLowerCase())
+  // The name may be that of nodes outside the workspace, unless it is a typical mistake.
+  const isComplete = isClusterComplete(cluster)
+  if (!isComplete && (cluster.nodesWithoutDatacenter.length > 0 || (!sameLetters && value !== 'datacenter1'))) return
+  const suggestion = sameLetters ?? (contacted.length === 1 ? contacted[0] : findClosestName(value, names))
+  const failsOver = canFailOver(profile)
+  yield {
+    span,
+    effect: failsOver || !isComplete ? 'breaks-later' : 'never-works',
+    basis: [localDatacenter],
+    message: joinSentences(
+      `${name} has the local datacenter ${code(value)}, but no node${isComplete ? '' : ' in these files'} is in it.`,
+      sameLetters !== undefined && 'The name must match exactly, including its case.',
+      failsOver
+        ? 'The driver will treat all nodes as remote and use only a few of them.'
+        : 'Every request will fail with "No node was available to execute the query".',
+      suggestion === undefined ? `The cluster has ${formatDatacenters(names)}.` : `Set it to ${code(suggestion)}.`,
+    ),
+    entities: [datacenterEntity(cluster, value)],
+    relatedEntities: cluster.datacenters.filter(datacenter => datacenter.name === suggestion),
+    fixes: () =>
+      suggestion === undefined
+        ? []
+        : createValueFix(span, value, {
+            title: `Set the local datacenter to ${suggestion}`,
+            safe: sameLetters !== undefined,
+            newText: suggestion,
+          }),
+  }
+}

@@ -1,0 +1,142 @@
+/** Reports contact points on a port on which the node does not accept clients. */
+
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { ContactPoint } from '../../model/client/client.ts'
+import { findContactNodes } from '../../model/client/contact-nodes.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { type ClientSubject, type ClientViolation, checkClients, selectEffect } from './client-messages.ts'
+
+export default defineRule({
+  id: 'client/wrong-port',
+  scope: 'cluster',
+  effects: ['never-works', 'breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'contact point on the wrong port',
+  description: joinSentences(
+    'Reports a contact point whose port is not the `native_transport_port` of its node, or that has no port in',
+    "the driver's own file.",
+  ),
+  rationale: joinSentences(
+    'Clients connect to `native_transport_port`, which is 9042 by default. Port 7000 is for other nodes, and',
+    '7199 is for JMX. Spring Boot adds `spring.cassandra.port` to a contact point without a port, but the',
+    'driver itself ignores such a contact point.',
+  ),
+  remedy: "Write each contact point as `host:port`, with the node's `native_transport_port`.",
+  errorMessages: ['Could not reach any contact point', 'Ignoring invalid contact point … (expecting host:port)'],
+  sources: ['cassandra.yaml: native_transport_port', 'Java driver: ContactPoints.extract'],
+  invalid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    port: 7000
+#         ^^^^ 💡 error[client/wrong-port]: 9042
+`,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- app/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12"]
+#                                             ^^^^^^^^^^ 💡 warning[client/wrong-port]: no port
+  basic.load-balancing-policy.local-datacenter = dc1
+}
+`,
+    `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+native_transport_port: 9043
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11
+#                   ^^^^^^^^^^ info[client/wrong-port]: 9043
+    local-datacenter: dc1
+`,
+  ],
+  valid: `
+#- cluster: 1x3
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    local-datacenter: dc1
+    port: 9042
+`,
+  check: cluster => checkClients(cluster, checkPorts),
+})
+
+const otherPorts: ReadonlyMap<number, string> = new Map([
+  [7000, 'traffic between nodes'],
+  [7001, 'traffic between nodes'],
+  [7199, 'JMX'],
+  [9160, 'Thrift'],
+])
+
+function* checkPorts({ cluster, client, name }: ClientSubject): Generator<ClientViolation> {
+  const wrong = client.contactPoints.flatMap(point => {
+    const nodes = findContactNodes(cluster.nodes, client, point)
+    const expected = findExpectedPort(nodes, point)
+    return expected === undefined ? [] : { point, nodes, expected }
+  })
+  const [first] = wrong
+  if (!first) return
+  const { port, span } = first.point
+  const isTotal = wrong.length === client.contactPoints.length && !client.hasUnknownContactPoints
+  const isDefault = port.kind === 'known' && !port.span
+  const purpose = port.kind === 'known' && otherPorts.get(port.value)
+  const nodes = [...new Set(wrong.flatMap(entry => entry.nodes))]
+  yield {
+    span: (port.kind === 'known' && port.span) || span,
+    effect: selectEffect({ isDefault, isTotal }),
+    basis: [first.point, port],
+    message: joinSentences(
+      port.kind === 'known'
+        ? msg`${name} contacts [node|nodes] ${nodes} on ${isDefault && 'the default '}port ${String(port.value)}${purpose && `, which is for ${purpose}`}.`
+        : msg`${name} has no port for [node|nodes] ${nodes}, so the driver will ignore [that contact point|those contact points].`,
+      isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
+      `Use port ${first.expected} (native_transport_port).`,
+    ),
+    fixes() {
+      const edits = new Map(
+        wrong.flatMap(({ point, expected }) => listPortEdits(point, expected)).map(edit => [edit.span, edit]),
+      )
+      // One `port` setting cannot suit nodes with different ports.
+      const isUniform = wrong.every(({ expected }) => expected === first.expected)
+      const title = `Use port ${first.expected}`
+      return edits.size > 0 && isUniform ? [{ title, safe: isTotal, edits: [...edits.values()] }] : []
+    },
+  }
+}
+
+/** Returns the client port of the nodes if the contact point certainly does not reach it. */
+function findExpectedPort(nodes: readonly Node[], { port }: ContactPoint): number | undefined {
+  const facts = nodes.flatMap(node =>
+    ['native_transport_port', 'native_transport_port_ssl'].map(key => getNumberSetting(node, key)),
+  )
+  const ports = facts.flatMap(fact => knownValue(fact) ?? [])
+  if (port.kind === 'unknown' || facts.some(({ kind }) => kind === 'unknown')) return undefined
+  if (port.kind === 'absent') return ports[0]
+  // A Kubernetes service may map any port to the client port.
+  const mayBeMapped = nodes.some(({ deployment }) => deployment?.kind === 'kubernetes') && !otherPorts.has(port.value)
+  return ports.includes(port.value) || mayBeMapped ? undefined : ports[0]
+}
+
+function listPortEdits({ host, port, span }: ContactPoint, expected: number) {
+  const portSpan = (port.kind === 'known' && port.span) || span
+  const text = getSpanText(portSpan)
+  if (port.kind === 'known' && text === String(port.value)) return [{ span: portSpan, newText: String(expected) }]
+  const isWritten = text.toLowerCase() === (port.kind === 'known' ? `${host}:${port.value}` : host)
+  // In HOCON, a colon needs quotes.
+  const quote = port.kind === 'absent' && span.file.text[span.start - 1] !== '"' ? '"' : ''
+  const isInHocon = port.kind === 'known' || span.file.path.endsWith('.conf')
+  const newText = `${quote}${text.slice(0, host.length)}:${expected}${quote}`
+  return isWritten && isInHocon ? [{ span: portSpan, newText }] : []
+}

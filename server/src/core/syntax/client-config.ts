@@ -1,0 +1,62 @@
+/** Recognizes the files in which an application configures the Java driver, directly or through Spring Boot. */
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
+import { parseHocon } from './hocon/parse-hocon.ts'
+import { parseSpringFile, toUniformName } from './spring/spring-documents.ts'
+
+/**
+ * A file with Cassandra settings. Its tree contains passwords, so it is not kept here: `parseHocon` and
+ * `parseSpringFile` return it.
+ */
+export interface ParsedClientConfig {
+  readonly kind: 'client-config'
+  readonly format: 'hocon' | 'spring'
+  readonly file: SourceFile
+  readonly problems: readonly { readonly kind: 'client-syntax'; readonly span: Span }[]
+}
+
+export const driverConfigRoot = 'datastax-java-driver'
+
+/** Checks for `application.yml` or `application-PROFILE.yml`, in any format that Spring Boot loads. */
+export const isSpringConfigName = (path: string): boolean =>
+  /^application(?:-[\w.-]{1,99})?\.(?:ya?ml|properties)$/.test(baseName(path))
+
+/** Checks a name in uniform form. `repositories` configures Spring Data, not the connection. */
+export const isSpringCassandraName = (name: string): boolean =>
+  /^spring\.(?:data\.)?cassandra\.(?!repositories\.)/.test(name)
+
+/** Returns undefined for any file without Cassandra settings. */
+export function parseClientConfig(file: SourceFile): ParsedClientConfig | undefined {
+  const create = (format: ParsedClientConfig['format'], span: Span | undefined): ParsedClientConfig => ({
+    kind: 'client-config',
+    format,
+    file,
+    problems: span ? [{ kind: 'client-syntax', span }] : [],
+  })
+  if (file.path.endsWith('.conf'))
+    return /^[ \t{]{0,99}"?datastax-java-driver["\s.{:=]/m.test(file.text)
+      ? create('hocon', parseHocon(file).errorSpan)
+      : undefined
+  if (!isSpringConfigName(file.path) || !/cassandra/i.test(file.text)) return undefined
+  const { documents, errorSpan } = parseSpringFile(file)
+  const hasSettings = errorSpan
+    ? /^[ \t]{1,99}(?:data\.)?cassandra[.:]|^spring\.(?:data\.)?cassandra[.:]/m.test(file.text)
+    : documents.some(properties => properties.some(({ name }) => isSpringCassandraName(toUniformName(name))))
+  return hasSettings ? create('spring', errorSpan) : undefined
+}
+
+/** Lists the values of `spring.config.import`, without `optional:`. */
+export function listSpringImports(file: SourceFile): readonly string[] {
+  if (!file.text.includes('import')) return []
+  return parseSpringFile(file)
+    .documents.flat()
+    .filter(({ name }) => /^spring\.config\.import(?:\.\d{1,9})?$/.test(toUniformName(name)))
+    .flatMap(({ text }) => text.split(',').map(toImportPath))
+}
+
+/** Converts a location such as `optional:classpath:/db.yml` to a path. Other prefixes are kept. */
+export const toImportPath = (location: string): string =>
+  location.trim().replace(/^(?:optional:)?(?:classpath:\/?|file:(?:\.\/)?)?/, '')
+
+/** Returns `spring.cassandra.local.datacenter` for `SPRING_CASSANDRA_LOCAL_DATACENTER`. */
+export const toUniformVariableName = (name: string): string => toUniformName(name.replaceAll('_', '.'))
