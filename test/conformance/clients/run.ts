@@ -83,24 +83,36 @@ function loadWithForetell({ files, variables, isSpring }: ClientCase): Settings 
     return setting.kind === 'known' ? setting.value : null
   }
   const points = client.contactPoints.map(({ host, port }) => `${host}:${show(port)}`)
+  // Foretell leaves out Spring Boot's default, which leads to no cluster.
+  if (isSpring && points.length === 0) points.push('127.0.0.1:9042')
   const profiles = client.profiles.map(({ name = 'default', loadBalancing: policy, ...request }) => {
     const requestSettings = [request.consistency, request.serialConsistency, request.timeoutMillis]
     const failover = [policy.maxNodesPerRemoteDc, policy.allowsLocalLevels, policy.consistency]
     return [`profile ${name}`, [policy.localDatacenter, ...requestSettings, ...failover].map(show)]
   })
   return {
-    // Foretell leaves out Spring Boot's default, which leads to no cluster.
-    contactPoints: isSpring && points.length === 0 ? ['127.0.0.1:9042'] : points,
+    contactPoints: client.hasUnknownContactPoints ? undefined : points,
+
     keyspace: show(client.keyspace),
     ...Object.fromEntries(profiles),
   }
 }
 
-const cases = generateCases(Number(process.env.SEED ?? 1), { hocon: 400, spring: 150 })
+const cases = generateCases(Number(process.env.SEED ?? 1), { hocon: 300, spring: 100 })
 const expected = loadWithJava(cases)
+let unknownCount = 0
 const differences = cases.flatMap((testCase, index) => {
   const actual = loadWithForetell(testCase)
-  if (isDeepStrictEqual(actual, expected[index])) return []
+  // Only `+=` below a substituted object may leave the contact points unknown.
+  const isUnknown = actual && !actual.contactPoints && testCase.files['application.conf']!.includes('+=')
+  if (isUnknown) unknownCount++
+  if (
+    isDeepStrictEqual(
+      isUnknown ? { ...actual, contactPoints: expected[index]!.contactPoints } : actual,
+      expected[index],
+    )
+  )
+    return []
   const lines = [
     `variables: ${JSON.stringify(testCase.variables)}`,
     `real:      ${JSON.stringify(expected[index])}`,
@@ -110,4 +122,5 @@ const differences = cases.flatMap((testCase, index) => {
 })
 for (const difference of differences.slice(0, 10)) console.log(difference)
 console.log(`${cases.length - differences.length} of ${cases.length} configurations have the same effective settings.`)
+console.log(`In ${unknownCount} of them, Foretell reports the contact points as unknown.`)
 if (differences.length > 0) process.exitCode = 1

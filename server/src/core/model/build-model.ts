@@ -5,8 +5,8 @@
  * valid.
  */
 
-import { memoize, memoizeWithKey } from '../cache/memoize.ts'
-import { type CassandraVersion, parseImageVersion } from '../catalog/cassandra-version.ts'
+import { memoize } from '../cache/memoize.ts'
+import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { collectDeployments } from '../deployments/collect-deployments.ts'
@@ -17,9 +17,9 @@ import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 import { substringBefore } from '../strings/trim.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
-import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
-import { inferVersion, narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
+import { narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
 import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { gatherClients } from './client/gather-clients.ts'
@@ -41,7 +41,9 @@ import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
-import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
+import { listRenderedFiles } from './node/deployed-nodes.ts'
+import { createDeployedNodeDrafts, } from './node/deployed-nodes.ts'
+import { getPrimaryPath, resolveDraftVersion, type VersionOverride } from './node/draft-version.ts'
 import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
@@ -50,7 +52,7 @@ import { findNonNodeConfigRoles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
 import { joinOutputs } from './observed/join-outputs.ts'
-import { createSnapshotDrafts, findObservedVersion } from './observed/observed-nodes.ts'
+import { createSnapshotDrafts } from './observed/observed-nodes.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
 import type { ProjectSubject } from './project-subject.ts'
@@ -111,8 +113,7 @@ interface ProjectPart {
   readonly drafts: readonly NodeDraft[]
 }
 
-/** Returns the version that the user has set for a path, if any. It takes precedence over all other evidence. */
-export type VersionOverride = (path: string) => CassandraVersion | undefined
+export type { VersionOverride }
 
 /** What takes precedence over the files. */
 interface ModelOverrides {
@@ -371,41 +372,6 @@ function nameUnnamedDrafts(drafts: readonly NodeDraft[]): void {
       (name === defaultClusterName ? undefined : name) ??
       substringBefore(baseName(draft.yaml?.file.path ?? 'node'), '.')
   }
-}
-
-function getPrimaryPath({ yaml, rackdc, wireguard, observed }: NodeDraft): string {
-  return (yaml ?? rackdc ?? wireguard[0] ?? observed?.span)?.file.path ?? ''
-}
-
-function resolveDraftVersion(draft: NodeDraft, config: ProjectConfig, getOverride: VersionOverride): CassandraVersion {
-  return (
-    getOverride(getPrimaryPath(draft)) ??
-    draft.config.release ??
-    findImageVersion(draft) ??
-    config.release ??
-    inferRunningVersion(draft)
-  )
-}
-
-/** Files that cannot be meant for the running version are being prepared for an upgrade, and keep their own version. */
-function inferRunningVersion(draft: NodeDraft): CassandraVersion {
-  const [observed, inferred] = [findObservedVersion(draft), inferDraftVersion(draft)]
-  return observed && inferred.candidates.includes(observed.series) ? observed : inferred
-}
-
-function findImageVersion({ deployed }: NodeDraft): CassandraVersion | undefined {
-  return deployed?.version && parseImageVersion(deployed.version.value)
-}
-
-const inferYamlVersion = memoizeWithKey(
-  (yaml: ParsedCassandraYaml, paths: readonly string[]) => inferVersion(yaml, paths),
-  (yaml, paths) => [yaml, paths.join('\n')],
-)
-
-/** Infers the version from the draft's files. Returns the same object for the same files. */
-function inferDraftVersion({ yaml, jvmOptions }: NodeDraft): CassandraVersion {
-  const paths = jvmOptions.map(file => file.file.path)
-  return yaml ? inferYamlVersion(yaml, paths) : inferVersion(undefined, paths)
 }
 
 export const serializeVersion = memoize((version: CassandraVersion) => JSON.stringify(version))
