@@ -1,6 +1,7 @@
 /** The rules for containers, on variants of each mistake and on similar files that are correct. */
 import { describe, expect, it } from 'vitest'
-import { checkFix, getFindings } from '../check.ts'
+import { buildSnapshot, checkFix, getFindings } from '../check.ts'
+import { parseFixture } from '../fixture.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -99,6 +100,15 @@ describeRule('deploy/data-not-persistent', [
     'second persistent volume',
   ],
   ['separate volumes', compose({ db1: { volumes: ['a:/var/lib/cassandra/data', 'b:/var/lib/cassandra/commitlog'] } })],
+  ['image without a tag', compose({ db1: { image: 'cassandra', volumes: ['data:/bitnami'] } }), '/var/lib/cassandra'],
+  [
+    'sample image',
+    manifest({
+      container: { ...mountData('/cassandra_data'), image: 'gcr.io/google-samples/cassandra:v13' },
+      pod: emptyDir,
+    }),
+    'emptyDir',
+  ],
   ['test cluster without volumes', compose({ db1: seeded, db2: { ...seeded, tmpfs: '/var/lib/cassandra' } })],
   ['files to import', compose({ db1: { volumes: ['./csv:/data', 'logs:/var/log/cassandra'] } })],
   ['target from a variable', compose({ db1: { volumes: ['a:/data', 'b:/${TARGET}'] } })],
@@ -247,6 +257,7 @@ describeRule('deploy/concurrent-bootstrap', [
     'warning: Nodes db-1 and db-2',
   ],
   ['no readiness probe', manifest({}), 'info: Nodes db-1 and db-2'],
+  ['image without a tag', manifest({ container: { image: 'cassandra' } }), 'Nodes db-1 and db-2'],
   ['ordered', manifest({ container: probe })],
 ])
 
@@ -310,4 +321,15 @@ it('reports a space before `=` instead of the seed lists that it splits', () => 
   const fixture = (entry: string) => compose({ db1: seeded, db2: { environment: [entry] } })
   expect(getFindings('seeds/islands', fixture('CASSANDRA_SEEDS = db1'))).toEqual([])
   checkFix('deploy/variable-without-effect', fixture('CASSANDRA_SEEDS = db1'), fixture('CASSANDRA_SEEDS=db1'))
+})
+
+it('makes each pod that bypasses the entrypoint a cluster of its own, and reports the command once', () => {
+  const fixture = manifest({ container: { command: ['cassandra', '-f', '-R'] } })
+  expect(buildSnapshot(parseFixture(fixture)).clusters.map(({ nodes }) => nodes.length)).toEqual([1, 1, 1])
+  expect(getFindings('deploy', fixture).map(({ rule }) => rule)).toEqual(['deploy/entry-point-bypassed'])
+})
+
+it('checks the sample image as Cassandra 3.11', () => {
+  const fixture = compose({ db1: { image: 'gcr.io/google-samples/cassandra:v13' } })
+  expect(buildSnapshot(parseFixture(fixture)).clusters[0]?.version.candidates).toEqual(['3.11'])
 })

@@ -22,6 +22,8 @@ export interface ContainerFacts {
 export interface StartupFacts {
   /** Nothing sets the heap size, so cassandra-env.sh calculates it. */
   readonly hasDefaultHeap: boolean
+  /** The directories and `auto_bootstrap` have the image's defaults, even if its other settings are unknown. */
+  readonly hasImageDefaults: boolean
   /** The image or a script may keep the data somewhere other than `storageFolder`. */
   readonly hasUnknownStorage: boolean
   /** A script may wait for other nodes before it starts Cassandra. */

@@ -137,6 +137,8 @@ function explainUnrecognized(path: string, text: string): string | undefined {
   if (detectFileEncryption(text)) return undefined
   switch (detectFileKindByName(path)) {
     case 'cassandra-yaml':
+      // Manifests are often named after the application, as in `cassandra-service.yaml`.
+      if (/^apiVersion:/m.test(text) && baseName(path) !== 'cassandra.yaml') return undefined
       return lookalikeReasons[findLookalikeYamlProduct({ path, text }) ?? 'unknown']
     case 'jvm-options':
       return 'contains the JVM options of another program'

@@ -1,10 +1,10 @@
 /** Reads deployments from Compose projects, and from Dockerfiles that copy Cassandra configuration into an image. */
 
-import { memoize, memoizeByKey } from '../../cache/memoize.ts'
-import { isDeploymentDefault, resolveOrigin } from '../../source/rendered-file.ts'
-import { createSpan } from '../../source/span.ts'
+import { memoizeByKey } from '../../cache/memoize.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
+import { separateIsolatedNodes } from '../isolated-nodes.ts'
 import { createNodeCounter, mapOrThrowAtNodeLimit } from '../node-limit.ts'
 import { createSkippedDeployments, hasHiddenNodes, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
 import type { ComposeFile } from './compose-files.ts'
@@ -46,25 +46,6 @@ export function readComposeDeployments(sources: DeploymentSources): readonly Dep
     ...readDockerfileDeployments(sources, usedPaths),
   ]
 }
-
-/** A container that bypasses the entrypoint keeps the default loopback address, so it forms a cluster of its own. */
-const separateIsolatedNodes = memoize((deployment: Deployment): readonly Deployment[] => {
-  const isolated = new Set(deployment.nodes.filter(listensOnDefaultLoopback))
-  if (isolated.size === deployment.nodes.length) isolated.delete(deployment.nodes[0]!)
-  if (isolated.size === 0) return [deployment]
-  const separate = [...isolated].map((node): Deployment => {
-    const scope = `${deployment.scope}:${node.name}`
-    return { kind: 'compose', scope, nodes: [node], nonNodes: [], schemas: [], usedPaths: new Set() }
-  })
-  return [{ ...deployment, nodes: deployment.nodes.filter(node => !isolated.has(node)) }, ...separate]
-})
-
-const listensOnDefaultLoopback = memoize(({ cassandraYaml, machine }: DeployedNode): boolean => {
-  const line = '\nlisten_address: localhost'
-  const start = cassandraYaml?.text.indexOf(line) ?? -1
-  if (!cassandraYaml || start < 0 || machine === undefined) return false
-  return isDeploymentDefault(createSpan(cassandraYaml, start + line.length - 1, start + line.length))
-})
 
 function readProject(sources: ComposeWorkspaceFiles, project: ComposeProject): ProjectResult {
   const projectSkipped: SkippedInput[] = []

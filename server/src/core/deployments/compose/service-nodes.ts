@@ -56,7 +56,7 @@ export function readComposeServiceNodes(
   }
   const first = count.value === 0 ? undefined : simulateContainerStart(start(1))
   const cql = [
-    ...findCqlInArgv([...(container.entryPoint ?? []), ...(container.command ?? [])]),
+    ...findCqlInArgv([...(container.entryPoint ?? []), ...(container.command ?? [])], container.variables),
     ...getStartupCql(container),
   ]
   const skipped = first?.skipped ?? []

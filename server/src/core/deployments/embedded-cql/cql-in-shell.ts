@@ -1,7 +1,7 @@
 /**
  * Extracts the CQL that shell commands pass to cqlsh: after `-e`, in here-documents, piped from `echo` or `cat`, and in
- * nested commands. Every character keeps its origin. Shell expansions are left as written, which parsers treat as
- * unknown.
+ * nested commands. Every character keeps its origin. Shell expansions other than constants are left as written, which
+ * parsers treat as unknown.
  */
 
 import {
@@ -14,6 +14,7 @@ import {
 import { baseName } from '../../source/source-file.ts'
 import { looksLikeCql } from '../../syntax/cql/detection.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
+import { expandShellConstants, type ShellEnvironment } from './shell-constants.ts'
 
 const maxNestingDepth = 5
 
@@ -23,14 +24,18 @@ export function findCqlInShell(script: MappedText): readonly MappedText[] {
 }
 
 /** Like `findCqlInShell`, for one command that is already split into words: `["cqlsh", "-e", "…"]`. */
-export function findCqlInArgv(words: readonly MappedText[]): readonly MappedText[] {
-  return scanCommand({ words }, new Map(), 0).filter(({ text }) => looksLikeCql(text))
+export function findCqlInArgv(words: readonly MappedText[], environment?: ShellEnvironment): readonly MappedText[] {
+  return scanCommand({ words }, new Map(), 0, environment).filter(({ text }) => looksLikeCql(text))
 }
 
-function scanScript(script: MappedText, depth: number): readonly MappedText[] {
+function scanScript(
+  script: MappedText,
+  depth: number,
+  environment: ShellEnvironment = new Map(),
+): readonly MappedText[] {
   if (depth > maxNestingDepth || !script.text.includes('cqlsh')) return []
   const variables = new Map<string, MappedText>()
-  return parseShellCommands(script).flatMap(command => {
+  return parseShellCommands(expandShellConstants(script, environment)).flatMap(command => {
     for (const word of command.words) {
       const assigned = /^([A-Za-z_]\w*)=/.exec(word.text)
       if (!assigned) break
@@ -42,14 +47,19 @@ function scanScript(script: MappedText, depth: number): readonly MappedText[] {
 
 type Variables = ReadonlyMap<string, MappedText>
 
-function scanCommand(command: ShellCommand, variables: Variables, depth: number): readonly MappedText[] {
+function scanCommand(
+  command: ShellCommand,
+  variables: Variables,
+  depth: number,
+  environment?: ShellEnvironment,
+): readonly MappedText[] {
   const { words } = command
   const cqlshIndex = words.findIndex(({ text }) => /^cqlsh(?:\.py|-[\w.]+)?$/.test(baseName(text)))
   if (cqlshIndex >= 0)
     return getCqlshInput(command, words.slice(cqlshIndex + 1)).map(text => substituteVariable(text, variables))
   // Look into `bash -c "…"` and `ssh host '…'`, but not into text that is only printed or matched.
   if (/^(?:echo|printf|log\w*|info|die|grep|sed|cat)$/.test(words[0]?.text ?? '')) return []
-  return words.filter(({ text }) => /cqlsh\s/.test(text)).flatMap(text => scanScript(text, depth + 1))
+  return words.filter(({ text }) => /cqlsh\s/.test(text)).flatMap(text => scanScript(text, depth + 1, environment))
 }
 
 /** Returns the CQL that cqlsh receives. `--execute` takes precedence over standard input. */

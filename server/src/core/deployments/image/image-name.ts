@@ -18,7 +18,8 @@ export function identifyCassandraImage(image: Located<string>): CassandraImage |
   const entryPoint = classifyEntryPoint(name)
   if (!entryPoint) return undefined
   const tag = image.value.slice(name.length)
-  const version = entryPoint === 'google-samples' ? undefined : parseTagVersion(tag)
+  // The tags of the sample image are its own numbers. It was last built with Cassandra 3.11.
+  const version = entryPoint === 'google-samples' ? seriesByMajor[3] : parseTagVersion(tag)
   if (version === undefined) return containsPlaceholder(tag) ? { entryPoint, tagProblem: 'variable' } : { entryPoint }
   const located = { value: version, span: image.span }
   if (parseCassandraVersion(version)) return { entryPoint, version: located }

@@ -144,7 +144,8 @@ function getInitialYaml(startup: Startup): MappedText {
   const createUnknown = () => complete(createUnknownFileText(yaml.name, container.image.span))
   // The Bitnami image has a variable for every setting.
   const hasUnknownDefaults = hasUnknownEntryPoint(startup) || (isBitnami && container.mayHaveMoreVariables)
-  const version = image.tagProblem ? undefined : image.version?.value
+  // Google's sample image has its own cassandra.yaml.
+  const version = image.tagProblem || image.entryPoint === 'google-samples' ? undefined : image.version?.value
   const imageYaml = hasUnknownDefaults ? createUnknown() : complete(getImageCassandraYaml(container, version))
   const initial = getTextBeforeEntrypoint(yaml.lookup, imageYaml, yaml.name)
   const names = hasUnknownFiles(startup) ? undefined : listEditedSettings(yaml.edits, initial.text)

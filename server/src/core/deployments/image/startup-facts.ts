@@ -15,6 +15,7 @@ export function readStartupFacts(startup: Startup, shellCode: string): StartupFa
   const hasCustomCommand = firstArgument !== 'cassandra' && !firstArgument.startsWith('-')
   return {
     hasDefaultHeap: !isOpaque && image.entryPoint !== 'google-samples' && !maySetHeap(startup, scripts),
+    hasImageDefaults: !isOpaque && yaml.lookup === 'image' && yaml.edits.length === 0 && !mayOverrideDefaults(startup),
     // The Bitnami entrypoint does not write its directories into a mounted cassandra.yaml.
     hasUnknownStorage: isOpaque || /\bln -|storagedir/.test(scripts) || (isBitnami && typeof yaml.lookup === 'object'),
     mayWait:
@@ -24,6 +25,13 @@ export function readStartupFacts(startup: Startup, shellCode: string): StartupFa
       (isBitnami && findNonEmptyVariable(container, 'CASSANDRA_DELAY_START_TIME') !== undefined),
     login: isBitnami && !isOpaque && command.kind === 'entry-point' ? readLogin(container, shellCode) : undefined,
   }
+}
+
+/** The official image has no variables for the directories or for `auto_bootstrap`. */
+function mayOverrideDefaults({ container, image }: Startup): boolean {
+  if (image.entryPoint === 'official') return false
+  const names = [...container.variables.keys()]
+  return container.mayHaveMoreVariables || names.some(name => /_DIR(?:ECTORY|ECTORIES)?$|_AUTO_BOOTSTRAP$/.test(name))
 }
 
 const heapPattern = /MAX_HEAP_SIZE|-Xmx|MaxHeapSize/

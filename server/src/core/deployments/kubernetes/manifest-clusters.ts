@@ -7,6 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
+import { separateIsolatedNodes } from '../isolated-nodes.ts'
 import { throwIfTooManyNodes } from '../node-limit.ts'
 import { hasHiddenNodes, listNotAnalyzed } from '../skipped-input.ts'
 import { autoscalerKinds, skipAutoscalers } from './autoscalers.ts'
@@ -107,7 +108,7 @@ export function readManifestDeployments(
   return mergeScopesBySeeds(
     deployments.filter(deployment => !isEmpty(deployment)),
     node => namespaces.get(node),
-  )
+  ).flatMap(separateIsolatedNodes)
 }
 
 const listSkipped = ({ object, isNode, skipped }: KubernetesWorkloadPods, autoscalers: readonly KubernetesObject[]) =>

@@ -7,9 +7,10 @@ import { isCqlScript } from '../../syntax/cql/script-detection.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { findCqlInArgv, findCqlInShell } from '../embedded-cql/cql-in-shell.ts'
+import type { ShellEnvironment } from '../embedded-cql/shell-constants.ts'
 import { getConfigMapData } from './config-maps.ts'
 import { findKubernetesObjectsByKind, type KubernetesManifest, type KubernetesObject } from './objects.ts'
-import { readKubernetesListField } from './resource-fields.ts'
+import { findManifestField, readKubernetesListField, readManifestString } from './resource-fields.ts'
 import { findPodTemplate, kubernetesWorkloadKinds } from './workloads.ts'
 
 const kindsWithSchemas: ReadonlySet<string> = new Set(['ConfigMap', ...kubernetesWorkloadKinds])
@@ -48,9 +49,21 @@ function findCqlInCommands(object: KubernetesObject): readonly MappedText[] {
   const template = findPodTemplate(object)
   const containers = ['initContainers', 'containers'].flatMap(key => readKubernetesListField(template, 'spec', key))
   return containers.flatMap(container => [
-    ...findCqlInArgv([...readArgv(container, 'command'), ...readArgv(container, 'args')]),
+    ...findCqlInArgv(
+      [...readArgv(container, 'command'), ...readArgv(container, 'args')],
+      readLiteralVariables(container),
+    ),
     ...findCqlInArgv(readArgv(container, 'lifecycle', 'postStart', 'exec', 'command')),
   ])
+}
+
+function readLiteralVariables(container: YamlNode): ShellEnvironment {
+  return new Map(
+    readKubernetesListField(container, 'env').flatMap(item => {
+      const [name, value] = [readManifestString(item, 'name'), findManifestField(item, 'value')]
+      return name && value?.kind === 'scalar' ? [[name.value, { value: toMappedScalar(value) }] as const] : []
+    }),
+  )
 }
 
 function readArgv(container: YamlNode, ...path: readonly string[]): readonly MappedText[] {

@@ -110,7 +110,8 @@ function bootstrapsAtStart(cluster: Cluster, node: Node): boolean {
   return (
     !node.deployed?.startup?.mayWait &&
     !isVersionCertainlySince(node.version, '6.0') &&
-    knownValue(getBooleanSetting(node, 'auto_bootstrap', true)) === true &&
+    (knownValue(getBooleanSetting(node, 'auto_bootstrap', true)) ?? node.deployed?.startup?.hasImageDefaults) ===
+      true &&
     !['consistent.rangemovement', 'auto_bootstrap', 'join_ring'].some(name => properties.has(`cassandra.${name}`)) &&
     !flags.some(flag => flag.placeholder)
   )

@@ -121,7 +121,7 @@ function hasKnownStorage(node: Node, { volumes, mayHaveMoreVolumes }: ContainerF
     !mayHaveMoreVolumes &&
     !volumes.some(isUnknownTarget) &&
     !getJvmFacts(node).properties.has('cassandra.storagedir') &&
-    directorySettings.every(isKnownDirectory)
+    (node.deployed?.startup?.hasImageDefaults || directorySettings.every(isKnownDirectory))
   )
 }
 

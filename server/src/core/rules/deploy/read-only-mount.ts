@@ -1,7 +1,6 @@
 /** Reports a read-only mount of a file that the image's entrypoint must write to. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { baseName } from '../../source/source-file.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -72,7 +71,7 @@ seed_provider:
         span,
         message: joinSentences(
           msg`The container of node ${node} will exit at startup.`,
-          msg`The entrypoint script must write to ${baseName(target)}, which is mounted read-only.`,
+          msg`The entrypoint script must write to ${target}, which is mounted read-only.`,
           isAlwaysReadOnly
             ? 'A file from a ConfigMap or Compose config is always read-only, so copy it to a volume before startup.'
             : 'Mount the file as writable.',

@@ -1,4 +1,5 @@
 /** Reports an environment variable that the image does not read, or does not write to a mounted file. */
+import { groupBy } from '../../collections/group-by.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
@@ -89,27 +90,36 @@ services:
         relatedEntities: alternative === 'CASSANDRA_SEEDS' ? [nodeSettingEntity(node, 'seed_provider')] : [],
         fixes: () => (alternative === undefined ? [] : createRenameFixes(span, variable, alternative)),
       }
-    for (const { span, variable, path, missingLine } of listDeploymentFaults(node, 'variable-not-written'))
-      yield {
-        span,
-        effect: 'breaks-later',
-        message: joinSentences(
-          missingLine === undefined
-            ? msg`${variable} has no effect, because the Bitnami image does not edit the mounted file ${path}.`
-            : msg`${variable} has no effect, because the mounted file ${path} has no line that starts with ${code(missingLine)}.`,
-          missingLine === undefined
-            ? 'Set the value in that file, or remove the mount and use only variables.'
-            : 'Add such a line for the entrypoint to replace, or remove the variable.',
-          identityVariablePattern.test(variable) && identityWarning,
-        ),
-        cause: `${path} ${missingLine}`,
-      }
+    const unwritten = listDeploymentFaults(node, 'variable-not-written')
+    for (const [cause, faults] of groupBy(unwritten, ({ path, missingLine }) => `${path} ${missingLine}`)) {
+      const message = describeUnwrittenVariables(
+        faults.map(({ variable }) => variable),
+        faults[0]!,
+      )
+      for (const { span } of faults) yield { span, effect: 'breaks-later', message, cause }
+    }
   },
 })
 
+function describeUnwrittenVariables(
+  variables: readonly string[],
+  { path, missingLine }: { readonly path: string; readonly missingLine: string | undefined },
+): string {
+  return joinSentences(
+    msg`${variables} [has|have] no effect,`,
+    missingLine === undefined
+      ? msg`because the Bitnami image does not edit the mounted file ${path}.`
+      : msg`because the mounted file ${path} has no line that starts with ${code(missingLine)}.`,
+    missingLine === undefined
+      ? 'Edit that file instead, or remove the mount and use only variables.'
+      : 'Add such a line for the entrypoint to replace, or remove the variable.',
+    variables.some(variable => identityVariablePattern.test(variable)) && identityWarning,
+  )
+}
+
 /** The variables for values that a node stores with its data. */
 const identityVariablePattern = /^CASSANDRA_(?:DC|DATACENTER|RACK|CLUSTER_NAME|NUM_TOKENS|ENDPOINT_SNITCH)$/
-const identityWarning = 'A node that already has data may not start if this value changes.'
+const identityWarning = 'A node that already has data may not start after this change.'
 
 function describeIgnoredVariable(variable: string, alternative: string | undefined): string {
   if (variable.trimEnd() === alternative)

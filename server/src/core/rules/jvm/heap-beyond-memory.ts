@@ -93,7 +93,7 @@ function describeContainerHeap(node: Node, heap: number, limit: number): string 
     `The container of node ${node.name} ${heap < limit ? 'may' : 'will'} be killed for lack of memory.`,
     `Its heap is ${formatBytes(heap)} and its memory limit is ${formatBytes(limit)},`,
     `which leaves ${heap < limit ? formatBytes(limit - heap) : 'nothing'} for off-heap data.`,
-    `Raise the limit to ${formatBytes(heap * 2)}, or set the heap size to at most ${formatBytes(limit / 2)}.`,
+    `Raise the limit to twice the heap size, or set the heap size to at most ${formatBytes(limit / 2)}.`,
   )
 }
 

@@ -23,6 +23,7 @@ export interface ShellSegment {
   readonly end: number
   /** The range is a command substitution in backquotes. */
   readonly isBackquoted?: true
+  readonly isSingleQuoted?: true
 }
 
 export interface ShellWord {
@@ -105,7 +106,7 @@ function scanWordPart(scanner: WordScanner): void {
 
   if (character === "'") {
     const end = indexOrEnd(source, "'", offset + 1)
-    segments.push({ start: offset + 1, end })
+    segments.push({ start: offset + 1, end, isSingleQuoted: true })
     scanner.offset = end + 1
   } else if (character === '"') {
     scanDoubleQuoted(scanner)
