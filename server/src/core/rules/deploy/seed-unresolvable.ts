@@ -2,8 +2,10 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
 import { createSpan } from '../../source/span.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Fix } from '../rule.ts'
 import { createSeedNameChecker, type SeedNameProblem } from './seed-names-table.ts'
 
 export default defineRule({
@@ -84,11 +86,7 @@ spec:
       )
       if (!faulty[0]) continue
       const { entry, problem } = faulty[0]
-      const edits = faulty.flatMap(({ entry: { span, value }, problem: { replacement } }) =>
-        replacement === undefined
-          ? []
-          : [{ span: createSpan(span.file, span.start, span.start + value.host.length), newText: replacement }],
-      )
+      const replacements = new Map(faulty.map(seed => [seed.entry.value.host, seed.problem.replacement]))
       yield {
         span: entry.span,
         message: joinSentences(
@@ -101,11 +99,21 @@ spec:
         entities: [node],
         relatedEntities: nodes,
         cause: problem.reason,
-        fixes: () => (problem.replacement ? [{ title: 'Use the DNS names of the pods', safe: false, edits }] : []),
+        fixes: () => (problem.replacement ? [createRenameFix(nodes, replacements)] : []),
       }
     }
   },
 })
+
+function createRenameFix(nodes: readonly Node[], replacements: ReadonlyMap<string, string | undefined>): Fix {
+  const edits = nodes
+    .flatMap(node => knownValue(node.seeds) ?? [])
+    .flatMap(({ span: { file, start }, value: { host } }) => {
+      const newText = replacements.get(host)
+      return newText === undefined ? [] : [{ span: createSpan(file, start, start + host.length), newText }]
+    })
+  return { title: 'Use the DNS names of the pods', safe: false, edits }
+}
 
 function describeEffect({ mayResolve }: SeedNameProblem, hasUsableSeed: boolean): string {
   if (hasUsableSeed) return 'New nodes will depend on the remaining seeds.'
