@@ -112,7 +112,7 @@ cassandra_regex_replacements: [{ path: cassandra.yaml, regexp: ^cluster_name, li
       'group_vars/db.yml': 'cassandra_seeds: db1,db2\ncassandra_concurrent_reads: 1\ncassandra_install_format: pkg\n',
     })
     expect(describeNodes(snapshot)).toEqual(['default 5.0 dc=north\nrack=r1\n', 'default 5.0 dc=north\nrack=rack1\n'])
-    expect(listGaps(snapshot)).toEqual(['group_vars/db.yml:2'])
+    expect(listGaps(snapshot)).toEqual(['group_vars/db.yml:2', 'site.yml:2'])
     expect(listProblems(snapshot)).toEqual([])
   })
 

@@ -103,3 +103,8 @@ test.each([
   expect(describeMeshes(snapshot)).toEqual([fullMesh])
   expect([...listProblems(snapshot), ...listGaps(snapshot)]).toEqual(['site.yml:7'])
 })
+
+test('does not take a number in an expression for an address', () => {
+  const template = '[Interface]\nAddress = {{ network }}.{{ index | int + 2 }}/32\n'
+  expect(listProblems(analyzeProject({ 'templates/wg0.conf.j2': template }))).toEqual([])
+})

@@ -69,6 +69,16 @@ export const modeledProjects: readonly (readonly [string, ProjectFiles, string])
     '8 8',
   ],
   [
+    'the vars of a dependency against those of its parent',
+    {
+      ...play('  roles: [{ role: database, vars: { tokens: 2 } }]'),
+      'roles/database/meta/main.yml': 'dependencies: [cassandra]\n',
+      'roles/database/vars/main.yml': 'tokens: 4\n',
+      'roles/cassandra/vars/main.yml': 'tokens: 8\n',
+    },
+    '8 8',
+  ],
+  [
     'the vars of a later role',
     { ...play('  roles: [cassandra, tuning]'), 'roles/tuning/vars/main.yml': 'tokens: 8\n' },
     '8 8',

@@ -9,7 +9,7 @@ import { formatIpAddress, formatIpPrefix, getAddressWidth, type IpAddress } from
 import { knownValue } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -92,6 +92,10 @@ function joinMeshesWithCommonPeers(meshes: readonly Mesh[]): readonly (readonly 
 }
 
 const listInterfaces = (group: readonly Mesh[]): readonly MeshInterface[] => group.flatMap(mesh => mesh.interfaces)
+/** Returns the line of the inventory for a host that has one, and else the start of the interface's file. */
+const getDeclaration = ({ file: { file }, span }: MeshInterface): Span =>
+  isRendered(file) && file.host ? file.declaration : span
+
 const getSourcePath = (span: Span): string => resolveOrigin(span).file.path
 
 /** Returns the interface name that most hosts use, unless each file is named after its host. */
@@ -176,7 +180,7 @@ function describeHost(
   const withEndpoint = peers.filter(({ endpoint }) => endpoint)
   const [firstAddress] = addresses.keys()
   const label = firstAddress ?? (withEndpoint[0] && findEndpointHost(withEndpoint[0])) ?? 'peer'
-  const span = interfaces[0]?.span ?? peers[0]!.section.header
+  const span = (interfaces[0] && getDeclaration(interfaces[0])) ?? peers[0]!.section.header
   return {
     name: host?.name ?? peers.find(({ section }) => section.name)?.section.name ?? label,
     qualifier: host ? getSourcePath(span) : (firstAddress ?? `of ${peers[0]!.iface.host.name}`),

@@ -336,8 +336,11 @@ function applyAllowedIp(
 
 function applyAddresses(setting: WireGuardSetting, builder: WireGuardInterfaceBuilder): void {
   if (setting.placeholder) builder.addressesUnknown = true
+  let isInExpression = false
   for (const { text, span } of splitList(setting, /[^\s,]+/g)) {
-    const parsed = parseInterfaceAddress(text)
+    // A number in a template expression, as in `{{ index + 2 }}`, is not an address.
+    const parsed = isInExpression ? undefined : parseInterfaceAddress(text)
+    if (/\{\{|\}\}/.test(text)) isInExpression = text.lastIndexOf('{{') > text.lastIndexOf('}}')
     if (parsed) builder.addresses.push({ ...parsed, text, span })
     else {
       builder.addressesUnknown = true

@@ -18,9 +18,13 @@ export function checkKnownRoleVariables(
   scope: TaskScope,
   targets: readonly TaskTarget[],
 ): KnownRoleVariables {
-  const { prefix, inertPattern, unsupported = [] } = role.definition
+  const { prefix, inertPattern, unsupported = [], hasOtherDefaults } = role.definition
   const { all, templates } = scope.run.repository
   const gaps = new Map<string, SkippedInput>()
+  if (hasOtherDefaults) {
+    const reason = `The role \`${role.name}\` is not in the workspace, so only the main settings that it writes are checked.`
+    gaps.set('', { span: role.span, reason })
+  }
   const blockedHosts = new Set<string>()
   // A variable that the project's own files read is probably not meant for the role.
   const isOwnVariable = (name: string) => [...all, ...templates].some(file => listExpressionWords(file).has(name))
@@ -40,12 +44,13 @@ export function checkKnownRoleVariables(
 
 function listVariableSets(
   host: string,
-  { run, variables, playState, playbookFolder }: TaskScope,
+  { run, variables, roleVariables, playState, playbookFolder }: TaskScope,
 ): readonly AnsibleVariableSet[] {
   return [
     ...variables.parameters,
     ...run.facts.list(host),
     ...variables.overrides,
+    ...roleVariables.own,
     ...(playState.variables.get(host) ?? []),
     ...getVariableStore(run, playbookFolder).getLayers(run.inventory.hosts.get(host)!),
   ]

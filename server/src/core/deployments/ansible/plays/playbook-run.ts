@@ -109,8 +109,13 @@ export interface TaskScope {
   readonly folder: string
   readonly conditions: readonly JinjaValue[]
   readonly unsupported: readonly SkippedInput[]
-  /** The variables of tasks, blocks and roles. Those of the play follow in precedence. */
+  /** The variables of tasks and blocks, and the parameters and defaults of roles. */
   readonly variables: TaskVariables
+  /**
+   * The variables of the task's role, which follow `variables.overrides` in precedence. A role that it depends on or
+   * includes sees `inherited` below its own.
+   */
+  readonly roleVariables: { readonly [use in 'own' | 'inherited']: readonly AnsibleVariableSet[] }
   readonly playState: PlayState
   /** The task files that led to the task, outermost first. */
   readonly taskFiles: readonly SourceFile[]
@@ -222,7 +227,7 @@ export function evaluateForHost<T>(
 }
 
 function getVariableSources(
-  { run, playbookFolder, variables, playState }: TaskScope,
+  { run, playbookFolder, variables, roleVariables, playState }: TaskScope,
   target: TaskTarget,
 ): HostVariableSources {
   return {
@@ -232,7 +237,12 @@ function getVariableSources(
     host: run.inventory.hosts.get(target.host)!,
     task: {
       parameters: [...target.parameters, ...variables.parameters],
-      overrides: [...variables.overrides, ...playState.roleVariables, ...(playState.variables.get(target.host) ?? [])],
+      overrides: [
+        ...variables.overrides,
+        ...roleVariables.own,
+        ...playState.roleVariables,
+        ...(playState.variables.get(target.host) ?? []),
+      ],
       defaults: [...variables.defaults, ...playState.defaults],
     },
   }

@@ -24,6 +24,8 @@ export interface RoleUse {
   readonly name: string
   readonly span: Span
   readonly entryPoints: RoleEntryPoints
+  /** The `vars` beside the role in a list of roles. */
+  readonly variables?: AnsibleVariableSet
 }
 
 /**

@@ -34,6 +34,7 @@ export function createRootScope(run: PlaybookRun, playbookFolder: string): TaskS
     conditions: [],
     unsupported: [],
     variables: { parameters: [], overrides: [], defaults: [] },
+    roleVariables: { own: [], inherited: [] },
     playState: createPlayState(),
     taskFiles: [],
     depth: 0,

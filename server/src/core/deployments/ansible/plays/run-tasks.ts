@@ -183,8 +183,8 @@ function runRoleInclude(task: AnsibleTask, scope: TaskScope, targets: readonly T
 /** Runs the roles of a play or the dependencies of a role. */
 export function runRoles(references: readonly RoleReference[], scope: TaskScope, targets: readonly TaskTarget[]): void {
   for (const reference of references) {
-    const { span, name, parameters } = reference
-    const inherited = inherit(descend(scope, span), reference)
+    const { span, name, parameters, variables } = reference
+    const inherited = inherit(descend(scope, span), { ...reference, variables: noVariables })
     // A role runs once in a play, unless its parameters or conditions differ.
     const conditions = scope.conditions.map(condition => condition.span && getSpanText(condition.span))
     const key = [getSpanText(span).replace(/^role: /, ''), ...conditions].join('\n')
@@ -196,8 +196,13 @@ export function runRoles(references: readonly RoleReference[], scope: TaskScope,
     }
     startTask(scope.run, span)
     // The conditions may use the role's own variables, so only its tasks evaluate them.
-    for (const inclusion of listInclusions({ span, module: 'role' }, name, { ...roleScope, conditions: [] }, targets))
-      runRole({ name: inclusion.name, span, entryPoints: {} }, roleScope, inclusion.targets)
+    for (const inclusion of listInclusions(
+      { span, module: 'role' },
+      name,
+      { ...inherit(roleScope, reference), conditions: [] },
+      targets,
+    ))
+      runRole({ name: inclusion.name, span, entryPoints: {}, variables }, roleScope, inclusion.targets)
   }
 }
 
@@ -244,10 +249,11 @@ export function exposeRole(use: RoleUse, scope: TaskScope): void {
 
 export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTarget[]): void {
   const { run, playState, variables } = scope
+  const { variables: useVariables = noVariables } = use
   const role = findRole(use, scope)
   const known = role ? undefined : findKnownRole(use, scope)
   if (known) {
-    runKnownRole(known, scope, targets)
+    runKnownRole(known, inherit(scope, { conditions: [], unsupported: [], variables: useVariables }), targets)
     return
   }
   const files = role
@@ -258,13 +264,17 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
     return
   }
   const roles = listWithDependencies(role, scope)
+  const { inherited } = scope.roleVariables
   const roleScope: TaskScope = {
     ...scope,
     roleFolders: [role.folder, ...scope.roleFolders],
     variables: {
       ...variables,
-      overrides: [...variables.overrides, ...roles.flatMap(source => source.variables)],
       defaults: [...roles.flatMap(source => source.defaults), ...variables.defaults],
+    },
+    roleVariables: {
+      own: [useVariables, ...roles.flatMap(source => source.variables), ...inherited],
+      inherited: [...role.variables, useVariables, ...inherited],
     },
   }
   runRoles(role.dependencies, roleScope, targets)
