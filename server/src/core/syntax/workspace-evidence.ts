@@ -4,6 +4,7 @@
  */
 import { groupBy } from '../collections/group-by.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
+import { mayDocumentAnsibleCommand } from './ansible-commands.ts'
 import { hasCqlTableOption, isSqlOrText, mentionsKeyspaceStatement } from './cql/schema-candidates.ts'
 import { detectFileKindByName, isContentCandidate, isSchemaCandidate, shouldReadFile } from './file-kind.ts'
 import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.ts'
@@ -21,6 +22,7 @@ const cqlStatementPattern = /^[ \t]{0,99}(?:create|alter|drop)\s{1,99}(?:keyspac
 /** `path` is relative to the workspace folder. */
 export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
   if (!shouldReadFile(path) || incidentalPathPattern.test(path)) return false
+  if (mayDocumentAnsibleCommand(path)) return false
   if (conclusiveNamePattern.test(baseName(path))) return true
   if (isSavedOutputCandidate(path) && outputMarkers.some(({ pattern }) => text.search(pattern) >= 0)) return true
   if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text)

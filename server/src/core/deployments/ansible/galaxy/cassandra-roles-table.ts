@@ -1,5 +1,4 @@
 /** How the most used Cassandra roles turn their variables into the files of a node. */
-import { unknownLines } from '../plays/host-file.ts'
 import type { RoleDefinition } from './role-definition.ts'
 
 /** Writes each setting from the variable `cassandra_SETTING`, if that is defined. */
@@ -9,25 +8,27 @@ const settingLines = (names: string, separator = ': '): string =>
     .map(name => `{% if cassandra_${name} is defined %}\n${name}${separator}{{ cassandra_${name} }}\n{% endif %}\n`)
     .join('')
 
+/** Defines a size that the role computes from the memory of the host, unless the project sets it. */
+const memorySizeTask = (name: string): string =>
+  `- set_fact: { cassandra_${name}_mb: "{{ cassandra_${name}_mb | default(ansible_memtotal_mb) }}" }\n`
+
+const locationTask = (key: 'dc' | 'rack'): string =>
+  `- lineinfile: { path: cassandra-rackdc.properties, regexp: ^${key}=, line: "${key}={{ cassandra_${key} }}" }
+  when: cassandra_${key} is defined`
+
 /** Describes version 1.18. It writes cassandra.yaml from one dictionary, and edits the files of the package. */
 const locp: RoleDefinition = {
   pattern: /locp[./](?:ansible-role-)?cassandra/,
   prefix: 'cassandra_',
   defaults: 'cassandra_regex_replacements: []',
   tasks: `
-${['memtotal', 'max_heapsize', 'heap_new_size', 'cms_max_heapsize', 'cms_heap_new_size']
-  .map(name => `- set_fact: { cassandra_${name}_mb: "{{ cassandra_${name}_mb | default(ansible_memtotal_mb) }}" }`)
-  .join('\n')}
+${['memtotal', 'max_heapsize', 'heap_new_size', 'cms_max_heapsize', 'cms_heap_new_size'].map(memorySizeTask).join('')}
 - template: { src: cassandra.yaml, dest: /etc/cassandra/cassandra.yaml }
 - template: { src: rackdc, dest: /etc/cassandra/cassandra-rackdc.properties }
 - lineinfile: { path: "/etc/cassandra/{{ item.path }}", regexp: "{{ item.regexp }}", line: "{{ item.line }}" }
   loop: "{{ cassandra_regex_replacements }}"
-${['dc', 'rack']
-  .map(
-    key => `- lineinfile: { path: cassandra-rackdc.properties, regexp: ^${key}=, line: "${key}={{ cassandra_${key} }}" }
-  when: cassandra_${key} is defined`,
-  )
-  .join('\n')}`,
+${locationTask('dc')}
+${locationTask('rack')}`,
   templates: { 'cassandra.yaml': '{{ cassandra_configuration | to_nice_yaml }}\n', rackdc: 'dc=dc1\nrack=rack1\n' },
   inertPattern:
     /^(?:\d+_workaround|configuration_(?:file|directory)|configure_apache_repo|directories|install_packages|join_cluster|package|path|processor_vcpus|repo_apache_release)$|^(?:service|systemd|task)_/,
@@ -88,7 +89,7 @@ max_hint_window: {{ window }}{{ '' if window | string is search('[0-9][smh]$') e
 server_encryption_options:
   internode_encryption: {{ cassandra_ssl_internode_encryption }}
 {% endif %}
-{{ '${unknownLines.trim()}' }}
+{{ '{{ other settings }}' }}
 `,
     rackdc: `${settingLines('dc rack', '=')}{% if not (cassandra_version | string).startswith('3.') %}
 ${settingLines('dc_suffix prefer_local', '=')}{% endif %}

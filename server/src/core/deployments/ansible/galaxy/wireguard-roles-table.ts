@@ -9,6 +9,10 @@ const optionalLine = (key: string, variable: string): string =>
 const repeatedLine = (key: string, variable: string): string =>
   `{% for entry in ${variable} | default([]) %}\n${key} = {{ entry }}\n{% endfor %}`
 
+/** Writes each key from the variable `wireguard_KEY`. */
+const linesForKeys = (keys: readonly string[], createLine: typeof optionalLine): string =>
+  keys.map(key => createLine(key, `wireguard_${key.toLowerCase()}`)).join('\n')
+
 /**
  * Describes versions 10 to 18.3. Since 17.1, a host without an endpoint has no fixed port, and two such hosts are not
  * peers. Since 18.2, two spokes are not peers.
@@ -39,8 +43,8 @@ PrivateKey = {{ wireguard_private_key }}
 {% if listens %}
 ListenPort = {{ wireguard_port }}
 {% endif %}
-${['DNS', 'FwMark', 'MTU', 'Table'].map(key => optionalLine(key, `wireguard_${key.toLowerCase()}`)).join('\n')}
-${['PreUp', 'PostUp', 'PreDown', 'PostDown'].map(key => repeatedLine(key, `wireguard_${key.toLowerCase()}`)).join('\n')}
+${linesForKeys(['DNS', 'FwMark', 'MTU', 'Table'], optionalLine)}
+${linesForKeys(['PreUp', 'PostUp', 'PreDown', 'PostDown'], repeatedLine)}
 ${optionalLine('SaveConfig', 'wireguard_save_config')}
 {% for name in ansible_play_hosts if name != inventory_hostname %}
 {% set peer = hostvars[name] %}
@@ -104,7 +108,8 @@ client_wireguard_dns: false`,
 Address = {{ vpn_ip }}
 PrivateKey = {{ public }}
 ListenPort = {{ wireguard_port }}
-{% for key, value in {'PostUp': wireguard_post_up, 'PostDown': wireguard_post_down, 'DNS': client_wireguard_dns}.items() if value %}
+{% set options = {'PostUp': wireguard_post_up, 'PostDown': wireguard_post_down, 'DNS': client_wireguard_dns} %}
+{% for key, value in options.items() if value %}
 {{ key }} = {{ value }}
 {% endfor %}
 ${optionalLine('MTU', 'wireguard_mtu')}
