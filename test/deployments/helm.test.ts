@@ -1,7 +1,10 @@
 /** Helm values for the Bitnami and K8ssandra charts: alone, as a subchart, and in Argo CD and Flux resources. */
 import { describe, expect, test } from 'vitest'
+import { getSuppressionActions } from '../../server/src/core/editor/quick-fix.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { mayConcernClusterOrMesh } from '../../server/src/core/syntax/deployment-candidates.ts'
 import { listNamedPaths } from '../../server/src/core/syntax/named-files.ts'
+import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { parseFixture } from '../fixture.ts'
 import { readDeployments } from './deployment-case.ts'
@@ -78,6 +81,33 @@ replicaCount: 7
     const { nodes, reasons } = summarizeNodes(`${values}${line}\n`)
     expect(nodes).toHaveLength(count)
     expect(reasons).toContain(reason)
+  })
+
+  test('get advice in terms of values, also about the default seed', async () => {
+    const fixture = '#- cassandra-values.yaml\nreplicaCount: 3\ncluster: { datacenter: east }\n'
+    const { output } = await run('check --format concise', fixture)
+    expect(output).toContain('set `cluster.endpointSnitch` to')
+    expect(output).toContain('seeds/too-few')
+  })
+
+  test('are edited by fixes and suppressions', () => {
+    const fixture = parseFixture(`${values}extraEnvVars:
+  - name: CASSANDRA_CFG_YAML_AUTO_SNAPSHOT
+    value: "false"
+`)
+    const file = fixture.files[0]!
+    const snapshot = buildSnapshot(fixture)
+    const finding = snapshot.findings.find(({ rule }) => rule === 'disk/auto-snapshot-off')!
+    expect(applyEdits(file, finding.fixes()[0]!.edits)).toBe(file.text.replace('false', 'true'))
+    const [action] = getSuppressionActions(snapshot, file.path, [finding])
+    const { findings } = snapshot.withTexts(new Map([[file.path, applyEdits(file, action!.edits)]]))
+    expect(findings.map(({ rule }) => rule)).not.toContain(finding.rule)
+  })
+
+  test('get a plan for the StatefulSet, which says that its name is assumed', async () => {
+    const { output } = await run('plan rolling-restart --format markdown', values)
+    expect(output).toContain('kubectl rollout restart statefulset/cassandra')
+    expect(output).toContain('The names assume that the Helm release is called `cassandra`.')
   })
 
   test('get findings at the value, and their schema is checked', async () => {

@@ -9,7 +9,7 @@ import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
-import type { ContainerFacts, OperatorFacts, PodFacts, StartupFacts } from './runtime-facts.ts'
+import type { ContainerFacts, HelmFacts, OperatorFacts, PodFacts, StartupFacts } from './runtime-facts.ts'
 import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
 
 export type DeploymentKind =
@@ -87,6 +87,7 @@ export interface DeployedNode {
   readonly memoryLimit?: Located<number> | undefined
   /** Set for a pod of cass-operator or K8ssandra. */
   readonly operator?: OperatorFacts
+  readonly helm?: HelmFacts
 }
 
 /**

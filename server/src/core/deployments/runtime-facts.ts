@@ -2,7 +2,9 @@
  * What a deployment declares about a node besides its configuration files: its image, its volumes and its operator
  * resource. These facts decide whether an edit can be applied at all, and whether the node keeps its data.
  */
+import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
+import type { YamlMapping } from '../syntax/yaml/yaml-tree.ts'
 
 export interface ContainerFacts {
   /** The image reference as written. */
@@ -150,4 +152,19 @@ export interface OperatorFacts {
   readonly authSpan: Span | undefined
   /** The RF by keyspace that the annotation `k8ssandra.io/dc-replication` requests for this datacenter. */
   readonly requestedReplication: Located<ReadonlyMap<string, number>> | undefined
+}
+
+/** The Helm release that a pod belongs to. */
+export interface HelmFacts {
+  /** The object that the chart creates for the nodes, with only the fields that decide how it is restarted. */
+  readonly workload: {
+    readonly kind: string
+    readonly group: string
+    readonly name: Located<string>
+    readonly namespace: string | undefined
+    readonly root: YamlMapping
+    readonly file: SourceFile
+  }
+  /** The release name that the names of the pods are derived from, if no file sets it. */
+  readonly assumedName: string | undefined
 }

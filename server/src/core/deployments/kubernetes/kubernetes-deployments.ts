@@ -10,7 +10,8 @@ import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
 import { createSkippedDeployments } from '../skipped-input.ts'
 import { readCasskopDeployment } from './casskop.ts'
-import { addHelmOutput, buildHelmReleases } from './helm/helm-releases.ts'
+import { addHelmOutput } from './helm/helm-nodes.ts'
+import { buildHelmReleases } from './helm/helm-releases.ts'
 import { readInstaclustrDeployment } from './instaclustr.ts'
 import { buildKustomizations } from './kustomize/kustomizations.ts'
 import { readManifestDeployments } from './manifest-clusters.ts'
@@ -63,15 +64,16 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
   const instaclustr = supported.filter(({ kind }) => kind === 'CassandraDataCenter')
   const casskop = supported.filter(({ group }) => group.endsWith('db.orange.com'))
   const workloads = objects.filter(({ kind }) => kubernetesWorkloadKinds.has(kind))
-  return [
+  const deployments = [
     ...readOperatorDeployments(supported, sources),
     ...readDeploymentsWithinNodeLimit(instaclustr, readInstaclustrDeployment),
     ...readDeploymentsWithinNodeLimit(casskop, readCasskopDeployment),
     ...resources.filter(resource => !isSupportedResource(resource)).flatMap(readUnsupportedResource),
-    ...addHelmOutput(readManifestDeployments(workloads, kustomized, sources), helm),
+    ...readManifestDeployments(workloads, kustomized, sources),
     ...createSkippedDeployments('kubernetes', kustomized.skipped),
     ...scans.flatMap(({ schemas }) => (schemas.length > 0 ? [createSchemaDeployment(schemas)] : [])),
   ]
+  return addHelmOutput(deployments, helm)
 }
 
 /** Creates a deployment for CQL without nodes. Like a CQL file, it belongs to the closest cluster. */

@@ -211,6 +211,7 @@ export function listPlatformNotes(
   if (container) {
     const platform = getNodePlatform(container)
     const isCompose = platform === 'compose'
+    const { helm } = container.deployed!
     // These operators add their own container after the sidecars of the resource, and kubectl picks the first one.
     const option = platform === 'k8ssandra' || platform === 'cass-operator' ? ' -c cassandra' : ''
     const exec = isCompose
@@ -219,6 +220,9 @@ export function listPlatformNotes(
     return [
       joinSentences(
         `Run nodetool and cqlsh in the container of the node, such as ${code(`${exec} nodetool status`)}.`,
+        helm && hasEdits && 'Make each edit in the Helm values, and apply it by upgrading the release.',
+        helm?.assumedName !== undefined &&
+          `The names assume that the Helm release is called ${code(helm.assumedName)}. Check them with \`kubectl get pods\`.`,
         platform === 'k8ssandra' &&
           'If nodetool asks for credentials, pass those of the superuser Secret with `-u` and `-pw`.',
         isCompose &&

@@ -41,7 +41,8 @@ export const isContainer = (node: Node): boolean =>
   ['compose', 'kubernetes', ...Object.keys(operatorNames)].includes(getNodePlatform(node))
 
 /** Returns the name in a node's declaration: its Compose service, its StatefulSet or its datacenter resource. */
-export const getDeclaredName = ({ span }: Node): string => trimChars(getSpanText(span), `"'`)
+export const getDeclaredName = ({ span, deployed }: Node): string =>
+  deployed?.helm?.workload.name.value ?? trimChars(getSpanText(span), `"'`)
 
 /** Formats a span as `path:line` of the workspace file that it comes from. */
 export function formatSourceLocation(span: Span): string {
@@ -50,7 +51,8 @@ export function formatSourceLocation(span: Span): string {
 }
 
 /** Finds the Kubernetes object that declares a node. */
-export function findKubernetesObject({ span }: Node): KubernetesObject | undefined {
+export function findKubernetesObject({ span, deployed }: Node): KubernetesObject | undefined {
+  if (deployed?.helm) return deployed.helm.workload
   const { file, start } = resolveOrigin(span)
   return listManifests(file)
     .filter(({ part }) => part.start <= start && start < part.end)

@@ -2,10 +2,18 @@
  * Detection of a datacenter or rack that is set by container variables, which the entry point writes to the rackdc
  * file.
  */
+import type { Node } from '../../model/node/node.ts'
 import { isDeploymentDefault, isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 
 /** Checks whether a value in a rackdc file originates in a deployment's variables rather than in a properties file. */
 export function isFromContainerVariable(span: Span): boolean {
   return isRendered(span.file) && !isDeploymentDefault(span) && !/\.properties/.test(resolveOrigin(span).file.path)
+}
+
+/** Tells how to choose a snitch that reads the datacenter and rack of a container. */
+export function adviseGossipingSnitch({ deployed }: Node): string {
+  return deployed?.helm
+    ? 'On new nodes, set `cluster.endpointSnitch` to `GossipingPropertyFileSnitch`.'
+    : 'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.'
 }

@@ -16,7 +16,7 @@ import {
   type PropertiesFileEntry,
 } from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { isFromContainerVariable } from './container-variables.ts'
+import { adviseGossipingSnitch, isFromContainerVariable } from './container-variables.ts'
 
 export default defineRule({
   id: 'snitch/file-ignored',
@@ -122,7 +122,7 @@ function describeIgnoredVariables(nodes: readonly Node[], snitch: string): strin
   return joinSentences(
     msg`The datacenter and rack variables of [node|nodes] ${nodes} have no effect, because ${snitch} ignores them.`,
     describeEffectiveLocation(nodes),
-    'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.',
+    adviseGossipingSnitch(nodes[0]!),
     'A node that already has data will not start after this change.',
   )
 }

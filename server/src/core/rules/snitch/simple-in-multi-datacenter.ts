@@ -13,7 +13,7 @@ import { findFactSpan } from '../../model/node/value-groups.ts'
 import type { Located } from '../../source/span.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
 import { defineRule } from '../rule.ts'
-import { isFromContainerVariable } from './container-variables.ts'
+import { adviseGossipingSnitch, isFromContainerVariable } from './container-variables.ts'
 
 export default defineRule({
   id: 'snitch/simple-in-multi-datacenter',
@@ -70,7 +70,7 @@ endpoint_snitch: SimpleSnitch
         msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
         'because SimpleSnitch puts every node in datacenter datacenter1, rack rack1.',
         isFromVariable
-          ? 'On new nodes, add `CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`.'
+          ? adviseGossipingSnitch(first)
           : 'On new nodes, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
         'Nodes that already have data must stay in datacenter1 and rack1.',
       ),

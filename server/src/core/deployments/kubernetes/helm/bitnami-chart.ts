@@ -6,6 +6,7 @@ import { type SkippedInput, skipNodes } from '../../skipped-input.ts'
 import {
   findManifestField,
   readKubernetesListField,
+  readManifestBoolean,
   readManifestCount,
   readManifestString,
 } from '../resource-fields.ts'
@@ -56,6 +57,7 @@ export function renderBitnamiChart(original: HelmRelease): RenderedChart {
   const statefulSet = {
     serviceName,
     replicas: findManifestField(release.values, 'replicaCount'),
+    updateStrategy: get('updateStrategy'),
     podManagementPolicy: get('podManagementPolicy'),
     selector: { matchLabels: selector },
     template: { metadata: { labels: selector }, spec: buildPodSpec(chart, storage) },
@@ -107,6 +109,8 @@ const startScript = `if [[ $POD_NAME =~ -0$ ]]; then export CASSANDRA_PASSWORD_S
 function buildPodSpec(chart: Chart, { mounts, volumes }: Omit<Storage, 'claims'>): ChartFields {
   const { get, getList } = chart
   const [configMap, secret] = [get('extraEnvVarsCM'), get('extraEnvVarsSecret')]
+  const hasProbe =
+    get('customReadinessProbe') ?? readManifestBoolean(chart.release.values, 'readinessProbe', 'enabled') ?? true
   const defaultPorts = { intra: '7000', jmx: '7199', cql: '9042' }
   const container = {
     name: 'cassandra',
@@ -120,7 +124,7 @@ function buildPodSpec(chart: Chart, { mounts, volumes }: Omit<Storage, 'claims'>
       hostPort: get(`hostPorts.${name}`),
     })),
     resources: get('resources') ?? buildPresetResources(chart),
-    readinessProbe: { exec: { command: ['nodetool', 'status'] } },
+    readinessProbe: hasProbe ? { exec: { command: ['nodetool', 'status'] } } : undefined,
     lifecycle: get('lifecycleHooks'),
     volumeMounts: [...mounts, ...getList('extraVolumeMounts')],
   }
@@ -178,7 +182,8 @@ function listVariables(chart: Chart): readonly ChartFields[] {
   )
 }
 
-function buildSeeds({ release: { namespace }, fullName, get, getText, getList }: Chart): YamlNode | string {
+function buildSeeds({ release, fullName, get, getText, getList }: Chart): YamlNode | string {
+  const { namespace } = release
   const discovery = get('dynamicSeedDiscovery.enabled')
   if (discovery) return deriveText('${discovered seeds}', discovery)
   const isQualified = namespace !== undefined && !containsPlaceholder(namespace)
@@ -188,7 +193,8 @@ function buildSeeds({ release: { namespace }, fullName, get, getText, getList }:
     ...Array.from({ length: count }, (_, index) => `${fullName}-${index}.${fullName}-headless${domain}`),
     ...getList('cluster.extraSeeds').flatMap(seed => readManifestString(seed)?.value ?? []),
   ]
-  return deriveText(seeds.join(','), getList('cluster.extraSeeds')[0] ?? get('cluster.seedCount'))
+  // Even the default list is not marked as a default, which would mean that each node is its own seed.
+  return deriveText(seeds.join(','), getList('cluster.extraSeeds')[0] ?? get('cluster.seedCount') ?? release)
 }
 
 function findPresetMemory({ getText, isSince }: Chart) {

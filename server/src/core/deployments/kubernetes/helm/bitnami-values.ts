@@ -8,11 +8,12 @@ const topLevelKeys = defineKeyTable({
   modeled: `args cluster clusterDomain command containerPorts diagnosticMode dynamicSeedDiscovery existingConfiguration
     extraDeploy extraEnvVars extraEnvVarsCM extraEnvVarsSecret extraVolumeMounts extraVolumes fullnameOverride
     hostAliases hostNetwork hostPorts image initContainers initDB initDBSecret jvm lifecycleHooks nameOverride
-    namespaceOverride persistence podManagementPolicy replicaCount resources resourcesPreset service tls`,
+    namespaceOverride persistence podManagementPolicy replicaCount resources resourcesPreset service tls
+    updateStrategy`,
   inert: `affinity automountServiceAccountToken common commonAnnotations commonLabels containerSecurityContext dbUser
     enabled global initDBConfigMap kubeVersion metrics networkPolicy nodeSelector pdb podAnnotations podLabels
     podSecurityContext priorityClassName rollingUpdatePartition schedulerName serviceAccount sidecars
-    terminationGracePeriodSeconds tlsEncryptionSecretName tolerations topologySpreadConstraints updateStrategy
+    terminationGracePeriodSeconds tlsEncryptionSecretName tolerations topologySpreadConstraints
     usePasswordFiles volumePermissions`,
   inertPattern: /(?:Probe|AffinityPreset)$/,
 })

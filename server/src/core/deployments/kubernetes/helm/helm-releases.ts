@@ -3,17 +3,15 @@
  * not evaluated. Each known chart has a model of what its templates do with the values.
  */
 import { lazy, memoize } from '../../../cache/memoize.ts'
-import type { RenderedFile } from '../../../source/rendered-file.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
-import { createSpan, type Span } from '../../../source/span.ts'
+import { createSpan } from '../../../source/span.ts'
 import { isHelmFileName } from '../../../syntax/deployment-candidates.ts'
 import { findDatabaseChart, helmAdvice } from '../../../syntax/unread-forms.ts'
 import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { cacheWithFileReads } from '../../compose/tracked-sources.ts'
-import type { Deployment, DeploymentSources } from '../../deployment.ts'
-import { listNotAnalyzed, type SkippedInput, skipNodes } from '../../skipped-input.ts'
+import type { DeploymentSources } from '../../deployment.ts'
+import { type SkippedInput, skipNodes } from '../../skipped-input.ts'
 import type { KustomizeOutput } from '../kustomize/kustomizations.ts'
-import { extractCqlFromObject } from '../manifest-schemas.ts'
 import {
   findKubernetesObjectsByKind,
   type KubernetesManifest,
@@ -24,17 +22,10 @@ import {
 } from '../objects.ts'
 import { readArgoReleases } from './argo-applications.ts'
 import { readFluxReleases } from './flux-releases.ts'
+import { describeRelease, type HelmOutput } from './helm-nodes.ts'
 import { renderRelease } from './known-charts.ts'
 import type { HelmContext, HelmRelease } from './release.ts'
 import { mayBeDatabaseValues, readChartReleases, readStandaloneReleases, skipOrphanedValues } from './values-files.ts'
-
-export interface HelmOutput {
-  readonly objects: readonly KubernetesObject[]
-  /** The CQL of each release, by the span that its nodes are declared at. */
-  readonly schemas: ReadonlyMap<Span, readonly RenderedFile[]>
-  readonly skipped: readonly SkippedInput[]
-  readonly usedPaths: ReadonlySet<string>
-}
 
 const releaseKinds: ReadonlySet<string> = new Set(['Application', 'HelmRelease'])
 const fluxInputKinds: ReadonlySet<string> = new Set(['HelmRelease', 'HelmRepository', 'OCIRepository', 'ConfigMap'])
@@ -50,7 +41,7 @@ const classifyFile = memoize((file: SourceFile): 'declaration' | 'support' | und
 export function buildHelmReleases(sources: DeploymentSources, kustomized: KustomizeOutput): HelmOutput {
   const files = [...sources.byPath.values()].filter(classifyFile)
   if (!files.some(file => classifyFile(file) === 'declaration'))
-    return { objects: [], schemas: new Map(), skipped: [], usedPaths: new Set() }
+    return { objects: [], releases: new Map(), skipped: [], usedPaths: new Set() }
   const cacheKey = { key: 'helm releases', inputs: [...files, ...kustomized.objects] }
   return cacheWithFileReads(sources, cacheKey, ({ byPath }) => {
     const context: HelmContext = { byPath, usedPaths: new Set() }
@@ -65,16 +56,11 @@ export function buildHelmReleases(sources: DeploymentSources, kustomized: Kustom
     ].map(release => {
       // Releases may share a declaration, but each needs a span of its own as a key.
       const { file, start, end } = release.span
-      return renderRelease({ ...release, span: createSpan(file, start, end) })
+      return { release, ...renderRelease({ ...release, span: createSpan(file, start, end) }) }
     })
-    const objects = rendered.flatMap(chart => chart.objects)
     return {
-      objects,
-      schemas: new Map(
-        objects
-          .filter(({ kind }) => kind === 'ConfigMap')
-          .map(object => [object.name.span, extractCqlFromObject(object)]),
-      ),
+      objects: rendered.flatMap(chart => chart.objects),
+      releases: new Map(rendered.flatMap(({ release, objects }) => describeRelease(release, objects))),
       skipped: [
         ...rendered.flatMap(chart => chart.skipped),
         ...plainFiles.flatMap(listManifests).flatMap(skipTemplatedRelease),
@@ -109,23 +95,6 @@ function skipTemplatedRelease(manifest: KubernetesManifest): readonly SkippedInp
   if (offset < 0 || parseKubernetesManifest(manifest).length > 0) return []
   const reason = `It sets up Cassandra with Helm, but it is a template or is not valid YAML. ${helmAdvice}`
   return [{ span: createSpan(file, part.start + offset, part.start + offset), reason }]
-}
-
-/** Adds the schemas of the releases to their deployments, and a deployment for what has no nodes. */
-export function addHelmOutput(
-  deployments: readonly Deployment[],
-  { schemas, skipped, usedPaths }: HelmOutput,
-): readonly Deployment[] {
-  if (usedPaths.size + skipped.length + schemas.size === 0) return deployments
-  const withSchemas = deployments.map(deployment => {
-    const added = [...new Set(deployment.nodes.map(({ span }) => span))].flatMap(span => schemas.get(span) ?? [])
-    return added.length === 0 ? deployment : { ...deployment, schemas: [...deployment.schemas, ...added] }
-  })
-  const notAnalyzed = listNotAnalyzed(skipped)
-  return [
-    ...withSchemas,
-    { kind: 'kubernetes', scope: 'helm', nodes: [], nonNodes: [], schemas: [], usedPaths, notAnalyzed },
-  ]
 }
 
 function skipSyntaxError({ name: { span } }: KubernetesObject): readonly SkippedInput[] {

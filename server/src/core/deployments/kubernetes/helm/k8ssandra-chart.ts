@@ -1,4 +1,5 @@
 /** Builds the CassandraDatacenter that the K8ssandra 1.x chart renders from its values. */
+import { createSpan } from '../../../source/span.ts'
 import { trimEndChars } from '../../../strings/trim.ts'
 import type { YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { defineKeyTable, type SkippedInput, skipUnknownKeys } from '../../skipped-input.ts'
@@ -69,7 +70,9 @@ export function renderK8ssandraChart(release: HelmRelease): RenderedChart {
     ...skipUnknownKeys(datacenter, datacenterKeys, 'a datacenter in the K8ssandra chart'),
   ]
   if (second) skipped.push({ span: second.span, reason: 'The K8ssandra chart deploys only the first datacenter.' })
-  return { objects: [{ ...object, name: name ?? object.name }], skipped }
+  // Each release needs a span of its own, even if several take the name from one file.
+  const located = name && { ...name, span: createSpan(name.span.file, name.span.start, name.span.end) }
+  return { objects: [{ ...object, name: located ?? object.name }], skipped }
 }
 
 /** The chart reduces the name to a Kubernetes label. */

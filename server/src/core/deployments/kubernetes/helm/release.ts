@@ -25,7 +25,7 @@ export interface HelmInstallation {
   readonly span: Span
   /** The file that distinguishes this installation from others of the same chart. */
   readonly file: SourceFile
-  /** The same as in `KubernetesObject`. */
+  /** The same as in `KubernetesObject`. It is set if a resource declares the release. */
   readonly overlays?: readonly string[] | undefined
   readonly values: YamlMapping | undefined
   /** Values that could not be read. They may change anything, so the release has no nodes. */
@@ -36,7 +36,7 @@ export interface HelmRelease extends HelmInstallation {
   readonly chart: HelmChartReference
 }
 
-/** The objects of a release that matter to its nodes. */
+/** The objects of a release that matter to its nodes. The first one declares them. */
 export interface RenderedChart {
   readonly objects: readonly KubernetesObject[]
   readonly skipped: readonly SkippedInput[]

@@ -79,11 +79,8 @@ export function readStandaloneReleases(files: readonly SourceFile[], context: He
   const bases = [...charts].sort(([a], [b]) => a.path.length - b.path.length)
   return bases.flatMap(([base, chart]) => {
     if (context.usedPaths.has(base.path)) return []
-    // `values-kafka.yaml` is not an overlay of `values.yaml`.
-    const overlays = unused.filter(file => {
-      const name = findOverlayName(file.path, base.path)
-      return name !== undefined && (charts.get(file) === chart || environmentPattern.test(name))
-    })
+    // `values-kafka.yaml` and `values-dc2.yaml` are not overlays of `values.yaml`.
+    const overlays = unused.filter(({ path }) => environmentPattern.test(findOverlayName(path, base.path) ?? ''))
     for (const { path } of [base, ...overlays]) context.usedPaths.add(path)
     const installations =
       overlays.length === 0
