@@ -59,7 +59,8 @@ function generateService(pick: Picker, name: string, fields: readonly string[], 
     maybe(`networks: { default: { ipv4_address: 10.5.0.${pick([11, 12, 13])} } }`),
     'restart: always',
   ]
-  return `  ${name}:\n${lines.flatMap(line => (line === '' ? [] : line.split('\n').map(part => `    ${part}\n`))).join('')}`
+  const body = lines.filter(line => line !== '').flatMap(line => line.split('\n'))
+  return `  ${name}:\n${body.map(line => `    ${line}\n`).join('')}`
 }
 
 const pickImage = (pick: Picker): string =>
@@ -117,7 +118,8 @@ export function generateComposeStack(seed: number): readonly SourceFile[] {
     pick(['', '', 'COMPOSE_PROFILES=large', 'COMPOSE_PROFILES=test,other']),
     isDefault ? '' : `COMPOSE_FILE=${paths.join(':')}`,
   ]
-  const shared = `services:\n${generateService(pick, 'root', [pickImage(pick)])}${generateService(pick, 'node', ['extends: root'])}`
+  const root = generateService(pick, 'root', [pickImage(pick)])
+  const shared = `services:\n${root}${generateService(pick, 'node', ['extends: root'])}`
   return [
     ...paths.map((path, index) => ({
       path,

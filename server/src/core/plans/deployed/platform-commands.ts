@@ -222,7 +222,8 @@ export function listPlatformNotes(
         `Run nodetool and cqlsh in the container of the node, such as ${code(`${exec} nodetool status`)}.`,
         helm && hasEdits && 'Make each edit in the Helm values, and apply it by upgrading the release.',
         helm?.assumedName !== undefined &&
-          `The names assume that the Helm release is called ${code(helm.assumedName)}. Check them with \`kubectl get pods\`.`,
+          `The names assume that the Helm release is called ${code(helm.assumedName)}. ` +
+            'Check them with `kubectl get pods`.',
         platform === 'k8ssandra' &&
           'If nodetool asks for credentials, pass those of the superuser Secret with `-u` and `-pw`.',
         isCompose &&

@@ -126,9 +126,10 @@ function buildConfig(values: Values): ChartFields {
     max_heap_size: get(heap, 'size'),
     heap_size_young_generation: get(heap, 'newGenSize'),
   }
+  const size = Number(readManifestString(datacenter, 'size')?.value ?? 1)
   const systemReplication = [
     `-Dcassandra.system_distributed_replication_dc_names=${datacenterName}`,
-    `-Dcassandra.system_distributed_replication_per_dc=${Math.min(5, Number(readManifestString(datacenter, 'size')?.value ?? 1))}`,
+    `-Dcassandra.system_distributed_replication_per_dc=${Math.min(5, size)}`,
   ]
   const otherOptions = {
     ...(buildGcOptions(get(datacenter, 'gc')) ?? buildGcOptions(get(cassandra, 'gc'))),
