@@ -31,10 +31,13 @@ const sanitizeLine = (text: string): string => replaceControlCharacters(escapeCo
 /** Stands in for a space at which no line may break. Sanitized text cannot contain it. */
 const nonBreakingSpace = '\u0001'
 
+/** Includes the backticks. */
+const maxUnbrokenLength = 42
+
 /** Wraps text. Keeps a number on the line of its unit, and a short command on one line so that it can be copied. */
 export function wrapText(text: string, width: number): readonly string[] {
-  const protectedText = sanitizeLine(text).replace(/`[^`]{1,40}`|\d (?:%|[smhd]|ms|min)(?!\w)/g, match =>
-    match.length > width ? match : match.replaceAll(' ', nonBreakingSpace),
+  const protectedText = sanitizeLine(text).replace(/`[^`]{1,2000}`|\d (?:%|[smhd]|ms|min)(?!\w)/g, match =>
+    match.length > Math.min(width, maxUnbrokenLength) ? match : match.replaceAll(' ', nonBreakingSpace),
   )
   return wordWrap(protectedText, width).map(line => line.replaceAll(nonBreakingSpace, ' '))
 }

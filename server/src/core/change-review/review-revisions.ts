@@ -8,7 +8,7 @@ import { type ChangedCluster, compareModels, type MisorderedProcedure } from '..
 import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
-import { copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
+import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, type RevisionComparison } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addUpgradeSteps } from './upgrade-change.ts'
@@ -21,7 +21,8 @@ export interface RevisionReview extends RevisionComparison {
 }
 
 /** `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
-export function reviewRevisions(before: Snapshot, after: Snapshot, today: string | undefined): RevisionReview {
+export function reviewRevisions(base: Snapshot, after: Snapshot, today: string | undefined): RevisionReview {
+  const before = copySavedOutput(after, base)
   const [alignedBefore, alignedAfter] = [copyUnreadableFiles(after, before), copyUnreadableFiles(before, after)]
   const review = reviewAlignedRevisions(alignedBefore, alignedAfter, today)
   if (alignedBefore === before && alignedAfter === after) return review

@@ -10,6 +10,7 @@ import type { Client } from '../model/client/client.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { isTestResource } from '../model/node/node-role.ts'
+import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
 import { dirName } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
@@ -77,7 +78,11 @@ export interface ModelComparison {
 }
 
 export function compareModels(before: ModelRevision, after: ModelRevision): ModelComparison {
-  const { pairs, added, removed } = matchNodesAcrossRevisions(before.nodes, after.nodes)
+  const { pairs, added, removed } = ignoreObserved(
+    matchNodesAcrossRevisions(before.nodes, after.nodes),
+    isSnapshotNode,
+    false,
+  )
   const oldClusterByNode = indexClustersByNode(before.clusters)
   const newClusterByNode = indexClustersByNode(after.clusters)
   const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
@@ -102,7 +107,11 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
         added: added.filter(node => newClusterByNode.get(node) === cluster),
         removed: removed.filter(node => oldClusterByNode.get(node) === origin),
         clients: clients.filter(pair => origin.clients.includes(pair.before)),
-        keyspaces: matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
+        keyspaces: ignoreObserved(
+          matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
+          ({ isObserved }) => isObserved === true,
+          true,
+        ),
         schemaChanges: compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements),
         operators: filterOperators(
           operators,
@@ -128,6 +137,26 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
     addedClusters: after.clusters.filter(cluster => !matchedAfter.has(cluster)),
     removedClusters: before.clusters.filter(cluster => !matchedBefore.has(cluster)),
     templates: matchNodesAcrossRevisions(before.templates, after.templates).pairs,
+  }
+}
+
+/**
+ * Keeps what only saved output knows from counting as an edit. A node or keyspace whose files are deleted is removed,
+ * although the output still has it. One that gets files is not added, and is compared only if `isComparable`.
+ */
+function ignoreObserved<T>(
+  result: MatchResult<T>,
+  isObserved: (item: T) => boolean,
+  isComparable: boolean,
+): MatchResult<T> {
+  const isDeclared = (item: T) => !isObserved(item)
+  const losingFiles = result.pairs.filter(({ before, after }) => isDeclared(before) && isObserved(after))
+  return {
+    pairs: result.pairs.filter(
+      ({ before, after }) => isObserved(before) === isObserved(after) || (isComparable && isObserved(before)),
+    ),
+    added: result.added.filter(isDeclared),
+    removed: [...result.removed.filter(isDeclared), ...losingFiles.map(({ before }) => before)],
   }
 }
 

@@ -16,12 +16,18 @@ import { adaptPlanToDeployment, adaptRequestToDeployment, enableOverrides } from
 import type { Plan, PlannedStep } from './plan.ts'
 import type { NewHost, PlanClusterState, PlanRequest, PlanStep, Procedure } from './procedure.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
+import { generateSnapshotPlan } from './snapshot/snapshot-plan.ts'
 import { checkNodesCanStart } from './step-startup.ts'
 import { describeClientTolerance, evaluateStepGuarantee, getClientResilienceRows } from './step-tolerance.ts'
 
 export type { Plan }
 
 export function generatePlan(procedure: Procedure, request: PlanRequest, initial: PlanClusterState): Result<Plan> {
+  if (!initial.cluster.observed) return generateFromFiles(procedure, request, initial)
+  return generateSnapshotPlan(procedure.name, request, initial, (...input) => generateFromFiles(procedure, ...input))
+}
+
+function generateFromFiles(procedure: Procedure, request: PlanRequest, initial: PlanClusterState): Result<Plan> {
   const start = enableOverrides(initial)
   const adapted = adaptRequestToDeployment(procedure.name, request, start)
   if (!adapted.ok) return adapted

@@ -5,6 +5,7 @@ import type { Finding } from '../findings/finding.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { PendingEdit } from './deployed/pending-edit.ts'
+import type { EditDescription } from './edit-description.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
 import type { StepGuaranteeResult } from './step-tolerance.ts'
 
@@ -24,6 +25,8 @@ export interface PlannedStep {
   readonly preconditions: readonly PlanPrecondition[]
   readonly files: readonly PlannedFileChange[]
   readonly pendingEdits: readonly PendingEdit[]
+  /** The edits on nodes that only saved output knows. */
+  readonly manualEdits?: readonly EditDescription[]
   readonly actions: readonly PlanStepAction[]
   readonly guarantee: PlanStep['guarantee']
   readonly outOfOrder: string

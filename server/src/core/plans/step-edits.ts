@@ -6,8 +6,12 @@ import type { Plan } from './plan.ts'
 
 export function describeStepEdits({ start, steps }: Plan): readonly (readonly EditDescription[])[] {
   const locations: SettingLocations = new Map()
-  return steps.map(({ files, pendingEdits, after }, index) => {
+  return steps.map(({ files, pendingEdits, manualEdits = [], after }, index) => {
     const before = steps[index - 1]?.after ?? start
-    return [...describeManualEdits(pendingEdits, before.cluster, locations), ...describeFileEdits(files, before, after)]
+    return [
+      ...describeManualEdits(pendingEdits, before.cluster, locations),
+      ...describeFileEdits(files, before, after),
+      ...manualEdits,
+    ]
   })
 }

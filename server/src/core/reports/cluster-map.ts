@@ -14,6 +14,7 @@ import { filterUsedGroupRoutes } from '../analysis/network/route-table.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
@@ -63,7 +64,7 @@ const maxNamedTunnels = 1500
 
 export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
   return [
-    ...snapshot.clusters.map(buildClusterMap),
+    ...snapshot.clusters.map(getRunningCluster).map(buildClusterMap),
     ...listStandaloneMeshes(snapshot).map(mesh => buildMeshMap(mesh, maxNamedTunnels)),
   ]
 }

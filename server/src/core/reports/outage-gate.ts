@@ -5,9 +5,10 @@ import type { Failure } from '../analysis/network/reachability.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
+import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import { getRingReplication, getWorkloads, type WorkloadUse } from '../model/keyspace/workload.ts'
+import { getRingReplication, getWorkloads, type Workload } from '../model/keyspace/workload.ts'
 import { forwarderCaveat } from '../simulation/simulate-failure.ts'
 import { describeKeyspaces, type SimulationSummaryLine } from '../simulation/summary-lines.ts'
 import { requestOperationByUseKind } from '../simulation/workload-requests.ts'
@@ -119,7 +120,9 @@ function checkKeyspaces(page: GateInput, request: ScenarioRequest): Reasons {
     cluster.keyspaces.some(
       ({ name: other, isSystem, replication }) => other === name && (isSystem || replication.kind === 'local'),
     )
-  const withWorkloads = cluster.config.workloads.map(({ keyspace }) => keyspace as string).filter(isSelected)
+  const withWorkloads = listWorkloadConfigs(cluster)
+    .map(({ keyspace }) => keyspace as string)
+    .filter(isSelected)
   const isChecked = (name: string) =>
     results.some(({ isDeclared }) => isDeclared) ? withWorkloads.includes(name) : isSelected(name) && !isInternal(name)
   const skipped = [
@@ -130,15 +133,8 @@ function checkKeyspaces(page: GateInput, request: ScenarioRequest): Reasons {
     keyspace =>
       isSelected(keyspace.name) &&
       !skipped.includes(keyspace.name) &&
-      getWorkloads(keyspace).some(({ config, uses }) => config && uses.some(use => isUnchecked(keyspace.name, use))),
+      getWorkloads(keyspace).some(workload => hasUncheckedUse(workload, results, filter)),
   )
-  function isUnchecked(name: string, { level, kinds }: WorkloadUse) {
-    if (filter.levels || filter.operations || filter.clientDatacenters) return false
-    const operations = kinds.map(kind => requestOperationByUseKind[kind])
-    return !results.some(
-      result => result.keyspace === name && result.level === level && operations.includes(result.operation),
-    )
-  }
   return [
     (assumedKeyspaces.size > 0 || request.replication !== undefined) &&
       'The replication is assumed. Add the output of `nodetool describecluster` or `DESCRIBE SCHEMA`.',
@@ -146,6 +142,26 @@ function checkKeyspaces(page: GateInput, request: ScenarioRequest): Reasons {
     unchecked.length > 0 &&
       msg`A workload of [keyspace|keyspaces] ${unchecked} cannot be checked. List its \`clients\` in foretell.yaml.`,
   ]
+}
+
+/** A local consistency level has no result if the workload does not say where its clients are. */
+function hasUncheckedUse(
+  { keyspace, config, uses, clients }: Workload,
+  results: readonly WorkloadResult[],
+  filter: SimulationFilter,
+): boolean {
+  const { levels, operations, clientDatacenters } = filter
+  const isElsewhere = clients.length > 0 && clientDatacenters?.every(name => !clients.includes(name))
+  if (!config || isElsewhere) return false
+  return uses
+    .flatMap(({ level, kinds }) => kinds.map(kind => ({ level, operation: requestOperationByUseKind[kind] })))
+    .filter(({ level, operation }) => (levels?.includes(level) ?? true) && (operations?.includes(operation) ?? true))
+    .some(
+      ({ level, operation }) =>
+        !results.some(
+          result => result.keyspace === keyspace.name && result.level === level && result.operation === operation,
+        ),
+    )
 }
 
 function checkNodes({ scenario: { cluster, snapshot }, failure }: GateInput, request: ScenarioRequest): Reasons {

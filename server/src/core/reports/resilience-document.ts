@@ -194,8 +194,10 @@ function buildRestartBlocks(
   if (blockedNodes.length > 0) {
     const maxNames = verbose ? nodes.length : maxNodesPerBatch
     return buildReportListBlock('Rolling restart', [
-      `Do not restart ${batches.length === 0 ? 'any node' : formatList(blockedNodes, maxNames)} now, because ${sequentialReason}.`,
-      ...(batches.length === 0 ? [] : [`Restart ${formatList(batches.flat(), maxNames)} only one at a time.`]),
+      `Do not restart ${batches.length === 0 ? 'any node' : formatList(blockedNodes, maxNames).replace(' and ', ' or ')} now, because ${sequentialReason}.`,
+      ...(batches.length === 0
+        ? []
+        : [`You can restart ${batches.length > 1 ? 'one at a time: ' : ''}${formatList(batches.flat(), maxNames)}.`]),
       ...notes,
     ])
   }

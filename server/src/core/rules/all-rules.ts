@@ -142,6 +142,7 @@ import liveDriftTunnel from './live/drift-tunnel.ts'
 import liveFalseDatacenter from './live/false-datacenter.ts'
 import liveMixedVersions from './live/mixed-versions.ts'
 import liveNodeNotServing from './live/node-not-serving.ts'
+import liveNodesDown from './live/nodes-down.ts'
 import liveSchemaDisagreement from './live/schema-disagreement.ts'
 import liveSecretInOutput from './live/secret-in-output.ts'
 import liveSingleMetadataMember from './live/single-metadata-member.ts'
@@ -455,6 +456,7 @@ export const allRules: readonly AnyRule[] = [
   liveFalseDatacenter,
   liveMixedVersions,
   liveNodeNotServing,
+  liveNodesDown,
   liveSchemaDisagreement,
   liveSecretInOutput,
   liveSingleMetadataMember,

@@ -43,12 +43,13 @@ export function evaluateDownNodes(
   if (scenario.logins) replications.set(authKeyspaceName, scenario.logins.replication)
   const results = new Map<string, Omit<DownNodeImpact, 'workload'>>()
   return workloads.flatMap(workload => {
-    const { keyspace, clientDatacenter: datacenter, ...rest } = workload
+    const { keyspace, operation, level, commitLevel, clientDatacenter: datacenter } = workload
+    const query = { operation, level, datacenter, ...(commitLevel ? { commitLevel } : {}) }
     const replication = replications.get(keyspace)
     if (replication?.kind !== 'simple' && replication?.kind !== 'networkTopology') return []
-    const key = JSON.stringify([getReplicationKey(replication), datacenter, rest])
+    const key = JSON.stringify([getReplicationKey(replication), query])
     if (!results.has(key)) {
-      const request = resolveClientRequest(cluster, replication, { ...rest, datacenter })
+      const request = resolveClientRequest(cluster, replication, query)
       if (!request || findDegradedVerdict({ ...degraded, down: new Set() }, request) !== 'survives') return []
       const verdict = findDegradedVerdict(degraded, request)
       const critical =

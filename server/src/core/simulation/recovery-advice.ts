@@ -265,7 +265,9 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
   const addresses = nodes.map(node => knownValue(node.addresses.effectiveBroadcast))
   const isSingle = nodes.length === 1
   const flag = `\`-Dcassandra.replace_address_first_boot=${(isSingle && addresses[0]) || 'ADDRESS'}\``
-  const named = nodes.flatMap(({ name }, index) => (addresses[index] ? `${addresses[index]} for ${name}` : []))
+  const named = nodes.flatMap(({ name }, index) =>
+    addresses[index] && addresses[index] !== name ? `${addresses[index]} for ${name}` : [],
+  )
   const address =
     named.length < nodes.length || nodes.length > 5
       ? 'the one that `nodetool status` shows as DN'

@@ -7,6 +7,7 @@ import type { Node } from '../model/node/node.ts'
 import { getSetting } from '../model/node/setting.ts'
 import { isPartialSnapshot } from '../model/observed/cluster-membership.ts'
 import { knownValue } from '../source/fact.ts'
+import { baseName } from '../source/source-file.ts'
 
 export interface SnapshotState {
   /** The paths of the saved outputs. */
@@ -54,7 +55,8 @@ export function getSnapshotState(cluster: Cluster, allUp: boolean): SnapshotStat
 }
 
 export function describeSnapshotSource({ files }: Pick<SnapshotState, 'files'>): string {
-  return `These results are based on the snapshot in ${formatList(files)}, which may be out of date.`
+  const sources = files.map(path => (baseName(path).startsWith('<stdin>') ? 'standard input' : path))
+  return `These results are based on the snapshot in ${formatList(sources)}, which may be out of date.`
 }
 
 /** Returns the sentences to show above the results. */

@@ -39,6 +39,15 @@ export function copyUnreadableFiles(source: Snapshot, target: Snapshot): Snapsho
   return target.withTexts(texts)
 }
 
+/** Returns `target` with the saved output of `source`. A new snapshot records a change, but does not make one. */
+export function copySavedOutput(source: Snapshot, target: Snapshot): Snapshot {
+  const listOutputs = ({ parsed }: Snapshot) => [...parsed.values()].filter(({ kind }) => kind === 'saved-output')
+  const paths = [...listOutputs(source), ...listOutputs(target)].map(({ file }) => file.path)
+  const getText = ({ parsed }: Snapshot, path: string) => parsed.get(path)?.file.text
+  const changed = paths.filter(path => getText(source, path) !== getText(target, path))
+  return changed.length === 0 ? target : target.withTexts(new Map(changed.map(path => [path, getText(source, path)])))
+}
+
 /**
  * Lists the findings that only `revision` has and that a comparison of the aligned revisions misses: the syntax errors
  * themselves, and, if `aligned` is given, the findings for the nodes that it lacks.

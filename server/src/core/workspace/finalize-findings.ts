@@ -20,6 +20,7 @@ import { isTestResource } from '../model/node/node-role.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
 import { allRules } from '../rules/all-rules.ts'
+import type { Fix } from '../rules/rule.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -68,7 +69,7 @@ export function finalizeFindings(
   const mapped = sources?.renderedFiles.length
     ? mapToWorkspaceFiles(mapFixesToSources(readable, sources), assumedPaths)
     : readable
-  const unsuperseded = removeSupersededFindings(deduplicateFindings(mapped), names)
+  const unsuperseded = removeSupersededFindings(deduplicateFindings(dropFixesOfSavedOutput(mapped, files)), names)
   const scopes = listConfigScopes(files, configs)
   const context = {
     today,
@@ -199,6 +200,18 @@ function dropFindingsInUnreadableFiles(findings: readonly RawFinding[]): readonl
   return blockingRules.size === 0
     ? findings
     : findings.filter(finding => (blockingRules.get(finding.span.file.path) ?? finding.rule) === finding.rule)
+}
+
+/** Saved output is a record of the cluster, so editing it fixes nothing. Only a secret can be removed from it. */
+function dropFixesOfSavedOutput(findings: readonly RawFinding[], files: readonly ParsedFile[]): readonly RawFinding[] {
+  const paths = new Set(files.flatMap(({ kind, file }) => (kind === 'saved-output' ? file.path : [])))
+  if (paths.size === 0) return findings
+  const editsOutput = ({ edits }: Fix) => edits.some(({ span }) => paths.has(span.file.path))
+  return findings.map(finding =>
+    finding.rule === 'live/secret-in-output'
+      ? finding
+      : { ...finding, fixes: context => finding.fixes(context).filter(fix => !editsOutput(fix)) },
+  )
 }
 
 function deduplicateFindings(findings: readonly RawFinding[]): readonly RawFinding[] {

@@ -30,7 +30,9 @@ export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
   return [...parsed.values()]
     .filter(
       ({ file: { path }, kind }) =>
-        kind !== 'foretell-yaml' && !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')),
+        kind !== 'foretell-yaml' &&
+        kind !== 'saved-output' &&
+        !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')),
     )
     .flatMap(candidate => {
       if (isDataScript(candidate)) return parseCql(candidate.file)

@@ -288,7 +288,9 @@ function createYamlDrafts(
       return createDraft({ name, hostFolder: host, yaml, yamlIsShared: true, role: 'node', config: nodeConfig })
     })
   const nameInFile = findHostInFileName(yaml.file.path)
-  const name = (isAlone ? baseName(hostFolder) : nameInFile) || nameInFile || ''
+  // ds-collector names the folder of a host `HOST_artifacts_DATE`.
+  const folderName = baseName(hostFolder).replace(/_artifacts_\d[\d_]{7,40}$/, '')
+  const name = (isAlone ? folderName : nameInFile) || nameInFile || ''
   const nodeConfig = config.nodes.get(name) ?? emptyNodeConfig
   const role = classifyYaml(yaml, isAlone, getConfigFolder(config))
   return [createDraft({ name, hostFolder, yaml, yamlIsShared: false, role, config: nodeConfig })]

@@ -7,7 +7,7 @@ export function isSnapshotNode({ observed, files, deployed }: Node): boolean {
   return observed !== undefined && files.length === 0 && !deployed
 }
 
-/** Lists the members of the running cluster that no file declares. In a workspace without files, that is all of them. */
+/** Lists the members of the running cluster that no file declares. */
 export function listSnapshotNodes({ nodes }: Cluster): readonly Node[] {
   return nodes.filter(isSnapshotNode)
 }

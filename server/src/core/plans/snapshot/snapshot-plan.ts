@@ -1,0 +1,163 @@
+/** Plans for a cluster with saved output. The edits of stand-in files become instructions for the operator. */
+import { groupBy } from '../../collections/group-by.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
+import { findNodeByAlias } from '../../model/observed/identity-keys.ts'
+import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import { describeSnapshotSource, getSnapshotState, type SnapshotState } from '../../simulation/snapshot-state.ts'
+import { knownValue } from '../../source/fact.ts'
+import { baseName, dirName, isInFolder } from '../../source/source-file.ts'
+import type { EditDescription } from '../edit-description.ts'
+import { findRecoveryStep, type Plan, type PlannedFileChange, type PlannedStep } from '../plan.ts'
+import type { PlanClusterState, PlanPrecondition, PlanRequest } from '../procedure.ts'
+import { formatYamlChange, listYamlChanges, type YamlChange } from '../yaml-changes.ts'
+import { createStandInFiles, getStandInFolder } from './stand-in-files.ts'
+
+type PlanGenerator = (request: PlanRequest, state: PlanClusterState) => Result<Plan>
+
+export function generateSnapshotPlan(
+  procedure: string,
+  request: PlanRequest,
+  { snapshot, cluster }: PlanClusterState,
+  generate: PlanGenerator,
+): Result<Plan> {
+  const running = getRunningCluster(cluster)
+  const state = getSnapshotState(running, false)!
+  if (state.isPartial) return err('The snapshot does not list every node. Save the whole output of `nodetool status`.')
+  const snitch = running.nodes.filter(isSnapshotNode).map(node => knownValue(node.snitch) ?? 'unknown')[0]
+  if (procedure === 'change-snitch' && snitch !== undefined && snitch !== 'SimpleSnitch')
+    return err('A change of snitch depends on the files of every node. Add them to the workspace.')
+  const isName = cluster.nodes.some(({ name }) => name === request.node)
+  const node =
+    request.node === undefined || isName
+      ? request.node
+      : (findNodeByAlias(cluster.nodes, request.node)?.name ?? request.node)
+  const texts = new Map<string, string | undefined>(createStandInFiles(cluster, node))
+  for (const path of state.files) texts.set(path, undefined)
+  const standIn = snapshot.withTexts(texts)
+  const planned = standIn.clusters.find(({ nodes }) =>
+    cluster.nodes.every(({ name }) => nodes.some(other => other.name === name)),
+  )
+  if (!planned)
+    return err('The nodes in the files and in the snapshot cannot be planned as one cluster. Run `foretell nodes`.')
+  const result = generate(
+    { ...request, ...(node === undefined ? {} : { node }) },
+    { snapshot: standIn, cluster: planned },
+  )
+  if (!result.ok) return result
+  const plan = result.value
+  const blockers = checkRingState(
+    state,
+    findRecoveryStep(plan)?.deadNodes ?? (procedure === 'rolling-restart' && node ? [node] : []),
+  )
+  const steps = plan.steps.map((step, index) => ({
+    ...describeStandInEdits(step, cluster),
+    preconditions: [
+      ...(index === 0 ? blockers : []),
+      ...step.preconditions.map(precondition =>
+        blockers.length > 0 ? postponePrediction(precondition) : precondition,
+      ),
+    ],
+  }))
+  return ok({
+    ...plan,
+    cluster: cluster.name,
+    notes: [...listSnapshotNotes(cluster, state), ...plan.notes],
+    start: { ...plan.start, snapshot: { ...plan.start.snapshot, coverage: snapshot.coverage } },
+    steps,
+  })
+}
+
+function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): readonly string[] {
+  const withoutFiles = nodes.filter(isSnapshotNode)
+  if (withoutFiles.length === 0) return [describeSnapshotSource(state)]
+  return [
+    describeSnapshotSource(state),
+    joinSentences(
+      withoutFiles.length === nodes.length
+        ? 'No node has files here.'
+        : msg`[Node|Nodes] ${withoutFiles} [has|have] no files here.`,
+      'The plan assumes defaults for the settings that the snapshot does not show, such as authentication and encryption.',
+      'The real seed lists are unknown too. Skip the seed edits for a node that is not a seed,',
+      'and check that the lists name only nodes that stay in the cluster.',
+      !version.stated && `It assumes Cassandra ${version.series}. Add the output of \`nodetool version\` to be sure.`,
+    ),
+  ]
+}
+
+/** Every procedure starts from a stable ring, apart from the down nodes that it deals with. */
+function checkRingState({ down, changing }: SnapshotState, handled: readonly string[]): readonly PlanPrecondition[] {
+  const others = down.filter(node => !handled.includes(node.name) && !changing.includes(node))
+  return [
+    others.length > 0 && msg`[Node|Nodes] ${others} [is|are] down in the snapshot. Start or replace [it|them] first.`,
+    changing.length > 0 &&
+      msg`[Node|Nodes] ${changing} [is|are] joining, leaving or moving. Wait until that has finished.`,
+  ].flatMap(description => (description === false ? [] : { description, isMet: false }))
+}
+
+/** The steps are simulated with all nodes up. */
+function postponePrediction(precondition: PlanPrecondition): PlanPrecondition {
+  const { description, isMet } = precondition
+  const isPrediction = isMet === true && description.startsWith('Foretell predicts')
+  return isPrediction ? { description: `Once every node is UN, ${description}` } : precondition
+}
+
+function describeStandInEdits(step: PlannedStep, cluster: Cluster): PlannedStep {
+  const folder = getStandInFolder(cluster)
+  const isStandIn = (path: string) => isInFolder(path, folder)
+  // A workspace that has only saved output does not need a foretell.yaml to follow the plan.
+  const isUnneeded = (path: string) =>
+    path === 'foretell.yaml' && !cluster.config.file && cluster.nodes.every(isSnapshotNode)
+  const edits = step.files.flatMap(file => (isStandIn(file.path) ? (describeChange(file) ?? []) : []))
+  const nodeCount = step.after.cluster.nodes.length
+  const manualEdits = [...groupBy(edits, ({ name, changes }) => [name, ...changes].join('\n')).values()].map(
+    (group): EditDescription => {
+      const { name, changes, isNew } = group[0]!
+      const hosts =
+        group.length >= nodeCount
+          ? 'every node'
+          : formatList(
+              group.map(({ host }) => host),
+              6,
+            )
+      const start = isNew ? `On ${hosts}, copy ${name} from an existing node, and set` : `In ${name} on ${hosts}`
+      return { where: `${start}:`, changes, isManual: true }
+    },
+  )
+  const findings = step.result.findings.filter(
+    ({ span: { file } }) => !isStandIn(file.path) || file.path.endsWith('.cql'),
+  )
+  const files = step.files.filter(({ path }) => !isStandIn(path) && !isUnneeded(path))
+  return { ...step, files, manualEdits, result: { ...step.result, findings } }
+}
+
+/** The settings in which a new node differs from the node whose files it copies. */
+const newNodeSettings = new Set(['listen_address', 'auto_bootstrap', 'initial_token'])
+
+/** Removed files and schema scripts need no instruction, because the step's commands cover them. */
+function describeChange({ path, before, text }: PlannedFileChange) {
+  const name = baseName(path)
+  if (text === undefined || name.endsWith('.cql')) return undefined
+  const changes =
+    name === 'cassandra.yaml'
+      ? listYamlChanges(before ?? { path, text: '' }, text)
+          .filter(change => before || newNodeSettings.has(change.name))
+          .map(formatSettingChange)
+      : text.split('\n').filter(line => line !== '' && !before?.text.split('\n').includes(line))
+  return changes.length === 0 ? undefined : { name, changes, host: baseName(dirName(path)), isNew: !before }
+}
+
+/** The old value is only a stand-in, so it is not shown. */
+function formatSettingChange(change: YamlChange): string {
+  if (change.name !== 'seeds') return formatYamlChange({ ...change, from: undefined }).replace('(not set) → ', '')
+  const [from = [], to = []] = [change.from, change.to].map(value => value?.text.split(',').map(seed => seed.trim()))
+  const [added, removed] = [to.filter(seed => !from.includes(seed)), from.filter(seed => !to.includes(seed))]
+  const parts = [
+    added.length > 0 && `add ${added.join(', ')}`,
+    removed.length > 0 && `remove ${removed.join(', ')} if listed`,
+  ]
+  return `seeds: ${parts.filter(Boolean).join('; ')}`
+}

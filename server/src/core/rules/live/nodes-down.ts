@@ -1,0 +1,141 @@
+/** Reports the nodes that saved output shows as down, with the requests that fail and the nodes that must stay up. */
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { type DownNodeImpact, evaluateDownNodes } from '../../simulation/down-node-impact.ts'
+import { buildScenario, type Scenario } from '../../simulation/scenario.ts'
+import { listLoginRequests } from '../../simulation/summary-requests.ts'
+import { listKeyspaceRequests } from '../../simulation/workload-requests.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/nodes-down',
+  scope: 'cluster',
+  effects: ['breaks-later', 'never-works', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'nodes that are down in a snapshot',
+  description: joinSentences(
+    'Reports the nodes that saved output shows as down, the requests that fail because of them,',
+    'and the nodes that are unsafe to restart.',
+  ),
+  rationale: joinSentences(
+    'With RF 3, a quorum tolerates one replica down. While a node is down, restarting any node that shares data with it',
+    'makes that data unavailable.',
+    'The rule checks the known workloads, and LOCAL_QUORUM on every keyspace that has none.',
+  ),
+  remedy: joinSentences(
+    'Start the down node, or replace it if it is lost, before you restart another node.',
+    'Run `foretell simulate` for the details. If the snapshot is out of date, save a new one.',
+  ),
+  sources: ['Measured: reads on clusters of 3.11 to 6.0 with one and two nodes killed'],
+  invalid: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- status.txt
+Datacenter: dc1
+===============
+--  Address    Load      Tokens  Owns (effective)  Host ID                               Rack
+UN  10.1.0.11  1.21 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000001  r1
+DN  10.1.0.12  1.19 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000002  r2
+#^ warning[live/nodes-down]: Do not restart 10.1.0.11 or 10.1.0.13
+UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000003  r3
+`,
+  moreInvalid: [
+    `
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- status.txt
+Datacenter: dc1
+===============
+--  Address    Load      Tokens  Owns (effective)  Host ID                               Rack
+UN  10.1.0.11  1.21 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000001  r1
+DN  10.1.0.12  1.19 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000002  r2
+#^ error[live/nodes-down]: fail now
+DN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000003  r3
+`,
+    `
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_ONE, write: LOCAL_ONE }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- status.txt
+Datacenter: dc1
+===============
+--  Address    Load      Tokens  Owns (effective)  Host ID                               Rack
+UN  10.1.0.11  1.21 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000001  r1
+DN  10.1.0.12  1.19 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000002  r2
+#^ info[live/nodes-down]: is down
+UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000003  r3
+`,
+  ],
+  valid: `
+#- status.txt
+Datacenter: dc1
+===============
+--  Address    Load      Tokens  Owns (effective)  Host ID                               Rack
+UN  10.1.0.11  1.21 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000001  r1
+UN  10.1.0.12  1.19 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000002  r2
+UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000003  r3
+`,
+  *check(cluster) {
+    if (!cluster.observed) return
+    const scenario = buildScenario(cluster)
+    const { down, isPartial } = scenario.snapshot!
+    const [first] = down
+    if (!first) return
+    const isKnown = !isPartial && scenario.assumedKeyspaces.size === 0 && cluster.nodesWithoutDatacenter.length === 0
+    const workloads = isKnown ? listWorkloads(scenario) : []
+    const impacts = evaluateDownNodes(scenario, workloads)
+    const failing = impacts.filter(({ verdict }) => verdict === 'fails' || verdict === 'partial')
+    const uncertain = impacts.filter(({ verdict }) => verdict === 'unknown')
+    const atRisk = impacts.filter(({ verdict, criticalNodes }) => verdict === 'survives' && criticalNodes.length > 0)
+    const critical = [...new Set(atRisk.flatMap(({ criticalNodes }) => criticalNodes.map(({ name }) => name)))]
+    const isFailureCertain = workloads.some(
+      workload => workload.isDeclared && failing.some(impact => impact.workload === workload),
+    )
+    const isHarmless = isKnown && failing.length + uncertain.length + atRisk.length === 0
+    const state = first.observed!.views.find(({ record }) => record.state?.value === 'down')?.record.state
+    const { replaces } = first.observed!
+    yield {
+      span: (state ?? first.observed!).span,
+      effect: isFailureCertain ? 'never-works' : (isHarmless && 'informs') || 'breaks-later',
+      message: joinSentences(
+        down.length === 1 && replaces !== undefined
+          ? `Node ${first.name} is still replacing the dead node ${replaces}, so it serves no reads.`
+          : msg`[Node|Nodes] ${down} [is|are] down in this snapshot.`,
+        failing.length > 0 && `For some or all data, ${describeRequests(failing)} fail now.`,
+        uncertain.length > 0 && `Depending on the tokens, ${describeRequests(uncertain)} may fail now.`,
+        critical.length > 0 &&
+          `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} would then be at risk.`,
+        !isKnown && 'Restarting another node may make data unavailable.',
+        replaces === undefined && msg`Start or replace the down ${down.length === 1 ? 'node' : 'nodes'}.`,
+      ),
+      entities: [first.declared!],
+      relatedEntities: down.map(node => node.declared!),
+    }
+  },
+})
+
+function listWorkloads({ cluster, logins }: Scenario) {
+  const requests = [
+    ...cluster.keyspaces.flatMap(keyspace =>
+      listKeyspaceRequests(keyspace).map(request => ({ ...request, keyspace: keyspace.name as string })),
+    ),
+    ...(logins && !logins.isAssumed ? listLoginRequests(cluster, logins.level) : []),
+  ]
+  return requests.map(({ client, failover: _, ...request }) => ({ ...request, clientDatacenter: client }))
+}
+
+/** Returns text such as "logins and LOCAL_QUORUM requests to keyspace `shop`". */
+function describeRequests(impacts: readonly DownNodeImpact[]): string {
+  const workloads = impacts.map(({ workload }) => workload).filter(({ keyspace }) => keyspace !== authKeyspaceName)
+  const levels = formatList([...new Set(workloads.map(({ level }) => level))])
+  const keyspaces = [...new Set(workloads.map(({ keyspace }) => code(keyspace)))]
+  const requests = workloads.length > 0 ? [msg`${levels} requests to [keyspace|keyspaces] ${keyspaces}`] : []
+  return [...(workloads.length < impacts.length ? ['logins'] : []), ...requests].join(' and ')
+}
