@@ -29,9 +29,11 @@ export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonl
       safe: fix.safe,
     })
     const globalFixes = occurrences.length > 1 ? parent.fixes() : []
+    const fixable = globalFixes.length === 0 ? 0 : occurrences.filter(other => other.fixes().length > 0).length
+    const extent = fixable === occurrences.length ? 'all' : `${fixable} of`
     return [
       ...localFixes.map(fix => toQuickFix(fix, fix.title, fix.safe && safe.length === 1)),
-      ...globalFixes.map(fix => toQuickFix(fix, `${fix.title} (all ${occurrences.length} occurrences)`, false)),
+      ...globalFixes.map(fix => toQuickFix(fix, `${fix.title} (${extent} ${occurrences.length} occurrences)`, false)),
     ]
   })
   return [...fixes.filter(fix => fix.safe), ...fixes.filter(fix => !fix.safe)].map(({ safe: _, ...fix }) => fix)
