@@ -15,6 +15,9 @@ test.each([
   ['tables.cql', 'CREATE TABLE shop.orders (id uuid PRIMARY KEY);\n'],
   ['app/db.py', 'run("CREATE KEYSPACE shop")\n'],
   ['incident/out.txt', 'Datacenter: dc1\nStatus=Up/Down\n'],
+  ['peers.txt', ' peer | data_center | rack\n'],
+  ['net/10-vpn.netdev', '[NetDev]\nKind=wireguard\n'],
+  ['src/main/resources/application.properties', 'spring.cassandra.local-datacenter=dc1\n'],
   ['foretell.yaml', ''],
 ])('%s starts the server', (path, text) => {
   expect(isEvidenceOfClusterOrMesh({ path, text })).toBe(true)

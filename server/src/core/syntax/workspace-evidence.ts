@@ -11,20 +11,25 @@ import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.
 
 export { shouldReadFile }
 
-const conclusiveNamePattern = /^(?:foretell\.ya?ml|cassandra(?:\.yaml|-env\.sh|-(?:rackdc|topology)\.properties))$/
+const conclusiveNamePattern =
+  /^(?:foretell\.ya?ml|wg\d{1,3}\.conf|cassandra(?:\.yaml|-env\.sh|-(?:rackdc|topology)\.properties))$/
 /** Lock files, pipelines and documentation name the products that a project uses. They configure no cluster. */
 const incidentalPathPattern = /lock\.(?:ya?ml|json)$|\.(?:md|rst|adoc)$|(?:^|\/)readme[^/]{0,9}$|(?:^|\/)\.github\//i
 const productPattern =
   /cassandra|k8ssandra|scylla|datastax|cqlsh|wireguard|wg-quick|^[ \t]{0,99}\[(?:Interface|Peer)\]/im
 /** Cypher and Clinical Quality Language also use the extension `.cql`, but have none of these statements. */
-const cqlStatementPattern = /^[ \t]{0,99}(?:create|alter|drop)\s{1,99}(?:keyspace|table|type|materialized)\b/im
+const cqlStatementPattern =
+  /^[ \t]{0,99}(?:create|alter|drop)\s{1,99}(?:keyspace|table|type|materialized)\b|\bwith password\b/im
+
+/** Saved output of nodetool and wg, and the header of a system table in cqlsh. */
+const outputPatterns = [...outputMarkers.map(({ pattern }) => pattern), /\| (?:data_center|release_version)\b/]
 
 /** `path` is relative to the workspace folder. */
 export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
   if (!shouldReadFile(path) || incidentalPathPattern.test(path)) return false
   if (mayDocumentAnsibleCommand(path)) return false
   if (conclusiveNamePattern.test(baseName(path))) return true
-  if (isSavedOutputCandidate(path) && outputMarkers.some(({ pattern }) => text.search(pattern) >= 0)) return true
+  if (isSavedOutputCandidate(path) && outputPatterns.some(pattern => text.search(pattern) >= 0)) return true
   if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text)
   if (!isContentCandidate(path)) return productPattern.test(text.replace(/^[ \t]{0,99}#.*/gm, ''))
   return isSchemaCandidate(path) && (mentionsKeyspaceStatement(text) || (isSqlOrText(path) && hasCqlTableOption(text)))
