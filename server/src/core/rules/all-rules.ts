@@ -140,11 +140,13 @@ import liveDriftNodeWithoutFiles from './live/drift-node-without-files.ts'
 import liveDriftSetting from './live/drift-setting.ts'
 import liveDriftTunnel from './live/drift-tunnel.ts'
 import liveFalseDatacenter from './live/false-datacenter.ts'
+import liveHintsOff from './live/hints-off.ts'
 import liveMixedVersions from './live/mixed-versions.ts'
 import liveNodeNotServing from './live/node-not-serving.ts'
 import liveNodesDown from './live/nodes-down.ts'
 import liveSchemaDisagreement from './live/schema-disagreement.ts'
 import liveSecretInOutput from './live/secret-in-output.ts'
+import liveSeparateRings from './live/separate-rings.ts'
 import liveSingleMetadataMember from './live/single-metadata-member.ts'
 import liveTopologyChanging from './live/topology-changing.ts'
 import liveTunnelDown from './live/tunnel-down.ts'
@@ -454,11 +456,13 @@ export const allRules: readonly AnyRule[] = [
   liveDriftSetting,
   liveDriftTunnel,
   liveFalseDatacenter,
+  liveHintsOff,
   liveMixedVersions,
   liveNodeNotServing,
   liveNodesDown,
   liveSchemaDisagreement,
   liveSecretInOutput,
+  liveSeparateRings,
   liveSingleMetadataMember,
   liveTopologyChanging,
   liveTunnelDown,

@@ -28,7 +28,7 @@ export interface FileEdit extends OutlineEdit {
 
 /** Compares two revisions of a file. One of them is undefined if the file was added or removed. */
 export function listFileEdits(before: ParsedFile | undefined, after: ParsedFile | undefined): readonly FileEdit[] {
-  if (before?.file.text === after?.file.text) return []
+  if (before?.file.text === after?.file.text || [before, after].every(isRecordOrMissing)) return []
   const formats = new Set([before, after].flatMap(parsed => (parsed ? detectFormat(parsed) : [])))
   const format = formats.size === 1 ? [...formats][0]! : 'lines'
   const [oldOutline, newOutline] = [before, after].map(parsed => parsed && outlineFile(parsed, format))
@@ -39,6 +39,10 @@ export function listFileEdits(before: ParsedFile | undefined, after: ParsedFile 
     isFileRemoved: !after,
   }))
 }
+
+/** Nothing deploys saved output, so an edit to it has no effect. A script may quote output in its comments. */
+const isRecordOrMissing = (parsed: ParsedFile | undefined) =>
+  !parsed || (parsed.kind === 'saved-output' && !parsed.file.path.endsWith('.sh'))
 
 function detectFormat(parsed: ParsedFile): OutlineFormat {
   const { kind, file } = parsed

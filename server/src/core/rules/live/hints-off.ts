@@ -1,0 +1,63 @@
+/** Reports a running node without files whose hinted handoff is disabled. Other rules cover nodes that have files. */
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { findObservedSetting } from '../../model/observed/observed-settings.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'live/hints-off',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  appliesTo: 'multi-node',
+  title: 'running node that stores no hints',
+  description: joinSentences(
+    'Reports `hinted_handoff_enabled` as false in the saved settings of a node that has no cassandra.yaml in the',
+    'workspace.',
+  ),
+  rationale: joinSentences(
+    'A replica that is down, even for a restart, misses the writes that this node coordinates until the next repair.',
+    '`nodetool disablehandoff` is often run during an incident and then forgotten.',
+  ),
+  remedy: 'Run `nodetool enablehandoff`, check cassandra.yaml, and repair the nodes that were down in the meantime.',
+  sources: ['cassandra.yaml: hinted_handoff_enabled'],
+  invalid: `
+#- cluster.txt
+Datacenter: dc1
+--  Address     Load    Tokens  Owns (effective)  Host ID  Rack
+UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
+UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
+
+ name                   | value
+------------------------+------------
+ hinted_handoff_enabled |      false
+#                              ^^^^^ warning[live/hints-off]: 10.20.1.11
+         listen_address | 10.20.1.11
+
+(2 rows)
+`,
+  valid: `
+#- settings.txt
+ name                   | value
+------------------------+------------
+ hinted_handoff_enabled |       true
+         listen_address | 10.20.1.11
+
+(2 rows)
+`,
+  *check({ nodes }) {
+    for (const node of nodes) {
+      const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)
+      const setting = node.yaml ? undefined : findObservedSetting(outputs, 'hinted_handoff_enabled')
+      if (setting?.value !== false || !setting.span) continue
+      yield {
+        span: setting.span,
+        message: joinSentences(
+          msg`Node ${node} stores no hints, so a replica that is down will miss its writes until the next repair.`,
+          'Run `nodetool enablehandoff` on it before you restart other nodes.',
+        ),
+        entities: [node],
+      }
+    }
+  },
+})
