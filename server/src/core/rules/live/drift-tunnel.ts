@@ -121,7 +121,8 @@ function* checkPeers(iface: MeshInterface, output: WireGuardOutput): Iterable<Vi
       yield {
         span: peer.section.header,
         message: joinSentences(
-          `This file has ${describePeer(peer)}, but ${describeInterface(iface)} does not, so no traffic reaches that peer.`,
+          `This file has ${describePeer(peer)}, but ${describeInterface(iface)} does not,`,
+          'so no traffic reaches that peer.',
           'Apply the file, or remove the section.',
         ),
         related: [{ span: output.span, message: 'the running peers' }],

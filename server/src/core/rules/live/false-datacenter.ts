@@ -56,7 +56,8 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
         span: group[0]!.datacenter.span,
         message: joinSentences(
           msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably a default location.`,
-          'The node that printed this has no gossip about the down nodes, and computes replicas from the wrong topology.',
+          'The node that printed this has no gossip about the down nodes,',
+          'and computes replicas from the wrong topology.',
           'Start the down nodes, and check for a leftover cassandra-topology.properties.',
         ),
         entities: [members[0]!],

@@ -66,7 +66,8 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
     yield {
       span: addresses[0].span,
       message: joinSentences(
-        msg`[Node|Nodes] ${addresses.map(({ value }) => value)} [sees|see] no other node, and no other node in this file sees [it|them].`,
+        msg`[Node|Nodes] ${addresses.map(({ value }) => value)} [sees|see] no other node,`,
+        `and no other node in this file sees ${addresses.length === 1 ? 'it' : 'them'}.`,
         'If these nodes are meant to be one cluster, they have formed separate ones, each with its own data.',
         'Check the seeds and the network between them.',
       ),

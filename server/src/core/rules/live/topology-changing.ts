@@ -69,8 +69,10 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
           ...common,
           effect: 'breaks-later',
           message: joinSentences(
-            msg`Node ${node} is replacing the dead node ${observed.replaces}, and serves no reads until it has finished.`,
-            'The cluster has one node down, even if `nodetool status` shows none. Do not restart other nodes until then.',
+            msg`Node ${node} is replacing the dead node ${observed.replaces},`,
+            'and serves no reads until it has finished.',
+            'The cluster has one node down, even if `nodetool status` shows none.',
+            'Do not restart other nodes until then.',
           ),
         }
       else

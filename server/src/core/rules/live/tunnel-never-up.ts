@@ -52,7 +52,7 @@ peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
           `The tunnel to ${describeRunningPeer(peer)} is down, because no handshake has ever completed.`,
           peer.receivedBytes === 0
             ? 'No valid answer has arrived. Check the endpoint, the firewall, and the keys on both sides.'
-            : 'Packets arrive from the peer. Check that both sides have the same preshared key, and that replies reach it.',
+            : 'Packets arrive from the peer. Check the preshared key on both sides, and that replies reach the peer.',
         ),
         entities: [settingEntity(parsed, describeRunningPeer({ ...peer, endpoint: undefined }))],
         cause: getTunnelCause(output, peer),

@@ -48,7 +48,7 @@ export const outputMarkers: readonly { readonly pattern: RegExp; readonly reason
 ]
 
 function describeDamage(command: string): string {
-  return `It looks like output of \`${command}\`, but it is damaged or in an unknown format. Save the whole output again.`
+  return `It looks like output of \`${command}\`, but is damaged or in an unknown format. Save all of it again.`
 }
 
 /** Every output contains one of these. It is one pattern, so that an unrelated text is searched only once. */
