@@ -4,26 +4,40 @@
  */
 import { inputLimits } from '../../source/limits.ts'
 import { baseName } from '../../source/source-file.ts'
+import type { SavedOutput } from './saved-output.ts'
 
 /** Text that only such output has, and what to say if no parser reads the output around it. */
-export const outputMarkers: readonly { readonly pattern: RegExp; readonly reason: string }[] = [
+interface OutputMarker {
+  readonly pattern: RegExp
+  readonly reason: string
+  /** Undefined for output that no parser reads. */
+  readonly kind?: SavedOutput['kind']
+}
+
+export const outputMarkers: readonly OutputMarker[] = [
   {
     pattern:
       /Status=Up\/Down|Address {1,200}Load {1,99}(?:Tokens|Owns)|[UD][NLJM] {1,9}[\d.]{7,15} {1,99}[\d.,]{1,9} [KMGT]i?B /g,
-    reason: describeDamage('nodetool status'),
+    ...describeDamage('status', 'nodetool status'),
   },
   {
     pattern: /Rack {1,99}Status {1,9}State {1,9}Load|(?:Up|Down) {1,9}Normal {1,9}[\d.,]{1,9} (?:bytes|[KMGT]i?B) /g,
-    reason: describeDamage('nodetool ring'),
+    ...describeDamage('ring', 'nodetool ring'),
   },
-  { pattern: /Schema versions:|-> Replication class: /g, reason: describeDamage('nodetool describecluster') },
-  { pattern: /RELEASE_VERSION:\d{1,9}[:.]\d|STATUS_WITH_PORT:\d/g, reason: describeDamage('nodetool gossipinfo') },
-  { pattern: /Gossip active {0,20}: [tf]/g, reason: describeDamage('nodetool info') },
-  { pattern: /allowed ips(?:.\[0m)?: [\da-f(]/g, reason: describeDamage('wg show') },
+  {
+    pattern: /Schema versions:|-> Replication class: /g,
+    ...describeDamage('describecluster', 'nodetool describecluster'),
+  },
+  {
+    pattern: /RELEASE_VERSION:\d{1,9}[:.]\d|STATUS_WITH_PORT:\d/g,
+    ...describeDamage('gossipinfo', 'nodetool gossipinfo'),
+  },
+  { pattern: /Gossip active {0,20}: [tf]/g, ...describeDamage('info', 'nodetool info') },
+  { pattern: /allowed ips(?:.\[0m)?: [\da-f(]/g, ...describeDamage('wg-show', 'wg show') },
   {
     pattern:
       /=[\t ]{1,12}(?:\(none\)|[A-Za-z0-9+/]{43}=)[\t ]{1,12}(?:\d{1,5}[\t ]{1,12}(?:off|0x)|\(none\)|[\d[][\w.:\]]{6,50}:\d)/g,
-    reason: describeDamage('wg show all dump'),
+    ...describeDamage('wg-show', 'wg show all dump'),
   },
   {
     pattern: /wg\d{1,3}\t[A-Za-z0-9+/]{43}=\t[\d([]/g,
@@ -47,8 +61,9 @@ export const outputMarkers: readonly { readonly pattern: RegExp; readonly reason
   },
 ]
 
-function describeDamage(command: string): string {
-  return `It looks like output of \`${command}\`, but is damaged or in an unknown format. Save all of it again.`
+function describeDamage(kind: SavedOutput['kind'], command: string) {
+  const problem = `It looks like output of \`${command}\`, but it is damaged or in an unknown format.`
+  return { kind, reason: `${problem} Save the whole output again.` }
 }
 
 /** Every output contains one of these. It is one pattern, so that an unrelated text is searched only once. */

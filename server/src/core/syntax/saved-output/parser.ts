@@ -50,9 +50,9 @@ export const parseSavedOutput: (file: SourceFile) => ParsedSavedOutput | undefin
     const unread = findUnreadOutput(file, text, consumedEnd, end)
     // Rows that follow an output without belonging to it were separated from it by some other text.
     const previous = outputs.at(-1)
-    if (previous && unread.some(({ reason }) => reason.includes(` ${previous.kind}\`, but`)))
+    if (previous && unread.some(({ kind }) => kind === previous.kind))
       outputs[outputs.length - 1] = { ...previous, isIncomplete: true }
-    skipped.push(...unread)
+    skipped.push(...unread.map(({ span, reason }) => ({ span, reason })))
   }
   for (let offset = 0; ; ) {
     landmarkPattern.lastIndex = offset
@@ -120,11 +120,11 @@ function findOutputStart(text: string, { 0: landmark, index }: RegExpExecArray):
   return Math.min(lineStart, text.lastIndexOf('\n', lineStart - 2) + 1 + text.slice(lineStart, index).trimEnd().length)
 }
 
-function findUnreadOutput(file: SourceFile, text: string, start: number, end: number): readonly SkippedOutput[] {
+function findUnreadOutput(file: SourceFile, text: string, start: number, end: number) {
   const gap = text.slice(start, end)
-  return outputMarkers.flatMap(({ pattern, reason }) => {
+  return outputMarkers.flatMap(({ pattern, reason, kind }) => {
     const index = gap.search(pattern)
-    return index < 0 ? [] : { span: createSpan(file, start + index, start + index), reason }
+    return index < 0 ? [] : { span: createSpan(file, start + index, start + index), reason, kind }
   })
 }
 
