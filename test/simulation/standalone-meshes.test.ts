@@ -145,6 +145,12 @@ test('contact is unknown if a value that it depends on is unknown', () => {
   expect(says.map(({ status }) => status)).toContain('UNKNOWN')
 })
 
+test('a private key that was left out is assumed to be on the host', () => {
+  const { noContact, assuming } = simulate(hub({ PrivateKey: 'REDACTED' }) + spoke('laptop', 2))
+  expect(noContact).toEqual([])
+  expect(assuming).toContain('The keys that are not filled in for hub are valid on the host.')
+})
+
 test('an unknown target is an error that suggests a host', () => {
   expect(() => simulate(star, 'laptpo')).toThrow('Unknown host "laptpo". Did you mean "laptop"?')
   expect(() => simulate(star, 'tunnel:laptop/nas')).toThrow('Unknown tunnel')

@@ -85,12 +85,15 @@ export function findingToJson(finding: Finding, formatPath: PathFormatter) {
   }
 }
 
+/** The line that a fix writes for the public key of a peer, in WireGuard files and in netplan. */
+const publicKeyLinePattern = /^\s*(?:PublicKey\s*=|- keys: \{ public: )/
+
 /**
  * Returns the fixes whose text may be printed. A fix that would repeat a secret is available only through `--fix` and
  * the editor.
  */
 export function listPrintableFixes(finding: Finding): readonly Fix[] {
-  const hasNoSecret = (line: string) => /^\s*PublicKey\s*=/.test(line) || redactLine(line) === line
+  const hasNoSecret = (line: string) => publicKeyLinePattern.test(line) || redactLine(line) === line
   return finding.fixes().filter(({ edits }) => edits.every(({ newText }) => newText.split('\n').every(hasNoSecret)))
 }
 

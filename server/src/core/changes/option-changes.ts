@@ -150,7 +150,7 @@ function collectRoutes({ file: { managed } }: MeshInterface): ReadonlyMap<string
   return new Map(
     (managed?.routes ?? []).map(({ value, span }) => [
       `route to ${formatIpPrefix(value)}`,
-      { normalized: '', display: undefined, span },
+      { normalized: '', display: 'set', span },
     ]),
   )
 }

@@ -12,6 +12,9 @@ import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
+import type { WireGuardError } from '../../syntax/wireguard/syntax-tree.ts'
+import { isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
+import { findWgQuickUpErrors } from '../../validation/wireguard/wg-quick-up.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { findEndpointHost, formatEndpoint, isLinkLocal } from './mesh-queries.ts'
@@ -146,7 +149,9 @@ function buildStandaloneMesh(name: string, group: readonly Mesh[]): StandaloneMe
       neighbors.get(host)!.add(other)
       neighbors.get(other)!.add(host)
     }
-  const rejected = group.flatMap(mesh => mesh.interfaces.filter(iface => isInterfaceRejected(mesh, iface)))
+  const rejected = group.flatMap(mesh =>
+    mesh.interfaces.filter(iface => isInterfaceRejected(mesh, iface) && !hasOnlyBlankedKeys(iface)),
+  )
   return {
     name,
     hosts,
@@ -155,6 +160,13 @@ function buildStandaloneMesh(name: string, group: readonly Mesh[]): StandaloneMe
     misdirectedPeers: new Set(intended.keys()),
     rejectedInterfaces: new Set(rejected),
   }
+}
+
+/** Checks whether the only errors of a file are secret keys that were left out to keep them out of the repository. */
+export function hasOnlyBlankedKeys({ file }: MeshInterface): boolean {
+  const isBlankedKey = (error: WireGuardError) =>
+    isUnfilledWireGuardValue(error) && ['PrivateKey', 'PresharedKey'].includes(error.word)
+  return file.errors.length > 0 && file.errors.every(isBlankedKey) && findWgQuickUpErrors(file).length === 0
 }
 
 /** Returns a text that is equal for the sections that refer to the same host without files. */

@@ -4,7 +4,12 @@ import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
-import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
+import {
+  hasOnlyBlankedKeys,
+  isPeerOnly,
+  type StandaloneHost,
+  type StandaloneMesh,
+} from '../../model/mesh/standalone-meshes.ts'
 import { type ContactProblem, type HostPair, listHubs } from '../../simulation/mesh-contacts.ts'
 import { mayHaveOtherTunnels } from '../../simulation/mesh-failure.ts'
 import type { Coverage } from '../../source/not-analyzed.ts'
@@ -121,6 +126,7 @@ export function listMeshAssumptions(mesh: StandaloneMesh, downHosts?: ReadonlySe
   const hosts = mesh.hosts.filter(host => !downHosts?.has(host))
   const hubs = hosts.filter(host => listHubs(mesh).has(host))
   const peerOnly = hosts.filter(isPeerOnly)
+  const blanked = hosts.filter(({ interfaces }) => interfaces.some(hasOnlyBlankedKeys))
   const hasLikelyPeers = [...mesh.hostByPeer.keys()].some(({ matchedBy }) => matchedBy === 'likely')
   return [
     hubs.length > 0 && msg`IP forwarding is enabled on ${hubs}.`,
@@ -131,6 +137,7 @@ export function listMeshAssumptions(mesh: StandaloneMesh, downHosts?: ReadonlySe
         peerOnly.some(host => !mayHaveOtherTunnels(host)) && 'A peer without an endpoint has no other tunnels.',
         peerOnly.length > 1 && 'Contact among these peers was not analyzed.',
       ),
+    blanked.length > 0 && msg`The keys that are not filled in for ${blanked} are valid on the [host|hosts].`,
     hasLikelyPeers &&
       'Some private keys are not in these files, so peers were matched by address, endpoint or comment.',
     'Endpoints are reachable, and no firewall blocks the traffic.',
