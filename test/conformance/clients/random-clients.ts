@@ -83,7 +83,7 @@ function generateDriverFiles(random: Random): Record<string, string> {
     () => `${root}.profiles.olap = \${template}`,
     () => `${root}.basic.contact-points += "db7:9042"`,
     () =>
-      `${root}.basic.request = null\n${root}.basic.request { timeout = 1s, consistency = ONE, serial-consistency = SERIAL }`,
+      `${root}.basic.request = null\n${root}.basic.request { timeout = 1s, consistency = ONE, serial-consistency = SERIAL, page-size = 9 }`,
     () => `app.dc = ${pick(random, ['south', '${app.dc}x', '${?DC}'])}`,
   ]
   const body = repeat(2 + random(5), () => pick(random, sections)())

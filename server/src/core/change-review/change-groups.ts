@@ -70,8 +70,8 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
       ...(finding.rule === 'change/storage-replaced' ? storageChanges : []),
       ...membershipChanges.filter(({ nodes }) => nodes.some(node => refersToNode(finding, node))),
     ]
-    // No finding replaces the steps of an upgrade.
-    for (const change of related) if (!change.steps) reported.add(change)
+    // No finding replaces the steps of an upgrade, or the old and new value of a client's setting.
+    for (const change of related) if (!change.steps && change.kind !== 'client') reported.add(change)
     const group = chooseGroup(finding, related[0])
     const command = group === 'live' && related[0]?.kind === 'setting' ? related[0].command : undefined
     const text = joinSentences(finding.message, command !== undefined && describeLiveCommand(command))

@@ -41,8 +41,7 @@ import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
-import { listRenderedFiles } from './node/deployed-nodes.ts'
-import { createDeployedNodeDrafts, } from './node/deployed-nodes.ts'
+import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
 import { getPrimaryPath, resolveDraftVersion, type VersionOverride } from './node/draft-version.ts'
 import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
@@ -137,12 +136,8 @@ export function buildModel(
   const clientsByGroup = assignClients(clients, provisional, configs)
   const models = provisional.map(part => {
     const offset = provisional.slice(0, provisional.indexOf(part)).reduce((sum, { groups }) => sum + groups.length, 0)
-    return buildPartModel(
-      { ...part, clientsByGroup },
-      names.slice(offset, offset + part.groups.length),
-      getOverride,
-      caches,
-    )
+    const partNames = names.slice(offset, offset + part.groups.length)
+    return buildPartModel({ ...part, clientsByGroup }, partNames, getOverride, caches)
   })
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
   const nodes = internNodeList(

@@ -33,17 +33,18 @@ export function listClientMoveEdits(cluster: Cluster, move: ClientMove): readonl
   return [...unique.values()].filter(edit => !isRendered(edit.span.file) && !isShared(edit))
 }
 
+/** Contact points beyond the number of unused nodes stay as they are. The driver skips one that does not answer. */
 function listContactPointEdits(cluster: Cluster, client: Client, { from, to }: ClientMove): readonly TextEdit[] {
   const used = new Set(client.contactPoints.flatMap(point => findContactNodes(cluster.nodes, client, point)))
   const targets = cluster.datacenters.find(({ name }) => name === to)?.nodes ?? []
-  const candidates = [...targets.filter(node => !used.has(node)), ...targets.filter(node => used.has(node))]
+  const candidates = targets.filter(node => !used.has(node))
   const moved = client.contactPoints.filter(point => {
     const nodes = findContactNodes(cluster.nodes, client, point)
     const isInSource = nodes.length === 1 && knownValue(nodes[0]!.location.datacenter) === from
     return isInSource && getSpanText(point.span).toLowerCase().startsWith(point.host)
   })
   return moved.flatMap(({ host, span }, index) => {
-    const target = candidates[index % candidates.length]
+    const target = candidates[index]
     const newText = target && getEquivalentHost(host, target)
     const isReachable =
       newText && findContactNodes(cluster.nodes, client, { ...moved[index]!, host: newText })[0] === target

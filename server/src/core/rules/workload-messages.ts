@@ -26,7 +26,7 @@ export function describeAssumedLevel({ config }: Workload): string {
   if (!config?.levelsFrom)
     return '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level for these requests.)'
   const { client, profile } = config.levelsFrom
-  return `(${config.write} is the default of ${describeClient(client, profile)}. The application may set another level.)`
+  return `(${config.write} is assumed for ${describeClient(client, profile)}. The application may set another level.)`
 }
 
 /**

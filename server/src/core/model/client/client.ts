@@ -9,7 +9,7 @@ import type { Span } from '../../source/span.ts'
 
 /** A known value without a span is a default of the driver or of Spring Boot. */
 export interface KnownSetting<T> extends Known<T> {
-  /** The value holds unless this variable is set, which the files do not show. */
+  /** The value holds unless this variable, or an include or import that was not read, replaces it. */
   readonly unlessVariable?: string
 }
 export type ClientSetting<T> = KnownSetting<T> | Absent | Unknown

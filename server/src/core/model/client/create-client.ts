@@ -79,7 +79,11 @@ function resolveDriverConfig(
     value: readLaunchValue(property),
   }))
   const assignments = [...driverDefaults, ...(flat?.assignments ?? []), ...overrides, ...systemProperties]
-  return resolveHoconPath({ assignments, container, span, skipped }, [driverConfigRoot])
+  const config = resolveHoconPath({ assignments, container, span, skipped }, [driverConfigRoot])
+  const mayBeReplaced = flat?.assignments
+    .slice(0, flat.overridableCount)
+    .some(({ path }) => path[0] === driverConfigRoot)
+  return mayBeReplaced ? markAll(config, 'include') : config
 }
 
 function findDriverFile(
@@ -94,7 +98,7 @@ function findDriverFile(
   return file && !parseHocon(file).errorSpan ? keepReadable(file) : undefined
 }
 
-/** Returns the name of a variable that may override any property with a value that was not read. */
+/** Returns the name of a variable or property that may override any property with a value that was not read. */
 function findUnreadOverride(spring: ActiveSpringConfig, { skipped }: SettingProblems): string | undefined {
   const { container, unknownProfiles } = spring
   const json = container?.variables.find(({ name }) => name === 'SPRING_APPLICATION_JSON')
@@ -109,7 +113,8 @@ function findUnreadOverride(spring: ActiveSpringConfig, { skipped }: SettingProb
   ] as const
   for (const [span, , problem] of candidates)
     if (span) skipped.push({ span, reason: `${problem}, so the settings of a client may differ.` })
-  return candidates.find(([span]) => span)?.[1]
+  const hasUnreadImport = spring.documents.some(document => document.skipped.length > 0)
+  return candidates.find(([span]) => span)?.[1] ?? (hasUnreadImport ? 'spring.config.import' : undefined)
 }
 
 function markAll(config: ConfigValue | undefined, variable: string): ConfigValue | undefined {

@@ -23,6 +23,8 @@ export interface FlatHocon {
   /** The file itself and all that it includes. */
   readonly files: ReadonlySet<SourceFile>
   readonly skipped: readonly SkippedInput[]
+  /** The number of assignments before the last include that was not read, which may replace them. */
+  readonly overridableCount: number
 }
 
 export interface HoconFiles {
@@ -36,6 +38,7 @@ export function flattenHocon(root: SourceFile, sources: HoconFiles): FlatHocon {
   const files = new Set([root])
   const skipped: SkippedInput[] = []
   let memberCount = 0
+  let overridableCount = 0
   const addMembers = (members: readonly HoconMember[], prefix: readonly string[], includes: IncludeChain): void => {
     for (const member of members) {
       const span = member.kind === 'field' ? member.keySpan : member.span
@@ -50,11 +53,13 @@ export function flattenHocon(root: SourceFile, sources: HoconFiles): FlatHocon {
     if (file && !includes.files.includes(file) && !parseHocon(file).errorSpan) {
       files.add(file)
       addMembers(parseHocon(file).members, prefix, { files: [...includes.files, file], scope: prefix })
-    } else
-      skipped.push({
-        span: include.span,
-        reason: 'The included file was not read. It may change the settings of a client.',
-      })
+      return
+    }
+    skipped.push({
+      span: include.span,
+      reason: 'The included file was not read. It may change the settings of a client.',
+    })
+    overridableCount = assignments.length
   }
   const addField = (
     { value, isAppended, keySpan }: HoconField,
@@ -79,7 +84,7 @@ export function flattenHocon(root: SourceFile, sources: HoconFiles): FlatHocon {
         } else if (part.kind === 'substitution') assign([part], part.span)
   }
   addMembers(parseHocon(root).members, [], { files: [root], scope: [] })
-  return { assignments, files, skipped }
+  return { assignments, files, skipped, overridableCount }
 }
 
 interface IncludeChain {

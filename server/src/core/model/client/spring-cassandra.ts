@@ -4,7 +4,7 @@ import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { parseJavaInteger } from '../../strings/java-number.ts'
 import { isSpringCassandraName, toUniformVariableName } from '../../syntax/client-config.ts'
-import type { ClientSetting } from './client.ts'
+import type { ClientSetting, ContactPoint } from './client.ts'
 import type { ConfigValue } from './config-value.ts'
 import {
   assignDriverOption,
@@ -62,7 +62,11 @@ export function readSpringCassandra(
   ]
   const tls = readTls(bind('ssl.enabled', booleanType) ?? bind('ssl', booleanType), getValue('ssl.bundle'))
   const username = getSpringValue(environment, `${prefix}.username`)
-  const portless = new Set(hosts.flatMap(host => (host.kind === 'string' && !hasPort(host.text) ? host.span : [])))
+  // The items of a list with placeholders share one span.
+  const isPortless = ({ host, span }: ContactPoint) =>
+    hosts.some(
+      item => item.kind === 'string' && item.span === span && item.text.toLowerCase().replace(/^\[|\]$/g, '') === host,
+    )
   const sharedPort = port?.kind === 'string' ? toKnownSetting(Number(port.text), port) : (port ?? known(defaultPort))
   return {
     assignments: values.flatMap(([option, value]) => (value ? assignDriverOption(option, value) : [])),
@@ -70,9 +74,7 @@ export function readSpringCassandra(
     options,
     revise: settings => ({
       ...settings,
-      contactPoints: settings.contactPoints.map(point =>
-        portless.has(point.span) ? { ...point, port: sharedPort } : point,
-      ),
+      contactPoints: settings.contactPoints.map(point => (isPortless(point) ? { ...point, port: sharedPort } : point)),
       usesTls: settings.usesTls.kind === 'absent' || (tls.kind === 'known' && tls.value) ? tls : settings.usesTls,
       // The name itself does not matter, so it need not be known.
       hasCredentials: username ? known(true, username.span) : settings.hasCredentials,

@@ -126,7 +126,10 @@ export function activateSpringConfig(
   const defaults = listTexts(getSpringList(base, 'spring.profiles.default') ?? [defaultProfile])
   const profiles = expandGroups(base, active.length > 0 ? active : defaults)
   const documents = select(profiles, true)
-  const unknownProfiles = named.find(value => value.kind === 'unknown')
+  const dependsOnProfiles = all.some(
+    ({ fileProfile, conditions }) => fileProfile !== undefined || conditions.length > 0,
+  )
+  const unknownProfiles = dependsOnProfiles ? named.find(value => value.kind === 'unknown') : undefined
   return { ...toEnvironment(documents), profiles, documents, unknownProfiles }
 }
 

@@ -28,7 +28,7 @@ export default defineRule({
   title: 'reads that may miss the latest write',
   description: joinSentences(
     'Reports read and write consistency levels with which a read may miss the latest write.',
-    'Uses the consistency levels under `workloads` in foretell.yaml.',
+    'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
     'The finding is an error if the entry there has `strong: true`.',
   ),
   rationale:

@@ -28,7 +28,7 @@ export default defineRule({
   description: joinSentences(
     'Reports client requests that fail while another datacenter is down or unreachable.',
     'Also reports requests that still fail after the clients have failed over.',
-    'Uses the consistency levels under `workloads` in foretell.yaml.',
+    'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'QUORUM counts the replicas in all datacenters.',

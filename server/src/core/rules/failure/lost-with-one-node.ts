@@ -27,7 +27,7 @@ export default defineRule({
   title: 'consistency level that fails with one node down',
   description:
     'Reports client requests that fail for part of the data when just one node is down. Uses the consistency ' +
-    'levels under `workloads` in foretell.yaml.',
+    'levels of clients and of `workloads` in foretell.yaml.',
   rationale: joinSentences(
     'If a consistency level needs every replica, a request fails while one of its replicas is down.',
     'Even a restart of one node then causes errors.',

@@ -50,7 +50,7 @@ export default defineRule({
   title: 'requests that fail with one tunnel down',
   description:
     'Reports client requests that fail while a single WireGuard tunnel between gateways is down. Uses the ' +
-    'consistency levels under `workloads` in foretell.yaml.',
+    'consistency levels of clients and of `workloads` in foretell.yaml.',
   rationale: joinSentences(
     'Two gateways are connected by one tunnel, and WireGuard never tries another route.',
     'While that tunnel is down, the datacenters cannot reach each other.',
