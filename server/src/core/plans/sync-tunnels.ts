@@ -31,7 +31,10 @@ export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on:
     }
     const tool = group[0]!.file.managed?.tool
     if (tool) {
-      const instruction = `Update the peers in the ${tool} files on ${target}, and apply the same change with ${code('wg set')}.`
+      const instruction = joinSentences(
+        `Update the peers in the ${tool} files on ${target},`,
+        `and apply the same change with ${code('wg set')}.`,
+      )
       return { kind: 'do', instruction, ...checks }
     }
     if (command !== undefined) return { kind: 'run', on: target, command, ...checks }

@@ -124,7 +124,8 @@ function describeContacts(
   if (count < pairCount)
     return [{ status: 'OK', says: msg`${count} other [pair of hosts has|pairs of hosts have] contact.` }]
   const withFiles = hosts.filter(host => !isPeerOnly(host))
-  const subject = `${hosts.length === 2 ? 'Both' : `All ${hosts.length}`}${failure.hosts.size > 0 ? ' remaining' : ''} hosts`
+  const quantifier = hosts.length === 2 ? 'Both' : `All ${hosts.length}`
+  const subject = `${quantifier}${failure.hosts.size > 0 ? ' remaining' : ''} hosts`
   const verb = `can ${hasFailure ? 'still ' : ''}reach`
   const says =
     hosts.length - withFiles.length > 1

@@ -105,7 +105,8 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
         ? [`so the interface will have the default of ${autoMtu}, whatever the links on the path allow.`]
         : [
             `so wg-quick will probably use ${autoMtu}.`,
-            'wg-quick derives that value from a local network card (its MTU minus 80) and ignores smaller links on the path.',
+            'wg-quick derives that value from a local network card (its MTU minus 80)',
+            'and ignores smaller links on the path.',
           ]),
       safeMtu === undefined
         ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'

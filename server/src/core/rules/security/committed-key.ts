@@ -83,7 +83,8 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         message: joinSentences(
           'This private key is in the repository, so anyone with a copy of the repository knows it.',
           presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length} preshared [key|keys].`,
-          `Generate a new key on the host, and load it from a file ${describeKeyFile(parsed, 'PrivateKey') ?? 'with a PostUp hook'}.`,
+          'Generate a new key on the host, and load it from a file',
+          `${describeKeyFile(parsed, 'PrivateKey') ?? 'with a PostUp hook'}.`,
         ),
         related: toRelatedLocations(presharedSpans),
         entities: [settingEntity(parsed, 'PrivateKey')],

@@ -32,8 +32,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard line that systemd-networkd ignores',
-  description:
-    'Reports invalid values, unknown keys and unknown sections in the .netdev and .network files of a WireGuard interface.',
+  description: joinSentences(
+    'Reports invalid values, unknown keys and unknown sections',
+    'in the .netdev and .network files of a WireGuard interface.',
+  ),
   rationale: joinSentences(
     'systemd-networkd logs a warning for such a line and starts anyway.',
     'It drops the whole peer if PublicKey, Endpoint or PersistentKeepalive is invalid,',

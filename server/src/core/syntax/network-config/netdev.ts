@@ -38,7 +38,8 @@ const keysBySection: ReadonlyMap<string, readonly string[]> = new Map(
     NetDev: 'Name Kind MTUBytes Description MACAddress',
     WireGuard: 'PrivateKey PrivateKeyFile ListenPort FirewallMark FwMark RouteTable RouteMetric',
     WireGuardPeer:
-      'PublicKey PublicKeyFile PresharedKey PresharedKeyFile AllowedIPs Endpoint PersistentKeepalive RouteTable RouteMetric',
+      'PublicKey PublicKeyFile PresharedKey PresharedKeyFile ' +
+      'AllowedIPs Endpoint PersistentKeepalive RouteTable RouteMetric',
   }).map(([section, keys]) => [section, keys.split(' ')]),
 )
 const wgQuickSections: ReadonlyMap<string, string> = new Map([
