@@ -74,6 +74,7 @@ describe('joining output to files', () => {
       ...save(oneDown.slice(0, 2)),
     }
     expect(await listNodes(files)).toEqual([['db1 files up', 'db9 files undefined', '10.1.0.2 snapshot down']])
+    expect((await run(files, 'simulate --lose db9')).errorOutput).toContain('the snapshot does not list it')
   })
 
   test('matches Compose services by name, and never by position', async () => {
@@ -183,6 +184,14 @@ describe('simulate', () => {
     const result = await simulateQuorum({ 'cluster.txt': text }, '--lose 10.1.0.3')
     expect(result.verdict).toBe('partial')
     expect(result.assuming).toContain('10.1.0.2 is replacing the dead node 10.1.0.99')
+  })
+
+  test('a range that is too narrow for any key does not count', async () => {
+    const tokens = [0n, 100n, 200n]
+    const nodes = createRunningNodes(['UN', 'DN', 'UN']).map((node, i) => ({ ...node, tokens: [tokens[i]!] }))
+    const files = save(nodes, { shop: 'dc1=1' })
+    expect((await simulateQuorum(files)).verdict).toBe('survives')
+    expect((await simulateQuorum(files, '--lose 10.1.0.1')).verdict).toBe('fails')
   })
 
   test('a status that is cut off gives no certain result', async () => {

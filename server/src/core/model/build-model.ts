@@ -45,7 +45,7 @@ import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nod
 import { getPrimaryPath, resolveDraftVersion, type VersionOverride } from './node/draft-version.ts'
 import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
-import type { NodeDraft } from './node/node-draft.ts'
+import { listNodeInputs, type NodeDraft } from './node/node-draft.ts'
 import { isTestResource } from './node/node-role.ts'
 import { findNonNodeConfigRoles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
@@ -374,24 +374,4 @@ export const serializeVersion = memoize((version: CassandraVersion) => JSON.stri
 function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
   const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span].map(part => part?.file.path)
   return `${draft.name} ${paths.join(' ')} ${serializeVersion(version)}`
-}
-
-function listNodeInputs(draft: NodeDraft): readonly unknown[] {
-  return [
-    draft.config,
-    draft.yaml,
-    draft.rackdc,
-    draft.topology,
-    draft.environmentScript,
-    draft.deployed,
-    draft.deployment?.scope,
-    draft.role,
-    draft.yamlIsShared,
-    draft.tokenFile,
-    draft.observed,
-    draft.observedCluster,
-    ...draft.jvmOptions,
-    'wireguard',
-    ...draft.wireguard,
-  ]
 }

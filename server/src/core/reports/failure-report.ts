@@ -12,6 +12,8 @@ import { lazy } from '../cache/memoize.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { msg } from '../format/message-template.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import {
   type ClusterAnalysisInput,
   getClusterAnalysisInput,
@@ -177,6 +179,9 @@ export function* buildFailureReportTask(
     selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
   )
   const targets: string[] = []
+  const nonMember = findNonMemberTarget(snapshot, lose)
+  if (nonMember)
+    return err(`Node ${nonMember} has files, but the snapshot does not list it as a member of the cluster.`)
   const selectedClusters = selected.map(({ scenario }) => scenario.cluster)
   for (const text of lose) {
     const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:'), selectedClusters)
@@ -211,6 +216,18 @@ export function* buildFailureReportTask(
   })
   const gate = request.failOnOutage ? { gate: evaluateOutageGate(pages, request, coverage) } : {}
   return ok({ report: { version: 1, clusters, meshes, coverage, ...gate }, pages })
+}
+
+/** Finds a target that names a node which is declared, but is not part of any running cluster. */
+function findNonMemberTarget({ clusters }: Snapshot, lose: readonly string[]): string | undefined {
+  const hasNode = ({ nodes }: Cluster, name: string) => nodes.some(node => node.name === name)
+  return lose
+    .map(text => text.replace(/^node:/, ''))
+    .find(
+      name =>
+        clusters.some(cluster => hasNode(cluster, name)) &&
+        !clusters.some(cluster => hasNode(getRunningCluster(cluster), name)),
+    )
 }
 
 interface ClusterRequest

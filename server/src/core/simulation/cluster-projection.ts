@@ -146,7 +146,10 @@ function projectRing(
 /** Lists the facts about nodes that the files should state but do not. */
 function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly MissingFact[] {
   const isUnknown = (fact: Fact<unknown>) => fact.kind !== 'known'
-  const otherNodes = { fact: 'other nodes', why: 'a seed list names a host that is not among these nodes' }
+  const why = cluster.observed
+    ? 'the snapshot may not list every node'
+    : 'a seed list names a host that is not among these nodes'
+  const otherNodes = { fact: 'other nodes', why }
   return [
     ...cluster.nodes
       .filter(({ location }) => isUnknown(location.datacenter))

@@ -3,6 +3,7 @@
  */
 
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import { createCertainAvailability } from '../analysis/failure/request-evaluator.ts'
 import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
@@ -40,9 +41,27 @@ export function* simulateScenario(
         outcomes.push(downgradeForUnplacedNodes(outcome, keyspace.replication, simulated.topology, failure))
   }
   return {
-    outcomes: snapshot?.isPartial ? outcomes.map(downgradeForMissingNodes) : outcomes,
+    outcomes: snapshot ? outcomes.map(snapshot.isPartial ? downgradeForMissingNodes : ignoreNarrowRanges) : outcomes,
     unknown: [...unknown.values()],
     representatives,
+  }
+}
+
+/** Among a trillion partitions, one in a hundred clusters has a key in this share of the ring. */
+const negligibleShare = 1e-14
+
+/** Datacenters whose tokens are offset by 100 have ranges that no key falls into. Only a scan still reads them. */
+function ignoreNarrowRanges(outcome: ExplainedOutcome): ExplainedOutcome {
+  const { verdict, ring, operation, required } = outcome
+  if (verdict !== 'partial' || ring.basis !== 'exact' || operation === 'scan') return outcome
+  if (ring.upper < negligibleShare) return { ...outcome, verdict: 'fails', ring: createCertainAvailability(0, 'exact') }
+  if (ring.lower < 1 - negligibleShare) return outcome
+  return {
+    ...outcome,
+    verdict: 'survives',
+    ring: createCertainAvailability(1, 'exact'),
+    required: required.map(count => ({ ...count, alive: Math.max(count.alive, count.needed) })),
+    because: 'the only token ranges that lack replicas are too narrow to hold a key',
   }
 }
 

@@ -96,3 +96,24 @@ export function addCompanionFile(draft: NodeDraft, file: CompanionFile): void {
       break
   }
 }
+
+/** Lists everything that a node is built from, so that it can be reused while none of it changes. */
+export function listNodeInputs(draft: NodeDraft): readonly unknown[] {
+  return [
+    draft.config,
+    draft.yaml,
+    draft.rackdc,
+    draft.topology,
+    draft.environmentScript,
+    draft.deployed,
+    draft.deployment?.scope,
+    draft.role,
+    draft.yamlIsShared,
+    draft.tokenFile,
+    draft.observed,
+    draft.observedCluster,
+    ...draft.jvmOptions,
+    'wireguard',
+    ...draft.wireguard,
+  ]
+}

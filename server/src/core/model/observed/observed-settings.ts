@@ -25,9 +25,11 @@ export function findPrintedSetting(
   for (const alias of listSettingAliases(name)) {
     const setting = settings.get(`${alias}.class_name`) ?? settings.get(alias)
     if (!setting) continue
-    // A class is printed with its parameters, as in `PasswordAuthenticator{}`.
-    const className = /^([\w.$]{1,200})(?:\{.{0,2000}\}|null)$/.exec(setting.value.value)?.[1]
-    return { name: alias, value: located(className ?? setting.value.value, setting.value.span) }
+    // A class is printed with its parameters, as in `PasswordAuthenticator{}`. Those of the seed provider matter.
+    const { value: text, span } = setting.value
+    const keepsText = alias === 'seed_provider' || alias === 'cluster_name'
+    const className = keepsText ? undefined : /^([\w.$]{1,200})(?:\{.{0,2000}\}|null)$/.exec(text)?.[1]
+    return { name: alias, value: located(className ?? text, span) }
   }
   return undefined
 }
