@@ -95,11 +95,17 @@ spec: { template: { spec: { containers: [{ name: main, image: example/app, ${con
     ],
     [
       'a profile',
-      `${deployment('env: [{ name: SPRING_PROFILES_ACTIVE, value: prod }]')}#- shop/src/main/resources/application-prod.properties\nspring.cassandra.local-datacenter=dc1\n`,
+      `${deployment('env: [{ name: SPRING_PROFILES_ACTIVE, value: prod }]')}
+#- shop/src/main/resources/application-prod.properties
+spring.cassandra.local-datacenter=dc1
+`,
     ],
     [
       'a mounted file',
-      `${service('build: ./shop', 'volumes: [./etc/application.yml:/app/config/application.yml]')}#- etc/application.yml\nspring.cassandra.local-datacenter: dc1\n`,
+      `${service('build: ./shop', 'volumes: [./etc/application.yml:/app/config/application.yml]')}
+#- etc/application.yml
+spring.cassandra.local-datacenter: dc1
+`,
     ],
   ])('%s overrides the file', (_, files) => {
     const text = twoDatacenters + springFile('datacenter1') + files
@@ -176,7 +182,13 @@ UN  10.9.0.2  1.20 GiB  16      100.0%            22222222-2222-4222-8222-222222
 
 test('files without Cassandra settings are no input', () => {
   const snapshot = load(
-    `#- a/application.yml\nspring.datasource.url: [ # not Cassandra\n#- a/application.conf\nakka { # datastax-java-driver\n#- b/application.properties\nspring.data.cassandra.repositories.type=none\n`,
+    `#- a/application.yml
+spring.datasource.url: [ # not Cassandra
+#- a/application.conf
+akka { # datastax-java-driver
+#- b/application.properties
+spring.data.cassandra.repositories.type=none
+`,
   )
   expect([listConfigurationPaths(snapshot), snapshot.findings, snapshot.coverage.notAnalyzed]).toEqual([[], [], []])
 })

@@ -37,9 +37,11 @@ public class LoadClients {
     for (Case next : mapper.readValue(System.in, Case[].class)) {
       environment.clear();
       environment.putAll(next.variables);
-      try (var classes = new URLClassLoader(new URL[] {Path.of(next.folder).toUri().toURL()}, LoadClients.class.getClassLoader())) {
+      URL[] classpath = {Path.of(next.folder).toUri().toURL()};
+      try (var classes = new URLClassLoader(classpath, LoadClients.class.getClassLoader())) {
         Thread.currentThread().setContextClassLoader(classes);
-        System.out.println(mapper.writeValueAsString(next.isSpring ? loadSpring(classes) : describe(new DefaultDriverConfigLoader(), null)));
+        var settings = next.isSpring ? loadSpring(classes) : describe(new DefaultDriverConfigLoader(), null);
+        System.out.println(mapper.writeValueAsString(settings));
       } catch (RuntimeException error) {
         System.out.println(mapper.writeValueAsString(Map.of("error", error.toString())));
       }

@@ -59,7 +59,8 @@ function formatField(random: Random, path: readonly string[], value: string): st
     .join('.')
   if (length === path.length) return `${key}${pick(random, [' = ', ': ', '='])}${value}`
   const inner = formatField(random, path.slice(length), value)
-  return `${key}${pick(random, [' ', ' = ', ':'])}{${pick(random, [` ${inner} `, `\n  ${inner} // comment\n`, `${inner},`])}}`
+  const separator = pick(random, [' ', ' = ', ':'])
+  return `${key}${separator}{${pick(random, [` ${inner} `, `\n  ${inner} // comment\n`, `${inner},`])}}`
 }
 
 function generateFields(random: Random, prefix: readonly string[], count: number): string {
@@ -83,7 +84,8 @@ function generateDriverFiles(random: Random): Record<string, string> {
     () => `${root}.profiles.olap = \${template}`,
     () => `${root}.basic.contact-points += "db7:9042"`,
     () =>
-      `${root}.basic.request = null\n${root}.basic.request { timeout = 1s, consistency = ONE, serial-consistency = SERIAL, page-size = 9 }`,
+      `${root}.basic.request = null
+${root}.basic.request { timeout = 1s, consistency = ONE, serial-consistency = SERIAL, page-size = 9 }`,
     () => `app.dc = ${pick(random, ['south', '${app.dc}x', '${?DC}'])}`,
   ]
   const body = repeat(2 + random(5), () => pick(random, sections)())

@@ -25,12 +25,14 @@ function installJars(): string {
       .map(artifact => artifact.split(':'))
       .map(
         ([group, name, version]) =>
-          `<dependency><groupId>${group}</groupId><artifactId>${name}</artifactId><version>${version}</version></dependency>`,
+          `<dependency><groupId>${group}</groupId><artifactId>${name}</artifactId>
+<version>${version}</version></dependency>`,
       )
     const identity = '<groupId>foretell</groupId><artifactId>clients</artifactId><version>1</version>'
     write(
       join(folder, 'pom.xml'),
-      `<project><modelVersion>4.0.0</modelVersion>${identity}<dependencies>${dependencies.join('')}</dependencies></project>`,
+      `<project><modelVersion>4.0.0</modelVersion>${identity}
+<dependencies>${dependencies.join('')}</dependencies></project>`,
     )
     execFileSync('mvn', ['-q', '-B', 'dependency:copy-dependencies', '-DoutputDirectory=lib'], {
       cwd: folder,

@@ -100,6 +100,9 @@ function applyStep(
   })
 }
 
+/** The plans that cause these findings have the user update the clients, but do not edit their files. */
+const manualClientRules: ReadonlySet<string> = new Set(['client/wrong-port', 'client/tls-mismatch'])
+
 /**
  * Lists the errors and warnings that only `after` has. Findings are compared by id, so a moved line or a different
  * message is still the same finding.
@@ -108,6 +111,7 @@ function listNewFindings(before: Snapshot, after: Snapshot): readonly Finding[] 
   if (before === after) return []
   const oldIds = new Set(before.findings.map(({ id }) => id))
   return after.findings.filter(
-    ({ id, severity }) => (severity === 'error' || severity === 'warning') && !oldIds.has(id),
+    ({ id, rule, severity }) =>
+      (severity === 'error' || severity === 'warning') && !oldIds.has(id) && !manualClientRules.has(rule),
   )
 }

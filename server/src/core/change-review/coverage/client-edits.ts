@@ -33,7 +33,8 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
     if (!isCompared) return names.length === 0 ? [] : describeUnchecked(pair.after)
     return names.map(name => {
       const subject = /^[\w.-]{1,120}$/.test(name) ? `\`${name}\`` : 'An option'
-      const reason = `${subject} of ${describeClient(pair.after)} was changed. Foretell cannot tell what effect that has.`
+      const option = `${subject} of ${describeClient(pair.after)}`
+      const reason = `${option} was changed. Foretell cannot tell what effect that has.`
       return notAnalyzedAt(newOptions!.get(name) ?? pair.after.span, reason)
     })
   })
@@ -45,9 +46,11 @@ function listOptions(client: Client, skipsModeled: boolean): ReadonlyMap<string,
   const modeled = [...listDisplayedSettings(client).values()].flatMap(({ spans }) => spans)
   const isModeled = ({ file, start, end }: Span) =>
     modeled.some(span => span.file === file && start <= span.start && span.end <= end)
-  return new Map([...client.options].filter(([name, span]) => !isModeled(span) && !modeledPropertyPattern.test(name)))
+  return new Map([...client.options].filter(([name, span]) => !isModeled(span) && !isModeledProperty(name)))
 }
 
 /** Spring properties that become settings. Their values may be placeholders, whose replacements have other spans. */
-const modeledPropertyPattern =
-  /\.cassandra\.(?:contact\.?points(?:\.\d{0,9}){0,2}|port|keyspace\.?name|local\.?datacenter|request\.(?:consistency|serial\.?consistency|timeout))$/
+function isModeledProperty(name: string): boolean {
+  const letters = name.replace(/^spring\.(?:data\.)?cassandra|[.\d]/g, '')
+  return /^(?:contactpoints|port|keyspacename|localdatacenter|request(?:(?:serial)?consistency|timeout))$/.test(letters)
+}

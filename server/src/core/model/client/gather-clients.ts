@@ -58,7 +58,8 @@ export function gatherClients(sources: ClientSources): GatheredClients {
         return readClients({ ...sources, files })
       } catch (error) {
         const isLimit = error instanceof LimitExceededError
-        const reason = `No client was analyzed because of ${isLimit ? `a limit (${error.message})` : 'a bug in Foretell'}.`
+        const cause = isLimit ? `a limit (${error.message})` : 'a bug in Foretell'
+        const reason = `No client was analyzed because of ${cause}.`
         return { clients: [], skipped: [{ span: isLimit ? error.span : createSpan(first.file, 0, 0), reason }] }
       }
     },

@@ -106,7 +106,9 @@ function selectPrefix(options: ReadonlyMap<string, Span>, problems: SettingProbl
   if (first)
     problems.skipped.push({
       span: first[1],
-      reason: `Spring Boot 3 reads only \`${currentPrefix}\`, and Spring Boot 2 only \`${oldPrefix}\`. Foretell used \`${used}\`.`,
+      reason:
+        `Spring Boot 3 reads only \`${currentPrefix}\`, and Spring Boot 2 only \`${oldPrefix}\`. ` +
+        `Foretell used \`${used}\`.`,
     })
   return used
 }

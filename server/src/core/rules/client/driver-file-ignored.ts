@@ -54,7 +54,8 @@ datastax-java-driver.basic.request.consistency = LOCAL_QUORUM
           effect: 'informs',
           message: joinSentences(
             `${name} will ignore these settings, because Spring Boot does not load application.conf by itself.`,
-            'Set `spring.cassandra.config` to `classpath:application.conf`, unless the application builds its own session.',
+            'Set `spring.cassandra.config` to `classpath:application.conf`,',
+            'unless the application builds its own session.',
           ),
         }
     }),

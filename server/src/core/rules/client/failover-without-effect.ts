@@ -154,7 +154,8 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
       effect: consistency.span ? 'breaks-later' : 'informs',
       basis,
       message: joinSentences(
-        `${name} will not fail over, because ${consistency.span ? '' : 'the default level '}${consistency.value} is a local consistency level.`,
+        `${name} will not fail over, because`,
+        `${consistency.span ? '' : 'the default level '}${consistency.value} is a local consistency level.`,
         outage,
         'Set `allow-for-local-consistency-levels = true` if the application can tolerate stale reads after a failover.',
       ),
@@ -179,7 +180,10 @@ function* checkTargets(
       yield {
         span: nameSpan,
         effect: 'informs',
-        message: `${name} prefers datacenter ${code(value)} for failover, but no node is in it. The driver will skip it.`,
+        message: joinSentences(
+          `${name} prefers datacenter ${code(value)} for failover, but no node is in it.`,
+          'The driver will skip it.',
+        ),
       }
   const level = knownValue(profile.consistency)
   if (!target || level === undefined) return

@@ -1,6 +1,6 @@
 /** Reports a client whose TLS setting contradicts that of the nodes. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -102,7 +102,9 @@ spring:
           : joinSentences(
               msg`${name} does not use TLS, but [node|nodes] ${nodes} [requires|require] it.`,
               failure,
-              `Set ${code(client.format === 'spring' ? 'ssl.enabled: true' : 'advanced.ssl-engine-factory.class')} in the client.`,
+              client.format === 'spring'
+                ? 'Set `ssl.enabled: true` in the client.'
+                : 'Set `advanced.ssl-engine-factory.class` in the client.',
               usesTls.kind === 'absent' && codeNote,
             ),
       }

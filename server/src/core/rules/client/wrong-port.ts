@@ -99,8 +99,11 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
     basis: [first.point, port],
     message: joinSentences(
       port.kind === 'known'
-        ? msg`${name} contacts [node|nodes] ${nodes} on ${isDefault && 'the default '}port ${String(port.value)}${purpose && `, which is for ${purpose}`}.`
-        : msg`${name} has no port for [node|nodes] ${nodes}, so the driver will ignore [that contact point|those contact points].`,
+        ? joinSentences(
+            msg`${name} contacts [node|nodes] ${nodes} on ${isDefault && 'the default '}port`,
+            msg`${port.value}${purpose && `, which is for ${purpose}`}.`,
+          )
+        : msg`${name} has no port for [node|nodes] ${nodes}, so the driver will ignore [it|them].`,
       isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
       `Use port ${first.expected} (native_transport_port).`,
     ),
