@@ -68,6 +68,7 @@ export function renderClusterMap(
       return link.count > 0 ? [renderLinkButton(link, events, style), usageLabel] : [usageLabel]
     }),
   )
+  markAlreadyDownNodes(stage, map.snapshot?.down ?? [])
   stage.addEventListener('click', ({ target }) => {
     const id = (target as HTMLElement).closest<HTMLElement>('[data-lose]')?.dataset.lose
     if (id !== undefined) events.toggle(id)
@@ -110,6 +111,14 @@ function renderSite(
       internalLink ? renderLinkButton(internalLink, events) : undefined,
     ),
     ...racks.map(rack => renderRack(rack, site, cell)),
+    site.clients
+      ? createElement('ul', {
+          class: 'clients',
+          style: `bottom:${site.gateways.length > 0 ? 36 : 6}px`,
+          'aria-label': `clients in ${name}`,
+          'data-site': site.name,
+        })
+      : undefined,
     site.gateways.length > 0
       ? createElement(
           'div',
@@ -212,6 +221,20 @@ function renderLinkButton(link: ClusterMapLink, events: ClusterMapEvents, style?
     createElement('span', { 'aria-hidden': 'true' }, '⇄ '),
     String(link.count),
   )
+}
+
+/** Marks the nodes that saved output shows as down. They are no longer failure targets, but can still be focused. */
+function markAlreadyDownNodes(stage: HTMLElement, names: readonly string[]): void {
+  for (const name of names) {
+    const button = stage.querySelector<HTMLElement>(`[data-lose="${CSS.escape(`node:${name}`)}"]`)
+    if (!button) continue
+    const label = `${button.dataset.label}, already down in the snapshot`
+    button.classList.add('already-down')
+    button.removeAttribute('data-lose')
+    button.removeAttribute('aria-pressed')
+    button.ariaDisabled = 'true'
+    for (const attribute of ['data-label', 'aria-label', 'title']) button.setAttribute(attribute, label)
+  }
 }
 
 function markDownTargets(stage: HTMLElement, map: ClusterMap, downIds: ReadonlySet<string>): void {

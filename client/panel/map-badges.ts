@@ -2,7 +2,7 @@
 import type { ClusterFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { createElement } from './create-element.ts'
 
-export type ClusterMapEstimates = Pick<ClusterFailureReport, 'numbers' | 'links'>
+export type ClusterMapEstimates = Pick<ClusterFailureReport, 'numbers' | 'links' | 'workloads'>
 
 /** Updates the badges. Without estimates, as while a simulation is running, all badges are removed. */
 export function showClusterMapBadges(stage: HTMLElement, estimates: ClusterMapEstimates | undefined): void {

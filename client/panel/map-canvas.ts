@@ -4,6 +4,7 @@ import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import { type ClusterMapEvents, type RenderedClusterMap, renderClusterMap } from './cluster-map.ts'
 import { createElement } from './create-element.ts'
 import { type ClusterMapEstimates, showClusterMapBadges } from './map-badges.ts'
+import { showMapClients } from './map-clients.ts'
 import { chooseBestMapLayout, computeFitScale } from './map-layout.ts'
 
 const [minZoom, maxZoom] = [0.15, 8]
@@ -36,6 +37,7 @@ export function createClusterMapCanvas(events: ClusterMapEvents): MapCanvas {
     view.replaceChildren(current.rendered.stage)
     current.rendered.show(downIds)
     showClusterMapBadges(current.rendered.stage, badges)
+    showMapClients(current.rendered.stage, map, badges?.workloads ?? [])
     current.rendered.search(query)
     return current
   }
@@ -68,6 +70,7 @@ export function createClusterMapCanvas(events: ClusterMapEvents): MapCanvas {
       if (current?.map === map) {
         current.rendered.show(lose)
         showClusterMapBadges(current.rendered.stage, badges)
+        showMapClients(current.rendered.stage, map, badges?.workloads ?? [])
         return
       }
       const isNewCluster = current?.map.cluster !== map.cluster

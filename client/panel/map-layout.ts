@@ -10,6 +10,7 @@ import type {
   ClusterMapLink,
   ClusterMapRack,
 } from '../../server/src/core/reports/cluster-map.ts'
+import { clientRowHeight, countClientRows } from './map-clients.ts'
 
 export interface LayoutBox {
   readonly x: number
@@ -133,7 +134,9 @@ function layOutRacks(site: ClusterMapDatacenter, cell: MapNodeSize): Omit<SiteBo
     maxWidth = Math.max(maxWidth, x)
   })
   const gatewaysHeight = site.gateways.length > 0 ? 30 : 0
-  return { racks, width: Math.max(190, maxWidth), height: y + rowHeight + padding + gatewaysHeight }
+  const clientsHeight = countClientRows(site.clients) * clientRowHeight
+  const width = Math.max(site.clients ? 240 : 190, maxWidth)
+  return { racks, width, height: y + rowHeight + padding + clientsHeight + gatewaysHeight }
 }
 
 /** Routes the line of a link. Tunnels within one site get no line, because they are shown beside the site's name. */

@@ -53,7 +53,7 @@ export interface WhatIfResult {
 
 /** A message from the page to the host. */
 export type MessageFromWhatIfPage =
-  | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' }
+  | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'discard' }
   | {
       readonly kind: 'lose'
       readonly cluster: string

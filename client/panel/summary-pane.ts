@@ -5,7 +5,10 @@ import { createElement, renderInlineCode } from './create-element.ts'
 
 interface SummarizedResult {
   readonly lose: readonly string[]
-  readonly failure: { readonly says: readonly MeshSummaryLine[] }
+  readonly failure: {
+    readonly says: readonly MeshSummaryLine[]
+    readonly snapshot?: { readonly down: readonly string[] }
+  }
 }
 
 /**
@@ -16,10 +19,11 @@ const maxLines = 4
 
 /** Renders the summary. A saved page shows every line. */
 export function renderSummaryPane(
-  { lose, failure: { says } }: SummarizedResult,
+  { lose: selected, failure: { says, snapshot } }: SummarizedResult,
   isSaved: boolean,
   isMesh = false,
 ): HTMLElement {
+  const lose = [...new Set([...selected, ...(snapshot?.down ?? []).map(name => `node:${name}`)])]
   const worstStatus = says.find(({ status }) => status !== 'NOTE')?.status ?? 'UNKNOWN'
   const shownCount = isSaved || says.length <= maxLines ? says.length : maxLines - 1
   const collapsedLines = says.slice(shownCount)

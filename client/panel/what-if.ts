@@ -17,6 +17,7 @@ import { renderMeshResultPane } from './mesh-result-pane.ts'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfResult, WhatIfState } from './messages.ts'
 import { createReplicationInputField } from './replication-field.ts'
 import { renderResultPane } from './result-pane.ts'
+import { renderSnapshotBanner } from './snapshot-banner.ts'
 import { renderSummaryPane } from './summary-pane.ts'
 
 interface WebviewHost {
@@ -111,6 +112,10 @@ function render(): void {
   page.classList.toggle('saved', state.savedOn !== undefined)
   page.ariaBusy = String(state.phase === 'asking')
   headerBar.replaceChildren(...renderHeader(state, clusterMap))
+  if (clusterMap.snapshot) {
+    const discardButton = state.savedOn === undefined ? renderButton('Discard pasted text', 'discard') : undefined
+    headerBar.append(renderSnapshotBanner(clusterMap.snapshot, discardButton))
+  }
   mapView.show(
     clusterMap,
     state.lose,

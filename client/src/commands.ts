@@ -5,6 +5,7 @@ import type { BaseLanguageClient, Location, Position } from 'vscode-languageclie
 import type { ComparisonController } from './comparison.ts'
 import { pickFailureTargets } from './failure-target-picker.ts'
 import { openLesson } from './lesson-picker.ts'
+import { analyzeNodetoolOutput } from './nodetool-output.ts'
 import { runPlanChangeCommand } from './plan-picker.ts'
 import { explainRule, showKeyspace } from './report-commands.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
@@ -48,6 +49,7 @@ export function registerCommands(
     ),
     command('foretell.showKeyspace', async (params?: Partial<SimulateParams>) => showKeyspace(client, reports, params)),
     command('foretell.showClusterMap', async () => whatIf.show()),
+    command('foretell.analyzeNodetoolOutput', async () => analyzeNodetoolOutput(client, whatIf)),
     command('foretell.planRollingRestart', async () =>
       reports.show('Rolling restart', (await requestRestartPlan(client)).markdown),
     ),
@@ -123,6 +125,7 @@ async function showMenu(): Promise<void> {
     [
       { label: '$(warning) Show problems', command: 'workbench.actions.view.problems' },
       { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
+      { label: '$(clippy) Analyze nodetool output', command: 'foretell.analyzeNodetoolOutput' },
       { label: '$(database) Show keyspace failure tolerance…', command: 'foretell.showKeyspace' },
       { label: '$(type-hierarchy) Show cluster map', command: 'foretell.showClusterMap' },
       { label: '$(debug-restart) Plan rolling restart', command: 'foretell.planRollingRestart' },

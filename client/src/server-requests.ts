@@ -43,8 +43,11 @@ export function requestSimulation(
   return client.sendRequest(simulateMethod, params, token)
 }
 
-export function requestClusterMaps(client: BaseLanguageClient): Promise<requests.ClusterMapsResponse> {
-  return client.sendRequest(clusterMapsMethod)
+export function requestClusterMaps(
+  client: BaseLanguageClient,
+  params: requests.PastedOutputParams = {},
+): Promise<requests.ClusterMapsResponse> {
+  return client.sendRequest(clusterMapsMethod, params)
 }
 
 export function requestSmallestFailure(

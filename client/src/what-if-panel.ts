@@ -18,14 +18,19 @@ export interface WhatIfSelection {
 }
 
 export interface WhatIfPanel extends vscode.Disposable {
-  /** Opens the page with the given selection, or with the previous one if it is omitted. */
-  show(selection?: WhatIfSelection): void
+  /**
+   * Opens the page with the given selection, or with the previous one if it is omitted. With `output`, the page shows
+   * the cluster that this pasted text describes.
+   */
+  show(selection?: WhatIfSelection, output?: string): void
 }
 
 /** The content of the page and its pending request. */
 interface PanelState {
   panel: vscode.WebviewPanel | undefined
   selection: WhatIfSelection
+  /** Pasted output. It may contain secrets, so it is neither stored nor sent to the page. */
+  output: string | undefined
   clusters: readonly ClusterMap[]
   result: WhatIfResult | undefined
   meshResult: WhatIfState['meshAnswer']
@@ -44,6 +49,7 @@ export function createWhatIfPanel(
   const state: PanelState = {
     panel: undefined,
     selection: { lose: [] },
+    output: undefined,
     clusters: [],
     result: undefined,
     meshResult: undefined,
@@ -61,6 +67,7 @@ export function createWhatIfPanel(
     panel.onDidDispose(() => {
       state.pendingRequest?.cancel()
       state.panel = undefined
+      setPastedOutput(state, undefined)
     })
     webview.html = renderPanelHtml(webview, extensionUri)
   }
@@ -73,8 +80,11 @@ export function createWhatIfPanel(
     },
   })
   return {
-    show(selection) {
-      if (selection) state.selection = selection
+    show(selection, output) {
+      if (selection) {
+        setPastedOutput(state, output)
+        state.selection = selection
+      }
       if (state.panel) {
         state.panel.reveal()
         void refreshPanel(server, state, false)
@@ -92,6 +102,16 @@ export function createWhatIfPanel(
       state.panel?.dispose()
     },
   }
+}
+
+/** Also drops the maps and results, which belong to the previous output. */
+function setPastedOutput(state: PanelState, output: string | undefined): void {
+  if (state.output === output) return
+  state.output = output
+  state.selection = { lose: [] }
+  state.clusters = []
+  state.result = undefined
+  state.smallestFailure = undefined
 }
 
 interface PanelContext {
@@ -114,11 +134,14 @@ async function handlePageMessage(
       state.selection = selection
       return refreshPanel(server, state, false)
     }
+    case 'discard':
+      setPastedOutput(state, undefined)
+      return refreshPanel(server, state, true)
     case 'cancel':
       state.pendingRequest?.cancel()
       return
     case 'break':
-      state.smallestFailure = await requestSmallestFailure(server.client, message.request)
+      state.smallestFailure = await requestSmallestFailure(server.client, { ...message.request, output: state.output })
       if (state.smallestFailure.sets[0])
         state.selection = { ...state.selection, lose: state.smallestFailure.sets[0].map(name => `node:${name}`) }
       return refreshPanel(server, state, false)
@@ -145,10 +168,12 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       void state.panel?.webview.postMessage(buildHostMessage(state, phase, includeMaps, problem))
   }
   try {
-    if (filesChanged || state.clusters.length === 0) {
+    const { output } = state
+    const needsMaps = filesChanged || state.clusters.length === 0
+    if (needsMaps) {
       if (state.clusters.length === 0) postState('loading', true)
       await server.ensureStarted()
-      const { clusters } = await requestClusterMaps(server.client)
+      const { clusters } = await requestClusterMaps(server.client, { output })
       if (state.pendingRequest !== request) return
       state.clusters = clusters
     }
@@ -159,9 +184,9 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     }
     const { cluster } = map
     state.selection = { ...state.selection, cluster, lose: state.selection.lose.filter(createTargetFilter(map)) }
-    postState('asking', filesChanged)
+    postState('asking', needsMaps)
     const { lose, replication } = state.selection
-    const response = await requestSimulation(server.client, { lose, cluster, replication }, request.token)
+    const response = await requestSimulation(server.client, { lose, cluster, replication, output }, request.token)
     if (state.pendingRequest !== request) return
     const report = response.report as FailureReport | undefined
     const [failure, meshFailure] = [report?.clusters[0], report?.meshes[0]]
@@ -205,7 +230,7 @@ function buildHostMessage(
 /**
  * Returns a predicate for whether a failure target still exists, because files may have been removed in the meantime.
  */
-function createTargetFilter({ sites, links }: ClusterMap): (id: string) => boolean {
+function createTargetFilter({ sites, links, snapshot }: ClusterMap): (id: string) => boolean {
   const targetIds = new Set<string>()
   for (const site of sites) {
     targetIds.add(`dc:${site.name}`)
@@ -215,6 +240,7 @@ function createTargetFilter({ sites, links }: ClusterMap): (id: string) => boole
       for (const { name } of rack.nodes) targetIds.add(`node:${name}`).add(`gateway:${name}`)
     }
   }
+  for (const name of snapshot?.down ?? []) targetIds.delete(`node:${name}`)
   const areAllTunnelsListed = links.every(({ count, tunnels }) => count === tunnels.length)
   for (const { tunnels } of links) for (const name of tunnels) targetIds.add(`tunnel:${name}`)
   return id => targetIds.has(id) || (id.startsWith('tunnel:') && !areAllTunnelsListed)

@@ -2,9 +2,12 @@
 
 import type { CancellationToken, Connection, ExecuteCommandParams } from 'vscode-languageserver'
 import { WorkspaceEdit } from 'vscode-languageserver'
+import { ok, type Result } from '../core/control-flow/result.ts'
+import { addPastedOutput } from '../core/editor/pasted-output.ts'
 import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { findSmallestFailure } from '../core/reports/smallest-failure.ts'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { applyEditCommand } from './client-fallbacks.ts'
 import { buildClusterTree } from './cluster-tree-handler.ts'
 import { compareWithBaseRevision, emptyCompareResponse, loadBaseRevision } from './compare-handler.ts'
@@ -42,6 +45,7 @@ import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
 import { failedPlanResponse, handlePlanRequest } from './plan-handler.ts'
 import type { LspRequestRunner } from './request-runner.ts'
 import { getCurrentSnapshot } from './session.ts'
+import type { LanguageServerSession } from './session-state.ts'
 import { handleSimulate, listFailureTargetItems, renderRestartPlan } from './simulate-handler.ts'
 import { pathToUri } from './uri-paths.ts'
 
@@ -55,32 +59,12 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
   connection.onRequest(failureTargetsRequest, (): FailureTargetItem[] =>
     withSession('failure targets', [], session => listFailureTargetItems(getCurrentSnapshot(session))),
   )
-  connection.onRequest(simulateRequest, (params: unknown, token: CancellationToken) =>
-    runner.withProgress('simulate', failedSimulateResponse, {
-      params,
-      token,
-      handler: session => handleSimulate(getCurrentSnapshot(session), parseSimulateParams(params), session.base),
-    }),
-  )
+  registerWhatIfHandlers(connection, runner)
   connection.onRequest(
     clusterTreeRequest,
     (): ClusterTreeResponse =>
       withSession<ClusterTreeResponse>('cluster tree', { clusters: [] }, session =>
         buildClusterTree(getCurrentSnapshot(session), session.main.toUri),
-      ),
-  )
-  connection.onRequest(
-    clusterMapsRequest,
-    (): ClusterMapsResponse =>
-      withSession<ClusterMapsResponse>('cluster maps', { clusters: [] }, session => ({
-        clusters: buildClusterMaps(getCurrentSnapshot(session)),
-      })),
-  )
-  connection.onRequest(
-    smallestFailureRequest,
-    (params: unknown): SmallestFailureResponse =>
-      withSession('smallest failing set', { sets: [], says: failedSimulateResponse.problem! }, session =>
-        findSmallestFailure(getCurrentSnapshot(session), parseSmallestFailureParams(params)),
       ),
   )
   connection.onRequest(
@@ -111,6 +95,51 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
   )
   registerCompareHandler(connection, runner)
   connection.onExecuteCommand(params => runCommand(connection, runner, params))
+}
+
+/** Registers the requests of the what-if panel, which may carry pasted output. */
+function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner): void {
+  const { withSession } = runner
+  connection.onRequest(simulateRequest, (params: unknown, token: CancellationToken) =>
+    runner.withProgress('simulate', failedSimulateResponse, {
+      params,
+      token,
+      *handler(session) {
+        const snapshot = getRequestedSnapshot(session, params)
+        if (!snapshot.ok) return { problem: snapshot.error, markdown: '' }
+        // The base revision lacks the pasted output, so a comparison would blame the edits for the down nodes.
+        const base = findJsonStringProperty(params, 'output') === undefined ? session.base : undefined
+        return yield* handleSimulate(snapshot.value, parseSimulateParams(params), base)
+      },
+    }),
+  )
+  connection.onRequest(
+    clusterMapsRequest,
+    (params: unknown): ClusterMapsResponse =>
+      withSession<ClusterMapsResponse>('cluster maps', { clusters: [] }, session => {
+        const snapshot = getRequestedSnapshot(session, params)
+        return snapshot.ok ? { clusters: buildClusterMaps(snapshot.value) } : { clusters: [], problem: snapshot.error }
+      }),
+  )
+  connection.onRequest(
+    smallestFailureRequest,
+    (params: unknown): SmallestFailureResponse =>
+      withSession<SmallestFailureResponse>(
+        'smallest failing set',
+        { sets: [], says: failedSimulateResponse.problem! },
+        session => {
+          const snapshot = getRequestedSnapshot(session, params)
+          if (!snapshot.ok) return { sets: [], says: snapshot.error }
+          return findSmallestFailure(snapshot.value, parseSmallestFailureParams(params))
+        },
+      ),
+  )
+}
+
+/** Returns the current snapshot, with the pasted output of the request if it has any. */
+function getRequestedSnapshot(session: LanguageServerSession, params: unknown): Result<Snapshot> {
+  const output = findJsonStringProperty(params, 'output')
+  return output === undefined ? ok(getCurrentSnapshot(session)) : addPastedOutput(getCurrentSnapshot(session), output)
 }
 
 function registerCompareHandler(connection: Connection, { withSession }: LspRequestRunner): void {

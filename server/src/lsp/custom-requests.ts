@@ -46,7 +46,15 @@ export interface FailureTargetItem {
   readonly cluster: string
 }
 
-export interface SimulateParams {
+export interface PastedOutputParams {
+  /**
+   * Output of nodetool or cqlsh that is in no file. The request then sees only the clusters that it describes. The
+   * server keeps no state for it, so each request carries the text.
+   */
+  readonly output?: string | undefined
+}
+
+export interface SimulateParams extends PastedOutputParams {
   /** The ids of the failure targets that are down. */
   readonly lose: readonly string[]
   /** The cluster's name. The default is every cluster that contains one of the targets in `lose`. */
@@ -74,10 +82,12 @@ export interface SimulateResponse {
 
 export interface ClusterMapsResponse {
   readonly clusters: readonly ClusterMap[]
+  /** Tells the user why `output` cannot be used, and what to paste instead. */
+  readonly problem?: string
 }
 
 /** Identifies one kind of client request, which is one cell of the availability matrix. */
-export interface SmallestFailureParams extends Pick<SimulateParams, 'replication'> {
+export interface SmallestFailureParams extends Pick<SimulateParams, 'replication' | 'output'> {
   readonly cluster: string
   readonly keyspace: string
   readonly operation: string

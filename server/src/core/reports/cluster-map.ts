@@ -11,12 +11,15 @@ import {
   type NetworkModel,
 } from '../analysis/network/reachability.ts'
 import { filterUsedGroupRoutes } from '../analysis/network/route-table.ts'
+import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
+import { describeSnapshotSource, getSnapshotState } from '../simulation/snapshot-state.ts'
 import { knownValue } from '../source/fact.ts'
+import { baseName, pastedFileName } from '../source/source-file.ts'
 import { compareStrings } from '../strings/compare-strings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildMeshMap } from './mesh/mesh-map.ts'
@@ -29,6 +32,22 @@ export interface ClusterMap {
   readonly links: readonly ClusterMapLink[]
   /** User keyspaces whose replication is known. */
   readonly keyspaces: readonly string[]
+  /** Set if saved output describes the cluster. */
+  readonly snapshot?: ClusterMapSnapshot
+}
+
+export interface ClusterMapSnapshot {
+  /** A sentence that names the saved output and warns that it may be stale. */
+  readonly source: string
+  /** The nodes that are down before any simulated failure. */
+  readonly down: readonly string[]
+  readonly isPasted: boolean
+}
+
+export interface ClusterMapClient {
+  readonly name: string
+  /** One entry for each execution profile whose keyspace and consistency level are known. */
+  readonly requests: readonly { readonly keyspace: string; readonly level: string; readonly canFailOver: boolean }[]
 }
 
 /** A datacenter. The site with an empty name holds the nodes whose datacenter is unknown. */
@@ -38,6 +57,8 @@ export interface ClusterMapDatacenter {
   readonly racks: readonly ClusterMapRack[]
   /** Hosts that route between sites and do not run Cassandra. */
   readonly gateways: readonly string[]
+  /** The clients whose local datacenter this is. Not set if there are none. */
+  readonly clients?: readonly ClusterMapClient[]
 }
 
 export interface ClusterMapRack {
@@ -96,12 +117,36 @@ function buildClusterMap(cluster: Cluster): ClusterMap {
         .sort(([a], [b]) => compareNaturally(a, b))
         .map(([rack, nodes]) => ({ name: rack, nodes: nodes.map(node => toMapNode(node, gateways)).sort(byName) })),
       gateways: listDedicatedGateways(name),
+      ...toClientsField(cluster, name),
     })),
     links: addConfiguredLinks(cluster, network ? groupTunnelsIntoLinks(network, siteByHost) : []),
     keyspaces: cluster.keyspaces
       .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
       .map(({ name }) => name),
+    ...toSnapshotField(cluster),
   }
+}
+
+function toSnapshotField(cluster: Cluster): Pick<ClusterMap, 'snapshot'> {
+  const state = getSnapshotState(cluster, false)
+  if (!state) return {}
+  const isPasted = state.files.some(path => baseName(path) === pastedFileName)
+  return { snapshot: { source: describeSnapshotSource(state), down: state.down.map(({ name }) => name), isPasted } }
+}
+
+function toClientsField(cluster: Cluster, datacenter: string): Pick<ClusterMapDatacenter, 'clients'> {
+  const clients = cluster.clients.flatMap(client => {
+    const profiles = client.profiles.filter(profile =>
+      listLocalDatacenters(cluster, client, profile).includes(datacenter),
+    )
+    const requests = profiles.flatMap(profile => {
+      const [keyspace, level] = [knownValue(client.keyspace), knownValue(profile.consistency)]
+      return keyspace && level ? { keyspace, level, canFailOver: canFailOver(profile) } : []
+    })
+    const name = client.variant === undefined ? client.name : `${client.name} (${client.variant})`
+    return profiles.length > 0 ? { name, requests } : []
+  })
+  return clients.length > 0 ? { clients } : {}
 }
 
 function toMapNode({ name, addresses }: Node, gateways: ReadonlySet<string>): ClusterMapNode {

@@ -7,7 +7,7 @@ import type { Node } from '../model/node/node.ts'
 import { getSetting } from '../model/node/setting.ts'
 import { isPartialSnapshot } from '../model/observed/cluster-membership.ts'
 import { knownValue } from '../source/fact.ts'
-import { baseName } from '../source/source-file.ts'
+import { baseName, pastedFileName } from '../source/source-file.ts'
 
 export interface SnapshotState {
   /** The paths of the saved outputs. */
@@ -55,7 +55,10 @@ export function getSnapshotState(cluster: Cluster, allUp: boolean): SnapshotStat
 }
 
 export function describeSnapshotSource({ files }: Pick<SnapshotState, 'files'>): string {
-  const sources = files.map(path => (baseName(path).startsWith('<stdin>') ? 'standard input' : path))
+  const sources = files.map(path => {
+    if (baseName(path) === pastedFileName) return 'the pasted text'
+    return baseName(path).startsWith('<stdin>') ? 'standard input' : path
+  })
   return `These results are based on the snapshot in ${formatList(sources)}, which may be out of date.`
 }
 

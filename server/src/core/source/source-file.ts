@@ -53,6 +53,9 @@ export function withText({ path, encoding, link }: SourceFile, text: string): So
 /** The `readError` of a file that does not exist. */
 export const fileNotFoundError = 'no such file or folder'
 
+/** The name of the in-memory file that holds pasted command output. */
+export const pastedFileName = '<pasted>'
+
 /** Returns the last segment of a path. */
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)

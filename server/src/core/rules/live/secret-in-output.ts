@@ -43,8 +43,8 @@ $ nodetool -u ops -pwf /etc/cassandra/jmx.password version
 ReleaseVersion: 5.0.9
 `,
   *check({ parsed }) {
-    // Standard input is not stored anywhere.
-    if (parsed.kind !== 'saved-output' || parsed.file.path.startsWith('<stdin>')) return
+    // Standard input and pasted text are not stored anywhere.
+    if (parsed.kind !== 'saved-output' || /^<(?:stdin|pasted)>/.test(parsed.file.path)) return
     const secretsByKind = groupBy(parsed.secrets, ({ kind }) => kind)
     const [first, ...others] = parsed.secrets
     if (!first) return

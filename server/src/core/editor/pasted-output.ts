@@ -1,0 +1,91 @@
+/** Adds pasted command output to a workspace in memory, so that it can be simulated without being saved. */
+
+import { memoizeByKey } from '../cache/memoize.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { knownValue } from '../source/fact.ts'
+import { dirName, joinPath, pastedFileName } from '../source/source-file.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+interface Paste {
+  readonly path: string
+  readonly snapshot: Snapshot
+  /** The clusters that the pasted output describes. */
+  readonly clusters: readonly Cluster[]
+}
+
+const instructions =
+  'Run `nodetool status; nodetool describecluster; nodetool ring` on any node, and copy the whole output.'
+
+/**
+ * Returns a snapshot with only the clusters that the text describes, joined with their files if the workspace has them.
+ * An error never quotes the text, which may be anything that was on the clipboard.
+ */
+export const addPastedOutput: (snapshot: Snapshot, text: string) => Result<Snapshot> = memoizeByKey(
+  (workspace: Snapshot, text: string) => {
+    const paste = replaceOlderOutput(pasteBesideFiles(workspace, text))
+    if (!listsMembers(paste)) return err(`${explainMissingCluster(paste)} ${instructions}`)
+    // A spread would evaluate the lazy findings.
+    return ok<Snapshot>(Object.create(paste.snapshot, { clusters: { value: paste.clusters }, meshes: { value: [] } }))
+  },
+)
+
+/** A text without nodes, such as a version, would show the files' cluster as if it had been observed. */
+function listsMembers({ clusters, path }: Paste): boolean {
+  return clusters.some(cluster => listMemberListPaths(cluster).includes(path))
+}
+
+function listMemberListPaths({ observed }: Cluster): readonly string[] {
+  return (observed?.outputs ?? [])
+    .filter(output => 'nodes' in output && output.nodes.some(({ isLocal }) => !isLocal))
+    .map(({ span }) => span.file.path)
+}
+
+function findPaste(snapshot: Snapshot, path: string): Paste {
+  const clusters = snapshot.clusters.filter(({ observed }) =>
+    observed?.outputs.some(({ span }) => span.file.path === path),
+  )
+  return { path, snapshot, clusters }
+}
+
+/** Output joins only the nodes under its own foretell.yaml, so the folder of each one is tried. */
+function pasteBesideFiles(workspace: Snapshot, text: string): Paste {
+  const folders = new Set(['', ...workspace.configs.all.map(({ file }) => dirName(file?.path ?? ''))])
+  const pastes = [...folders].map(folder => {
+    const path = joinPath(folder, pastedFileName)
+    return findPaste(workspace.withTexts(new Map([[path, text]])), path)
+  })
+  const joined = pastes.filter(paste => listDeclaredNodes(paste).length > 0)
+  const sameName = joined.filter(paste =>
+    listDeclaredNodes(paste).some(
+      ({ clusterName, draft }) => knownValue(clusterName) === draft.observedCluster?.clusterName?.value,
+    ),
+  )
+  const [best, second] = sameName.length > 0 ? sameName : joined
+  if (!best) return pastes[0]!
+  if (!second) return best
+  // Staging and production may have the same addresses. The output then stands alone.
+  const removals = new Map([...workspace.parsed.keys()].map(path => [path, undefined]))
+  return findPaste(pastes[0]!.snapshot.withTexts(removals), pastedFileName)
+}
+
+const listDeclaredNodes = ({ clusters }: Paste) =>
+  clusters.flatMap(({ nodes }) => nodes.filter(node => !isSnapshotNode(node)))
+
+/** A node counts as down if any output says so, so an older list of the members must not be merged with a new one. */
+function replaceOlderOutput(paste: Paste): Paste {
+  const outdated = paste.clusters.flatMap(cluster => {
+    const paths = listMemberListPaths(cluster)
+    return paths.includes(paste.path) ? paths.filter(path => path !== paste.path) : []
+  })
+  if (outdated.length === 0) return paste
+  return findPaste(paste.snapshot.withTexts(new Map(outdated.map(path => [path, undefined]))), paste.path)
+}
+
+function explainMissingCluster({ snapshot, path }: Paste): string {
+  const parsed = snapshot.parsed.get(path)
+  if (parsed?.kind !== 'saved-output') return 'The text is not output of nodetool.'
+  const [skipped] = parsed.skipped
+  return skipped ? `The text cannot be analyzed. ${skipped.reason}` : 'The text lists no Cassandra nodes.'
+}

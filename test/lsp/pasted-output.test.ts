@@ -1,0 +1,101 @@
+/** Tests the requests of the what-if panel with pasted output, alone and beside the files of the same cluster. */
+import { afterEach, expect, test } from 'vitest'
+import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
+import type {
+  ClusterMapsResponse,
+  SimulateResponse,
+  SmallestFailureResponse,
+} from '../../server/src/lsp/custom-requests.ts'
+import { parseFixture } from '../fixture.ts'
+import { createRunningNodes, formatRing, formatStatus } from '../saved-outputs.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
+
+let lsp: LspSession
+afterEach(() => lsp.end())
+
+/** Has the addresses of the fixture `cluster: 1x3`. */
+function formatOutput(...states: readonly string[]): string {
+  const nodes = createRunningNodes(states).map((node, i) => ({ ...node, address: `10.20.1.1${i + 1}` }))
+  return formatStatus(nodes) + formatRing(nodes)
+}
+const output = formatOutput('UN', 'DN', 'UN')
+
+const cluster = `#- cluster: 1x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM }]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`
+const createFiles = (folder = '') =>
+  Object.fromEntries(parseFixture(cluster).files.map(({ path, text }) => [folder + path, text]))
+const requestMaps = (params: object) => lsp.request<ClusterMapsResponse>('foretell/clusterMaps', params)
+const listDownNodes = async (params: object) => (await requestMaps(params)).clusters.map(map => map.snapshot?.down)
+
+test('in an empty window, the pasted text is the cluster', async () => {
+  lsp = await startLspSession({}, { folders: [] })
+  const { clusters } = await requestMaps({ output })
+  expect(clusters.map(({ snapshot }) => snapshot)).toEqual([
+    {
+      source: 'These results are based on the snapshot in the pasted text, which may be out of date.',
+      down: ['10.20.1.12'],
+      isPasted: true,
+    },
+  ])
+  const params = { output, cluster: clusters[0]!.cluster, lose: ['node:10.20.1.13'] }
+  const report = (await lsp.request<SimulateResponse>('foretell/simulate', params)).report as FailureReport
+  expect(report.clusters[0]!.lost.nodes.toSorted()).toEqual(['10.20.1.12', '10.20.1.13'])
+  expect(await requestMaps({})).toEqual({ clusters: [] })
+})
+
+test.each(['', 'deploy/prod/'])('the text joins the files in "%s", and leaves no trace', async folder => {
+  lsp = await startLspSession(createFiles(folder))
+  const diagnosticsBefore = [...lsp.log]
+  const [map] = (await requestMaps({ output })).clusters
+  expect(map!.snapshot!.down).toEqual(['db2'])
+  const params = { output, cluster: map!.cluster }
+  const { markdown } = await lsp.request<SimulateResponse>('foretell/simulate', { ...params, lose: ['node:db3'] })
+  expect(markdown).toMatch(/FAIL.*shop/)
+  const cell = { keyspace: 'shop', operation: 'read', level: 'LOCAL_QUORUM', clientDatacenter: 'dc1' }
+  const { says } = await lsp.request<SmallestFailureResponse>('foretell/smallestLoss', { ...params, ...cell })
+  expect(says).toMatch(/^It takes 1 more node/)
+  expect(await listDownNodes({})).toEqual([undefined])
+  expect(lsp.log).toEqual(diagnosticsBefore)
+})
+
+test('the text stands alone if it fits two clusters', async () => {
+  lsp = await startLspSession({ ...createFiles('prod/'), ...createFiles('staging/') })
+  expect(await listDownNodes({ output })).toEqual([['10.20.1.12']])
+})
+
+test('the text of another cluster does not show the cluster of the files', async () => {
+  lsp = await startLspSession(createFiles())
+  expect(await listDownNodes({ output: formatStatus(createRunningNodes(['DN', 'UN'])) })).toEqual([['10.1.0.1']])
+})
+
+test('the text replaces an older status of the same cluster', async () => {
+  lsp = await startLspSession({ ...createFiles(), 'status.txt': formatOutput('DN', 'UN', 'UN') })
+  expect(await listDownNodes({ output })).toEqual([['db2']])
+  expect(await listDownNodes({})).toEqual([['db1']])
+})
+
+test.each([
+  ['', 'is not output of nodetool'],
+  ['my password is hunter2', 'is not output of nodetool'],
+  ["$ nodetool -pw hunter2 status\nnodetool: Failed to connect to '127.0.0.1:7199'", 'could not connect'],
+  ['ReleaseVersion: 5.0.9\n', 'lists no Cassandra nodes'],
+])('%j gets a message that says what to paste', async (text, reason) => {
+  lsp = await startLspSession(createFiles())
+  const { clusters, problem } = await requestMaps({ output: text })
+  expect(clusters).toEqual([])
+  expect(problem).toContain(reason)
+  expect(problem).toContain('nodetool status; nodetool describecluster; nodetool ring')
+  expect(problem).not.toContain('hunter2')
+})
+
+test('no response has a password from the text', async () => {
+  lsp = await startLspSession({})
+  const params = { output: `ops@db1:~$ nodetool -u ops -pw hunter2 status\n${output}`, lose: [] }
+  const responses = JSON.stringify([await requestMaps(params), await lsp.request('foretell/simulate', params)])
+  expect(responses).toContain('10.20.1.12')
+  expect(responses).not.toContain('hunter2')
+})
