@@ -35,7 +35,7 @@ const workspaceOptions = {
 } as const satisfies CliOptionSpecs
 
 const coverageOptions = {
-  'require-complete': flag('Exit with status 1 if anything that may affect a cluster was not analyzed'),
+  'require-complete': flag('Exit with status 1 if Foretell could not analyze something that may affect a cluster'),
 } as const satisfies CliOptionSpecs
 
 export const scenarioOptions = {
@@ -51,8 +51,8 @@ export const scenarioOptions = {
     suggestions: ['read', 'write', 'lwt', 'counter', 'batch', 'scan'],
   },
   'client-dc': value('DC', 'Only clients in this datacenter'),
-  'all-up': flag('Treat the nodes that saved nodetool output shows as down as if they were up'),
-  'no-auth': flag('State that authentication is disabled, if the input does not show it'),
+  'all-up': flag('Start with all nodes up, even if saved nodetool output shows some as down'),
+  'no-auth': flag('Assume that authentication is disabled, unless the input shows that it is enabled'),
   verbose: flag('Show all consistency levels, keyspaces and clients'),
   format: format('pretty', 'json', 'markdown'),
   ...workspaceOptions,
@@ -156,7 +156,7 @@ export const commandTable = {
     summary: 'Show which requests fail during an outage',
     description:
       'Shows which reads, writes and logins succeed during an outage, and what to do afterward. ' +
-      'With saved nodetool output, it starts from the nodes that are down there. ' +
+      'Nodes that are down in saved nodetool output also count as down. ' +
       'Without a schema, it assumes a keyspace with RF 3 per datacenter. ' +
       'For a WireGuard mesh without Cassandra, shows which hosts lose contact.',
     // Further targets of --lose are positional, so the command counts its paths itself.
@@ -171,7 +171,7 @@ export const commandTable = {
         multiple: true,
       },
       for: value('DURATION', 'How long the outage lasts, such as 90s, 30m, 6h or 10d'),
-      'fail-on-outage': flag('Exit with status 1 unless the workloads and logins are certain to succeed'),
+      'fail-on-outage': flag('Exit with status 1 if client requests or logins may fail'),
       ...scenarioOptions,
     },
     examples: [
@@ -220,7 +220,7 @@ export const commandTable = {
       dc: value('NAME', 'Datacenter to change'),
       node: value('NAME', 'Node to change'),
       keyspace: value('NAME', 'Keyspace to change. For add-datacenter, a comma-separated list'),
-      dead: flag('The nodes of the datacenter to remove are down for good'),
+      dead: flag('For remove-datacenter: its nodes are permanently down'),
       'accept-data-loss': flag('Print the plan even if the dead nodes had the only replicas of some data'),
       new: {
         ...value(
@@ -228,7 +228,7 @@ export const commandTable = {
           'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. NAME is your name for the host. ' +
             'ADDRESS is its IP address in the cluster (with WireGuard, its tunnel address). ' +
             'RACK is its Cassandra rack, left empty for add-site. ' +
-            'ENDPOINT is optional: the address outside the tunnels that WireGuard peers connect to, without a port',
+            'ENDPOINT (optional) is its address outside the tunnels, without a port. WireGuard peers connect to it',
         ),
         multiple: true,
       },
@@ -264,8 +264,8 @@ export const commandTable = {
     synopsis: '--base REF|DIR [PATH]',
     summary: 'Show how an edit affects running clusters',
     description:
-      'Shows how an edit affects running clusters: which nodes will not start, what clients and other nodes will ' +
-      'notice, which failures are no longer tolerated, and which data has to move. No files are changed.',
+      'Shows how an edit affects running clusters. Lists nodes that will not start, effects on clients and other ' +
+      'nodes, reduced failure tolerance, and data that has to move. No files are changed.',
     maxPositionals: 1,
     options: {
       base: { ...value('REF|DIR', 'Branch, tag, commit or directory to compare PATH with'), required: true },

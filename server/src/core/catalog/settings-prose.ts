@@ -85,7 +85,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The number of tokens (vnodes) of this node. More tokens give it more token ranges and a larger share of the data.',
     'The number cannot be changed after the node has joined.',
     'Since 4.0, the default file sets 16 tokens and allocates them for replication factor 3.',
-    'With fewer tokens, two nodes that are down together are less likely to cause an outage.',
+    'Fewer tokens lower the risk that two failed nodes cause an outage.',
   ],
   initial_token: [
     'A comma-separated list of tokens that this node takes instead of automatically chosen ones.',
@@ -120,7 +120,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   addresses_config: ['The class that finds the public and private address of this node in a cloud environment.'],
   seed_provider: [
-    'The source of the seed list, the nodes that a starting node contacts to discover the cluster.',
+    'Provides the seed list. A starting node contacts the seeds to find the cluster.',
     'Use the same list on all nodes, with two seeds per datacenter in different racks.',
     'A seed does not bootstrap, so it joins without streaming any data.',
   ],
@@ -130,7 +130,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'In a WireGuard mesh, use the tunnel address. Never use 0.0.0.0.',
   ],
   listen_interface: [
-    'The network interface on whose address this node accepts connections from other nodes.',
+    'The network interface for connections from other nodes. Cassandra listens on its address.',
     'Set either this or listen_address, never both. `wg0` works if the tunnel is up before Cassandra starts.',
   ],
   broadcast_address: [
@@ -146,7 +146,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'If you use 0.0.0.0, you must also set broadcast_rpc_address to the address that drivers should connect to.',
   ],
   rpc_interface: [
-    'The network interface on whose address this node accepts client connections.',
+    'The network interface for client connections. Cassandra listens on its address.',
     'Set either this or rpc_address, never both.',
   ],
   broadcast_rpc_address: [
@@ -206,7 +206,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   cidr_authorizer: ['The class that decides from which IP address ranges a role may connect.'],
   internode_authenticator: ['The class that decides which other nodes may connect to this node.'],
   roles_validity: [
-    'How long a node caches a role and the roles granted to it before it reads them again.',
+    'How long a node caches roles and role memberships before it reads them again.',
     'A longer time means fewer reads of keyspace `system_auth`, whose replicas may be in a remote datacenter.',
     'It also means that a revoked role keeps working for longer.',
   ],
@@ -228,7 +228,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Keep it enabled. Without hints, every missed write stays missing until a repair.',
   ],
   hinted_handoff_disabled_datacenters: [
-    'The datacenters for whose nodes no hints are stored.',
+    'This node stores no hints for nodes in these datacenters.',
     'Spell each name exactly as the snitch reports it.',
   ],
   max_hint_window: [
@@ -236,9 +236,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Set it to at least the longest outage that you expect. After a longer outage, the node needs a repair.',
   ],
   hinted_handoff_throttle: [
-    'The maximum amount of hints per second that a returning node receives from all other nodes together.',
+    'Limits how fast a node receives hints after an outage, from all other nodes together.',
     'The sending nodes share this limit equally, so each one sends more slowly in a larger cluster.',
-    'Under a heavy write load, delivering the hints takes longer than the outage lasted.',
+    'With many writes, delivery can take longer than the outage itself.',
     'In that case, raise the limit before the nodes return.',
   ],
   max_hints_delivery_threads: [
@@ -369,7 +369,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   streaming_keep_alive_period: [
     'How often a streaming session sends a keep-alive message. A session that stalls for two periods fails.',
-    'Set the period higher than the longest time for which a tunnel carries no traffic while it renews its keys.',
+    'A tunnel can pause while it renews its keys, so choose a period longer than that pause.',
   ],
   streaming_connections_per_host: [
     'The number of streaming connections to each other node.',
@@ -397,11 +397,11 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   truncate_request_timeout: ['How long a coordinator waits for `TRUNCATE`, which needs a response from every node.'],
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],
   internode_timeout: [
-    'Whether a replica counts the timeout of a request from the time when the coordinator sent the request.',
+    'Whether the timeout of a request starts when the coordinator sends it, not when the replica receives it.',
     'The replica drops requests that have already timed out. The clocks of all nodes must be synchronized for this.',
     'By default, it is on from 4.0 onward.',
   ],
-  slow_query_log_timeout: ['The duration above which a query is logged as slow, or 0 to log no slow queries.'],
+  slow_query_log_timeout: ['How long a query may take before it is logged as slow, or 0 to log no slow queries.'],
   phi_convict_threshold: [
     'How certain the failure detector must be before it marks another node as down.',
     'Higher values tolerate longer network and GC pauses.',
@@ -427,10 +427,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'With 0, the operating system decides when to close it.',
   ],
   internode_application_send_queue_capacity: [
-    'The memory for outgoing messages on one connection to another node, before the shared reserves are used.',
+    'The queue size for outgoing messages on one connection to another node. A full queue uses reserve memory.',
   ],
   internode_application_receive_queue_capacity: [
-    'The memory for incoming messages on one connection from another node, before the shared reserves are used.',
+    'The queue size for incoming messages on one connection from another node. A full queue uses reserve memory.',
   ],
   internode_max_message_size: ['The maximum size of a message between nodes.'],
   internode_socket_send_buffer_size: [
@@ -490,7 +490,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The default is two with a single data directory, and one with several.',
   ],
   memtable_cleanup_threshold: [
-    'The fraction of memtable memory in use at which the largest memtable is flushed.',
+    'When memtables use this fraction of their memory, Cassandra flushes the largest one.',
     'This setting is deprecated, because Cassandra calculates the fraction from memtable_flush_writers.',
   ],
   memtable: ['The named memtable configurations that tables can choose from.'],
@@ -527,7 +527,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often the index summaries of SSTables are resized. An empty value disables resizing.',
   ],
   column_index_size: [
-    'The amount of data in a partition that one row index entry covers. Smaller partitions have no row index.',
+    'Cassandra indexes the rows of a partition in blocks of this size. A smaller partition has no row index.',
   ],
   column_index_cache_size: ['The size of the largest row index that is kept in the key cache.'],
   sstable_preemptive_open_interval: [
@@ -542,20 +542,20 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Whether 5.0 keeps its data compatible with 4.x, so that an upgrade can still be rolled back.',
     'Keep `CASSANDRA_4` until every node runs 5.0. Then change to `UPGRADING`, and finally to `NONE`.',
   ],
-  tombstone_warn_threshold: ['The number of tombstones in one read above which Cassandra logs a warning.'],
-  tombstone_failure_threshold: ['The number of tombstones in one read above which the read fails.'],
-  batch_size_warn_threshold: ['The size of a multi-partition batch above which Cassandra logs a warning.'],
+  tombstone_warn_threshold: ['Cassandra logs a warning if one read scans more tombstones than this.'],
+  tombstone_failure_threshold: ['A read fails if it scans more tombstones than this.'],
+  batch_size_warn_threshold: ['Cassandra logs a warning if a multi-partition batch is larger than this.'],
   batch_size_fail_threshold: [
-    'The size of a multi-partition batch above which Cassandra rejects the batch.',
+    'Cassandra rejects a multi-partition batch that is larger than this.',
     'A batch that spans many partitions is slower than separate writes.',
   ],
   unlogged_batch_across_partitions_warn_threshold: [
-    'The number of partitions in an unlogged batch above which Cassandra logs a warning.',
+    'Cassandra logs a warning if an unlogged batch writes to more partitions than this.',
   ],
-  gc_log_threshold: ['The duration above which a garbage collection (GC) pause is logged.'],
+  gc_log_threshold: ['Cassandra logs garbage collection (GC) pauses that are longer than this.'],
   gc_warn_threshold: [
-    'The duration above which a garbage collection (GC) pause is logged as a warning.',
-    'A pause that approaches the failure detection time looks like an outage to other nodes.',
+    'Cassandra logs a warning for garbage collection (GC) pauses that are longer than this.',
+    'During a very long pause, other nodes may mark this node down.',
   ],
   dynamic_snitch: ['Whether coordinators prefer the replicas that have recently responded fastest.'],
   dynamic_snitch_update_interval: [
@@ -565,8 +565,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often the dynamic snitch resets its latency scores, so that a slow replica gets another chance.',
   ],
   dynamic_snitch_badness_threshold: [
-    'How much worse the latency score of the nearest replica must be before reads go to another replica.',
-    'The value is a fraction of the best score.',
+    'How much slower the nearest replica may be before reads go to a faster one.',
+    'The value is a fraction of the latency score of the fastest replica.',
   ],
   user_defined_functions_enabled: [
     'Whether users may create user-defined functions (UDFs) in CQL.',
@@ -654,7 +654,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   trace_type_query_ttl: ['How long query traces are kept.'],
   trace_type_repair_ttl: ['How long repair traces are kept.'],
   replica_filtering_protection: [
-    'Limits on the rows that a coordinator holds in memory while it checks a filtered read for stale results.',
+    'Limits how many rows a coordinator keeps in memory for a filtered read. It needs them to detect stale results.',
   ],
   partition_size_warn_threshold: [
     'Guardrail that logs a warning when a flush or compaction writes a partition larger than this size.',
@@ -675,15 +675,17 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'It makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   repaired_data_tracking_for_partition_reads_enabled: [
-    'Whether a single-partition read compares the repaired data of the replicas when their responses differ.',
+    'Whether single-partition reads compare the repaired data of replicas. They do so only if the responses differ.',
     'It makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   report_unconfirmed_repaired_data_mismatches: [
-    'Whether metrics also count the differences in repaired data that a pending repair session could explain.',
+    'Whether metrics also count unconfirmed differences in repaired data. An unfinished repair may be their cause.',
   ],
   thrift_prepared_statements_cache_size_mb: ['The memory for the cache of statements prepared by Thrift clients.'],
   back_pressure_strategy: ['The class that slows down writes when replicas fall behind. It has no effect since 4.0.'],
-  triggers_policy: ['Whether writes to a table with triggers run the triggers, skip the triggers, or are rejected.'],
+  triggers_policy: [
+    'What happens on a write to a table with triggers. Cassandra can run them, skip them or reject the write.',
+  ],
   jmx_server_options: ['The JMX settings, as an alternative to the JVM options in cassandra-env.sh.'],
   batchlog_endpoint_strategy: [
     'How a coordinator chooses the nodes that store a logged batch until it is applied.',
@@ -744,10 +746,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'When it is used up, writes to tables with CDC are rejected.',
   ],
   client_error_reporting_exclusions: [
-    'The subnets whose client connection errors are not reported, such as the subnets of port scanners.',
+    'Cassandra does not report client connection errors from these subnets. Use it for port scanners.',
   ],
   internode_error_reporting_exclusions: [
-    'The subnets whose internode connection errors are not reported, such as the subnets of port scanners.',
+    'Cassandra does not report internode connection errors from these subnets. Use it for port scanners.',
   ],
   concurrent_merkle_tree_requests: [
     'The number of Merkle tree requests that one repair runs at the same time.',
@@ -772,7 +774,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   roles_cache_active_update: ['Whether cached roles are refreshed in the background, even when no request uses them.'],
   data_disk_usage_max_disk_size: [
-    'The disk size on which the data_disk_usage_percentage guardrails are based. By default, it is the real size.',
+    'The disk size that the data_disk_usage_percentage guardrails assume. By default, it is the real size.',
   ],
   partition_denylist_enabled: ['Whether requests for the partitions on the denylist are rejected.'],
   denylist_consistency_level: [
@@ -798,9 +800,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   group_by_enabled: ['Whether queries may use `GROUP BY`.'],
   hint_window_persistent_enabled: [
-    'Whether the hint window (max_hint_window) for a node starts at the oldest undelivered hint for that node.',
+    'Whether max_hint_window is measured from the oldest undelivered hint for a node.',
     'If so, restarting that node does not reset the window.',
-    'If the node goes down again while its undelivered hints are older than the window, no new hints are stored.',
+    'While that hint is older than the window, no new hints are stored, even in a second outage.',
   ],
   internode_application_receive_queue_reserve_endpoint_capacity: [
     'The reserve memory for incoming messages from one node, used when the queue of a connection is full.',
@@ -814,7 +816,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   internode_application_send_queue_reserve_global_capacity: [
     'The reserve memory for outgoing messages to all nodes together, used when the queue of a connection is full.',
     'When the reserve is used up, messages are dropped.',
-    'The reserve must be large enough that messages to an unreachable datacenter cannot fill it.',
+    'Leave enough room for the messages that queue up while a datacenter is unreachable.',
   ],
   listen_interface_prefer_ipv6: ['Whether the node uses an IPv6 address if listen_interface has several addresses.'],
   rpc_interface_prefer_ipv6: ['Whether the node uses an IPv6 address if rpc_interface has several addresses.'],
@@ -882,7 +884,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   streaming_state_size: ['The memory for the stream statistics in table `system_views.streaming`.'],
   streaming_stats_enabled: ['Whether the node collects stream statistics for table `system_views.streaming`.'],
   tombstone_read_purgeable_metric_granularity: [
-    'Whether reads count the tombstones that compaction could already remove, and whether by row or by cell.',
+    'Controls a metric for tombstones that compaction could already remove. Reads can count them by row or by cell.',
   ],
   traverse_auth_from_root: [
     'The order in which permissions are looked up.',

@@ -77,7 +77,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     description:
       'The routing table that gets the routes for AllowedIPs. The value is case-sensitive. ' +
       '`auto` uses the main table, and `off` adds no routes. ' +
-      'A number puts the routes in that table only, and adds no routing rule for it.',
+      'A number selects that table. You must then add a routing rule for it yourself.',
     example: 'auto',
   },
   {
@@ -146,7 +146,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'The addresses that are routed to this peer, and from which packets of this peer are accepted. ' +
+      'WireGuard sends traffic for these addresses to this peer. The peer may send only from these addresses. ' +
       'The longest matching prefix wins. If several peers list the same prefix, the last one in the file gets it. ' +
       'An address without a prefix length means /32 (IPv4) or /128 (IPv6).',
     example: '10.20.1.12/32',

@@ -49,7 +49,7 @@ export function describeRepairAfterDowntime(
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
     : joinSentences(
         `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')},`,
-        `run \`nodetool repair -full\` on it, because hints cover only that long.`,
+        `run \`nodetool repair -full\` on it. Hints are not stored for longer than that.`,
       )
 }
 

@@ -21,11 +21,12 @@ export const noRepairPrecondition: PlanPrecondition = {
 export const listKeyspacesCommand = "cqlsh -e 'SELECT keyspace_name, replication FROM system_schema.keyspaces'"
 
 /** A plan can protect only the keyspaces that it knows. `which` selects those that matter. */
-export function checkKeyspacesKnown(which: string): PlanPrecondition {
+export function checkKeyspacesKnown(which: string, detail: string): PlanPrecondition {
   return {
     description: joinSentences(
       `Your schema files have the current replication of every keyspace ${which}.`,
-      'If one is missing or differs, correct the files and run the plan again.',
+      detail,
+      'If a keyspace is missing or differs, correct the files and run the plan again.',
     ),
     verifyWith: listKeyspacesCommand,
   }

@@ -142,7 +142,7 @@ export function buildTunnelCommands(
       // A second run must not replace a key that the peers already have.
       command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
       verify: joinSentences(
-        'The command prints the public key. Put it in place of its placeholder, and deploy the files.',
+        'The command prints the public key. Replace the placeholder in the files with this key, and deploy them.',
         iface.file.interface.privateKey.kind !== 'absent' &&
           `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),

@@ -17,8 +17,8 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
       return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':
       return joinSentences(
-        msg`The WireGuard files of some peers of ${names} have no PrivateKey that Foretell can read.`,
-        'Those peers were matched by address, endpoint or comment instead.',
+        msg`Some WireGuard peers of ${names} were identified by address, endpoint or comment instead of by key.`,
+        'Foretell cannot read a PrivateKey in their files.',
       )
     case 'refused-files':
       return msg`${names} [has|have] no tunnel, because the WireGuard file is rejected.`

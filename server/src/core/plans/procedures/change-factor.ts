@@ -147,7 +147,7 @@ function planLowering(params: PlanParameters): Omit<PlanOutline, 'title'> {
   const { name } = keyspace
   return {
     rationale: joinSentences(
-      'A write may be on only the replicas that you remove, so repair first.',
+      'Some writes may exist only on the replicas that you remove, so repair first.',
       'Nodes that are no longer replicas keep the data on disk until a cleanup.',
     ),
     steps: [

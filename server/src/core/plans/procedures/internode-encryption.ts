@@ -70,7 +70,7 @@ export const internodeEncryptionProcedure: Procedure = {
       title: mode === 'none' ? 'Disable TLS between nodes' : `Enable TLS between nodes (${mode})`,
       rationale: joinSentences(
         'Restarted nodes must stay connected to the nodes that have not restarted yet.',
-        'So at each step, a restarted node connects only in a way that the other nodes already accept.',
+        'So all nodes must first accept a kind of connection, before any node starts to use it.',
       ),
       steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, nodes),
     })

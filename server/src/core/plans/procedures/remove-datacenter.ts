@@ -39,7 +39,7 @@ import { planDeadDatacenterRemoval } from './remove-dead-datacenter.ts'
 
 export const removeDatacenterProcedure: Procedure = {
   name: 'remove-datacenter',
-  summary: 'Move the clients of a datacenter away, and remove it. Add --dead if its nodes are down for good',
+  summary: 'Move the clients of a datacenter away, and remove it. Add --dead if its nodes are permanently down',
   usage: '--dc frankfurt [--to amsterdam] [--dead]',
   plan(request, state) {
     const removal = resolveRemoval(request, state)

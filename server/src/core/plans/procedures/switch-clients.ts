@@ -142,8 +142,8 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
       : [
           {
             description: joinSentences(
-              `The other nodes have delivered their hints to datacenter ${from}.`,
-              `This applies if the outage was shorter than ${hintWindow}.`,
+              `If the outage was shorter than ${hintWindow},`,
+              `the other nodes must have delivered their hints to datacenter ${from}.`,
             ),
             ...hintCheck,
           },
@@ -151,14 +151,14 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
     {
       description:
         `If datacenter ${from} was down for longer than the hint window, ` +
-        'you have run `nodetool repair -full` on each of its nodes.',
+        'first run `nodetool repair -full` on each of its nodes.',
     },
     ...(gcGrace === undefined
       ? []
       : [
           {
             description: joinSentences(
-              `If datacenter ${from} was down for more than ${gcGrace}, you have wiped and rebuilt it.`,
+              `If datacenter ${from} was down for more than ${gcGrace}, wipe and rebuild it first.`,
               'Otherwise, deleted data can come back.',
             ),
           },

@@ -94,7 +94,9 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
     preconditions: () => [
       pointOfNoReturn,
       {
-        description: 'The Service State is GOSSIP. Otherwise, the service is initialized, so skip the first command.',
+        description:
+          'The Service State is GOSSIP. Any other state means that the service is already initialized. ' +
+          'In that case, skip the first command.',
         verifyWith: 'nodetool cms describe',
       },
     ],
@@ -181,8 +183,8 @@ function createCleanupStep({ name }: Cluster, rewritesSstables: boolean, snapsho
   }
   const diskSpace: PlanPrecondition = {
     description: joinSentences(
-      'Each node has as much free disk space as data, because the snapshot keeps every SSTable that is rewritten.',
-      'If a node has less, copy its snapshot elsewhere and delete it first.',
+      'Each node has enough free disk space for a second copy of its data. The snapshot keeps the old SSTables.',
+      'If a node has less space, first copy its snapshot elsewhere and delete the snapshot from the node.',
     ),
     verifyWith: 'df -h',
   }

@@ -149,8 +149,8 @@ function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequireme
   )
   if (canRollBackInPlace)
     return joinSentences(
-      `${reinstall} It can start on its current data. If it does not,`,
-      `restore snapshot ${snapshot}, and repair the node once all nodes run the old version.`,
+      `${reinstall} The node should start with its current data. If it does not, restore snapshot ${snapshot}.`,
+      'After a restore, repair the node once all nodes run the old version.',
     )
   return joinSentences(
     reinstall,

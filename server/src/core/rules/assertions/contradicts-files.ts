@@ -18,9 +18,9 @@ export default defineRule({
   description:
     "Reports a datacenter, rack or address in foretell.yaml that differs from the value in the node's own files.",
   rationale: joinSentences(
-    'foretell.yaml only adds facts that the other files do not contain.',
-    'If a file of the node has a different value, Foretell uses the value from that file.',
-    'The line in foretell.yaml is then out of date or describes another node.',
+    'foretell.yaml is for facts that are missing from the other files.',
+    "If it disagrees with a file of the node, the node's file wins.",
+    'The line in foretell.yaml is probably out of date or meant for another node.',
   ),
   remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",
   sources: ['Foretell: the files of a node take precedence over foretell.yaml'],

@@ -25,10 +25,10 @@ export default defineRule({
   description:
     'Reports a name in foretell.yaml that matches no keyspace, datacenter, rack, node, tunnel or gateway in the files.',
   rationale: joinSentences(
-    'Foretell cannot check an entry under `assertions` or `workloads` in foretell.yaml if the entry has an unknown',
+    'A typo in a name could look like a check that passed, because Foretell cannot check an entry with an unknown',
     'name.',
-    'A typo could then look like a check that passed.',
-    'An unknown name is an error under `assertions` and a warning elsewhere.',
+    'Under `assertions`, an unknown name is an error.',
+    'Elsewhere, such as under `workloads`, it is a warning.',
   ),
   remedy: 'Use the name exactly as it appears in the files. Names are case-sensitive.',
   sources: ['Foretell: names in foretell.yaml must match the names in the files'],

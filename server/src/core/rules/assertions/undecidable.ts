@@ -18,9 +18,9 @@ export default defineRule({
   versions: 'all',
   title: 'assertion that cannot be checked',
   description:
-    'Reports an entry under `assertions` in foretell.yaml that cannot be checked because a fact is unknown, such ' +
-    'as the tokens of a node. Also reports an entry under `workloads` that uses a local consistency level but ' +
-    'does not name the datacenter of its clients.',
+    'Reports an entry in foretell.yaml that cannot be checked because a fact is missing. For example, an entry ' +
+    'under `assertions` may need the tokens of a node. An entry under `workloads` with a level such as ' +
+    'LOCAL_QUORUM needs the datacenter of its clients.',
   rationale: joinSentences(
     'The result can depend on tokens, on a node whose files are missing, or on the datacenter of the clients.',
     'Without these facts, Foretell cannot tell whether the assertion passes or fails.',

@@ -33,14 +33,14 @@ export default defineRule({
   effects: ['exposes'],
   certainty: 'proven',
   versions: 'all',
-  title: 'authentication or authorization that is turned off',
+  title: 'edit that turns off authentication or authorization',
   description: joinSentences(
     'Reports a node whose authenticator changes to AllowAllAuthenticator, or whose authorizer changes to',
     'AllowAllAuthorizer. Deleting the setting has the same effect.',
   ),
   rationale: joinSentences(
-    'Any node can coordinate requests for all data, so one such node opens the whole cluster.',
-    'Clients that send credentials keep working, so nothing fails that would reveal the mistake.',
+    'One node without these checks opens the whole cluster, because any node can serve requests for all data.',
+    'The mistake is easy to miss, because clients that send credentials keep working.',
   ),
   remedy: 'Restore the old value.',
   sources: ['cassandra.yaml: authenticator, authorizer'],

@@ -60,9 +60,9 @@ seed_provider:
       yield {
         span: bootstrapping[0]!.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream,`,
-          'because no keyspace has replicas there yet.',
-          'Set `auto_bootstrap: false`, and run `nodetool rebuild` after you add the datacenter to the keyspaces.',
+          msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream.`,
+          'No keyspace has replicas there yet. Set `auto_bootstrap: false`.',
+          'Later, add the datacenter to the keyspaces and run `nodetool rebuild`.',
         ),
         entities: [datacenter],
         relatedEntities: bootstrapping,

@@ -31,9 +31,10 @@ export default defineRule({
   versions: 'all',
   title: 'storage compatibility mode that skips UPGRADING',
   description:
-    'Reports a storage_compatibility_mode that changes directly from a mode such as CASSANDRA_4 to NONE, and an ' +
-    'upgrade that starts the new version in mode UPGRADING or NONE. NONE is the default in 6.0, and under ' +
-    'cass-operator and K8ssandra in 5.0. Applies only to clusters with more than one node.',
+    'Reports a cluster of two or more nodes that skips a step of storage_compatibility_mode. One case is a change ' +
+    'from a mode such as CASSANDRA_4 directly to NONE. The other is an upgrade that starts the new version in mode ' +
+    'UPGRADING or NONE. Note that NONE is the default in 6.0. With cass-operator and K8ssandra, it is also the ' +
+    'default in 5.0.',
   rationale:
     'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
     'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +

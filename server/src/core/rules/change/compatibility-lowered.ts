@@ -18,7 +18,7 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'storage compatibility mode that cannot read existing SSTables',
+  title: 'storage compatibility mode lowered after new SSTables were written',
   description:
     'Reports a storage_compatibility_mode that changes to a mode with an older SSTable format. The node has already ' +
     'been writing SSTables in a newer format.',

@@ -18,8 +18,9 @@ export default defineRule({
   title: 'new statement that deletes existing data',
   description: joinSentences(
     'Reports a new statement that drops a keyspace, table, materialized view or column, or that truncates a table.',
-    'Objects that the same edit creates and statements in rollback scripts are not reported.',
-    'The finding is a warning instead of an error for a view, a cleanup script and a single development node.',
+    'The finding is usually an error.',
+    'It is a warning for a view, in a cleanup script, or on a single development node.',
+    'The rule skips rollback scripts, and objects that were created in the same edit.',
   ),
   rationale: joinSentences(
     'These statements take effect on all replicas in all datacenters at once, and no statement undoes them.',

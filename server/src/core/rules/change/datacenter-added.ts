@@ -24,12 +24,13 @@ export default defineRule({
   title: 'empty replicas in a datacenter added to a keyspace',
   description:
     'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if ' +
-    'clients in other datacenters may miss data. That can happen if the new, empty replicas count for the ' +
-    'consistency level of a read, as they do for ONE and QUORUM.',
+    'clients in other datacenters may miss data. For example, reads at ONE or QUORUM can use the new replicas ' +
+    'while they are still empty.',
   rationale:
-    'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. A ' +
-    'read that only these replicas answer misses all existing rows, and a quorum that includes them can miss recent ' +
-    'writes. LOCAL_QUORUM reads in other datacenters never use them.',
+    'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. ' +
+    'If only the new replicas answer a read, it finds none of the existing rows. If they are part of a quorum, the ' +
+    'read can miss recent writes. LOCAL_QUORUM reads in other datacenters are safe, because they never use the new ' +
+    'replicas.',
   remedy:
     'Start the new nodes with `auto_bootstrap: false`, alter the keyspace, and run `nodetool rebuild -- SOURCE_DC` ' +
     'on each new node. Only then send clients to the new datacenter. Until the rebuild is done, use LOCAL_QUORUM in ' +
@@ -108,7 +109,8 @@ function describeAddition(
   const message = joinSentences(
     level !== undefined && `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,
     msg`Keyspace ${keyspace} gets ${newRf} empty [replica|replicas] in datacenter ${datacenter}.`,
-    level !== undefined && `They count for ${level} in every datacenter, so switch the clients to LOCAL_QUORUM first.`,
+    level !== undefined &&
+      `Reads at ${level} from any datacenter can use them, so switch the clients to LOCAL_QUORUM first.`,
     `${rebuild} before you send clients to ${datacenter}.`,
   )
   return { effect: level === undefined ? 'informs' : 'breaks-later', message }

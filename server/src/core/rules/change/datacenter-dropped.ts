@@ -22,7 +22,8 @@ export default defineRule({
   title: 'datacenter removed from a keyspace while its nodes remain',
   description:
     'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
-    'if clients in that datacenter use a local consistency level, according to foretell.yaml or their own files.',
+    'if clients there use a level such as LOCAL_QUORUM. Foretell takes the level from foretell.yaml or from the ' +
+    'files of the clients.',
   rationale:
     'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',

@@ -48,7 +48,7 @@ phi_convict_threshold: 8
         message: joinSentences(
           `${describeNodeCapitalized(after)} will mark other nodes down`,
           `after ${formatDelay(newPhi)} without a heartbeat, instead of ${formatDelay(oldPhi)}.`,
-          'A short interruption of a link between datacenters may be enough for it to mark the remote nodes down.',
+          'A short network problem between datacenters may then make remote nodes look down.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

@@ -20,10 +20,9 @@ export default defineRule({
     'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
     'hints_directory.',
   rationale:
-    'A node that does not find its data counts as a new node. It will not start if another running node knows the ' +
-    "node's address. If no running node knows the address, the node can start empty. Writes that are only in the " +
-    'old commit log are lost unless the node was shut down cleanly. Hints in the old directory are never ' +
-    'delivered.',
+    'Without its data, a node acts like a new node. It will not start if a running node still knows its address. ' +
+    'Otherwise, it can start empty. Writes that are only in the old commit log are lost unless the node was shut ' +
+    'down cleanly. Hints in the old directory are never delivered.',
   remedy:
     'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
     'node.',

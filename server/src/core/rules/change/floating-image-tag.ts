@@ -15,11 +15,13 @@ export default defineRule({
   title: 'image tag without a version',
   description: joinSentences(
     'Reports an existing node whose image changes to `latest` or to no tag.',
-    'It also reports such a tag that is replaced with a version, because that may be a downgrade.',
+    'Also reports the opposite change, such as `latest` to `4.1`, because that may be a downgrade.',
   ),
   rationale: joinSentences(
-    'The tag `latest` moves to each new major version. A node then upgrades whenever its image is pulled, with no',
-    'snapshot and in no order, and an upgraded node may be unable to go back.',
+    'The tag `latest` moves to each new major version.',
+    'A node then upgrades whenever its image is pulled.',
+    'Nobody takes a snapshot first or controls the order of the nodes.',
+    'You may be unable to roll back.',
   ),
   remedy: 'Use a tag with the version that the nodes run. `nodetool version` shows it. Upgrade in a separate edit.',
   sources: ['Cassandra: MessagingService.accept_messaging', 'Docker Official Images: cassandra, supported tags'],

@@ -22,8 +22,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Run a full repair of the table right before the change.',
-    'From then on, finish a repair within every period of the new length.',
-    'A table whose data only expires by TTL, and is never deleted or overwritten, does not need this.',
+    'From then on, repair the table at least once within each gc_grace_seconds period.',
+    'You can skip this if the data only expires by TTL and is never deleted or overwritten.',
   ),
   sources: ['Cassandra: ColumnFamilyStore.gcBefore'],
   invalid: `

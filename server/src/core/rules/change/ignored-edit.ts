@@ -25,8 +25,8 @@ export default defineRule({
     'Reports an edit of a value that a node uses only when it first joins the cluster, such as initial_token.',
   rationale:
     'A node chooses its tokens when it joins, and saves them. initial_token and the allocate_tokens_for_… settings ' +
-    'affect only new nodes. Cassandra 6.0 also keeps the datacenter, rack and number of tokens that the node ' +
-    'registered with.',
+    'affect only new nodes. In Cassandra 6.0, a node also keeps its original datacenter, rack and number of ' +
+    'tokens.',
   remedy:
     'Keep the edit if it is intended for future nodes, or revert it. To change an existing node, decommission ' +
     'it and add it again as a new node.',

@@ -18,7 +18,7 @@ export default defineRule({
   effects: ['refuses', 'loses-data'],
   certainty: 'proven',
   versions: 'all',
-  title: 'changed setting that is fixed once a node has joined',
+  title: 'edit of a setting that cannot change after a node has joined',
   description:
     'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +
     'After the change, the node will not start, or will start without its data.',
@@ -27,9 +27,9 @@ export default defineRule({
     'them at every start. It will not start if the configuration differs. The exception is a different ' +
     'partitioner in Cassandra 5.0. In that case, the node skips all its SSTables and acts as a new, empty node.',
   remedy:
-    'Restore the old value. To change the number of tokens, datacenter or rack, decommission the nodes one at a ' +
-    'time and add them again as new nodes, or add a new datacenter with the new value. This does not work for ' +
-    'cluster_name or partitioner, because nodes with different values do not gossip with each other.',
+    'Restore the old value. For another number of tokens, datacenter or rack, you need new nodes. Either ' +
+    'decommission and add the nodes again, one at a time, or add a new datacenter. Neither method works for ' +
+    'cluster_name or partitioner, because nodes with different values ignore each other.',
   errorMessages: [
     'Saved cluster name … != configured name …',
     'Cannot change the number of tokens from … to …',

@@ -12,7 +12,7 @@ export default defineRule({
   effects: ['loses-data'],
   certainty: 'proven',
   versions: 'all',
-  title: 'replication change that keeps no replica with data',
+  title: 'keyspace moved away from all of its data',
   description: 'Reports an edit that takes a keyspace out of every datacenter that has its data.',
   rationale: joinSentences(
     'Changing the replication streams no data. If no old replica remains, every read finds nothing.',
@@ -62,7 +62,7 @@ function* checkEdit({ keyspaces, after: cluster }: ClusterEdit): Iterable<Violat
         newNames.length > 0
           ? joinSentences(
               msg`The replicas in ${newNames} will be empty, and a rebuild will find no source.`,
-              msg`First add ${newNames} and keep ${oldNames}, and ${describeRebuild(cluster, oldNames[0]!)}.`,
+              msg`First add ${newNames} and keep ${oldNames}. Then ${describeRebuild(cluster, oldNames[0]!)}.`,
               msg`Remove ${oldNames} in a later edit.`,
             )
           : 'Restore the old replication.',

@@ -11,7 +11,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'keyspace removed from the files',
-  description: 'Reports a keyspace that the files defined before the edit and no longer define or drop.',
+  description: 'Reports a keyspace whose definition was deleted from the files, without a `DROP KEYSPACE` statement.',
   rationale:
     'Deleting a CREATE KEYSPACE statement from the files changes nothing in the cluster. The keyspace and its data ' +
     'remain, but readers of the files no longer know about them.',

@@ -21,8 +21,8 @@ export default defineRule({
   versions: 'all',
   title: 'node removed from the files',
   description:
-    'Reports nodes that the files described before the edit and no longer describe. The finding is only ' +
-    'informational if an operator removes them from a datacenter that stays.',
+    'Reports nodes that the edit removes from the files. The finding is only informational if a Kubernetes ' +
+    'operator scales down a datacenter, because the operator decommissions the nodes itself.',
   rationale:
     'A node stays in the ring until it is decommissioned. If it is only shut down, the other nodes mark it down and ' +
     'still count it as a replica. Shutting down several nodes at once can leave too few replicas for a quorum.',

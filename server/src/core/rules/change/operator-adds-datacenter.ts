@@ -19,13 +19,13 @@ export default defineRule({
   title: 'new datacenter in a K8ssandraCluster',
   description: joinSentences(
     'Reports a datacenter that is added to an existing K8ssandraCluster.',
-    `The finding is a warning if the annotation ${annotation} leaves out a keyspace, or if clients read a keyspace`,
-    'at a consistency level that can use the new, empty replicas.',
+    `The finding is a warning if a keyspace is missing from the annotation ${annotation}.`,
+    'It is also a warning if reads can use the new, empty replicas, for example at QUORUM.',
   ),
   rationale: joinSentences(
     'The operator starts the nodes, replicates the system keyspaces to them, and rebuilds them.',
-    `It alters your own keyspaces only as ${annotation} requests, and stops with an error if that annotation does not`,
-    'list all of them.',
+    `It changes your own keyspaces only if you add the annotation ${annotation}.`,
+    'That annotation must list all your keyspaces, or the operator stops with an error.',
   ),
   remedy: joinSentences(
     'Add the annotation in the same edit, with an RF for every keyspace, such as `{"west": {"shop": 3, "audit": 0}}`.',
@@ -121,7 +121,7 @@ function describeAddition(
     const message = joinSentences(
       `The operator will stop with an error before it rebuilds datacenter ${datacenter},`,
       msg`because this annotation leaves out [keyspace|keyspaces] ${missing.map(code)}.`,
-      'List every keyspace, with RF 0 if it should have no replicas there.',
+      'List every keyspace in the annotation. Use RF 0 for a keyspace that needs no replicas there.',
     )
     return { effect: 'breaks-later', message }
   }

@@ -16,13 +16,16 @@ export default defineRule({
   versions: 'all',
   title: 'renamed or deleted operator resource',
   description: joinSentences(
-    'Reports a K8ssandraCluster or CassandraDatacenter that gets another name or namespace, which is an error,',
-    'or that is deleted from the files, which is a warning.',
+    'Reports a K8ssandraCluster or CassandraDatacenter that is renamed, moved to another namespace or deleted from',
+    'the files.',
+    'A new name or namespace is an error.',
+    'A deletion is a warning.',
   ),
   rationale: joinSentences(
-    'Kubernetes cannot rename a resource. It creates a second one, and tools such as Argo CD, Flux and Helm delete the',
-    'first. The operator then deletes its pods and their PersistentVolumeClaims.',
-    'It decommissions the nodes of a deleted CassandraDatacenter only if an annotation requests that.',
+    'Kubernetes cannot rename a resource.',
+    'A new name creates a second resource, and tools such as Argo CD, Flux and Helm delete the old one.',
+    'The operator then deletes the old pods and their PersistentVolumeClaims.',
+    'By default, it does not decommission the nodes of a deleted CassandraDatacenter.',
   ),
   remedy: joinSentences(
     'Restore the name. To remove one CassandraDatacenter of a cluster, first move its clients away, repair, and remove',
@@ -93,7 +96,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       effect: isReplaced ? 'loses-data' : 'breaks-later',
       message: isReplaced
         ? joinSentences(
-            `A new ${change.key} makes this a second resource, which does not take over the data of ${resource}.`,
+            `Changing the ${change.key} creates a second resource. It will not get the data of ${resource}.`,
             `Once the old resource is deleted or pruned, ${describeDeletion(change)}.`,
             `Restore the ${change.key} ${code(change.before!)}.`,
           )

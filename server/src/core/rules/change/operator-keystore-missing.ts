@@ -20,12 +20,12 @@ export default defineRule({
   versions: 'all',
   title: 'optional internode TLS without a keystore under K8ssandra',
   description: joinSentences(
-    'Reports a K8ssandraCluster that is edited to `internode_encryption: none` with `optional: true`,',
-    'and that does not name a keystore of its own.',
+    'Reports an edit that sets `internode_encryption: none` and `optional: true` in a K8ssandraCluster.',
+    'The rule applies only if you do not provide your own keystore.',
   ),
   rationale: joinSentences(
-    'The operator mounts `serverEncryptionStores` only while internode_encryption is not `none`.',
-    'Cassandra opens the keystore at startup whenever `optional` is true.',
+    'With `optional: true`, Cassandra needs a keystore at startup.',
+    'But with `internode_encryption: none`, the operator does not mount `serverEncryptionStores`.',
     'So the first node that restarts stays down, and the rolling restart stops there.',
   ),
   remedy: joinSentences(
@@ -87,7 +87,7 @@ spec:
         span: edited?.side === 'before' ? edited.span : getSettingSpan(after, edited?.name ?? `${section}.optional`),
         message: joinSentences(
           `Node ${after.name} will not start, because \`optional: true\` needs a keystore.`,
-          'The operator mounts one only while internode_encryption is not `none`.',
+          'With `internode_encryption: none`, the operator mounts no keystore.',
           'Mount the keystore and truststore yourself with `extraVolumes`, and set their paths and passwords.',
         ),
         entities: [nodeSettingEntity(after, section)],

@@ -24,11 +24,11 @@ export default defineRule({
   versions: 'all',
   title: 'lowered replication factor',
   description:
-    'Reports a keyspace whose replication factor is lowered but stays above zero. The finding is only informational ' +
-    'if the old factor was higher than the number of nodes, and every node stays a replica.',
+    'Reports a keyspace whose replication factor is lowered but stays above zero. The finding is only ' +
+    'informational if every node stays a replica. An example is RF 5 lowered to RF 3 on three nodes.',
   rationale:
-    'A write may be only on replicas that are dropped, so reads can miss it and a cleanup can delete its last copy. ' +
-    'The keyspace may also tolerate fewer node failures.',
+    'Some writes may exist only on the replicas that you remove. Reads can then miss those writes, and a cleanup ' +
+    'can delete them permanently. The keyspace may also tolerate fewer node failures.',
   remedy:
     'Lower the replication factor only if the remaining replicas are enough. Run a full repair first, because some ' +
     'writes may exist only on the replicas that are dropped. After the change, run `nodetool cleanup` for the ' +

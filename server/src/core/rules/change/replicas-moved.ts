@@ -27,9 +27,9 @@ export default defineRule({
   versions: 'all',
   title: 'new replicas that are empty until a repair',
   description:
-    'Reports an edit that assigns token ranges to nodes that do not have their data. The cause is a higher ' +
-    'replication factor, another replication strategy, or a rack change. A rack change has this effect only if ' +
-    'the startup check of the rack is disabled.',
+    'Reports an edit that makes nodes replicas for data that they do not have yet. This happens when you raise the ' +
+    'replication factor or change the replication strategy. It also happens when a node changes its rack while the ' +
+    'rack check at startup is disabled.',
   rationale:
     'A change of replication or rack immediately affects which nodes are replicas, but it streams no data. Until ' +
     'a full repair, the new replicas answer as if the existing rows had never been written. If there are enough ' +

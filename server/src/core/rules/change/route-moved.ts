@@ -22,13 +22,13 @@ export default defineRule({
   title: 'AllowedIPs prefix moved to another peer',
   description: 'Reports an AllowedIPs prefix that moves from one existing peer of a WireGuard interface to another.',
   rationale:
-    'WireGuard assigns a prefix to the peer that is configured last, and removes it from the old peer at the same ' +
-    'moment. Packets can reach the new peer before that peer is set up to forward them. Replies can still arrive ' +
-    'through the old peer, and WireGuard then drops them.',
+    'A prefix belongs to only one peer. As soon as the new peer gets it, the old peer loses it. The new peer may ' +
+    'not be ready to forward the packets yet. WireGuard also drops any replies that still arrive through the old ' +
+    'peer.',
   remedy:
-    'First configure the new peer to forward traffic to the network of the prefix. The new peer must also allow ' +
-    'the addresses of the host whose AllowedIPs you are editing. Then move the prefix on that host. Finally, ' +
-    'remove the route on the old peer.',
+    'First configure the new peer to forward traffic to the network of the prefix. On the new peer, also add the ' +
+    'addresses of the edited host to AllowedIPs. Then move the prefix on that host. Finally, remove the route on ' +
+    'the old peer.',
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },

@@ -19,9 +19,12 @@ export default defineRule({
   appliesTo: 'production',
   title: 'schema edit that never reaches a running cluster',
   description: joinSentences(
-    'Reports an edit of `CREATE … IF NOT EXISTS` for an object that exists, an edit of a numbered migration that the',
-    'base revision already has, and a new primary key, clustering order or column type in any CREATE statement.',
-    'A CREATE statement is not reported if the same edit adds the matching ALTER statement.',
+    'Reports a schema edit that an existing cluster will never apply.',
+    'There are three cases.',
+    'You edit `CREATE … IF NOT EXISTS` for an existing object.',
+    'You edit a numbered migration that already exists in the base revision.',
+    'Or you change a primary key, clustering order or column type in a CREATE statement.',
+    'A CREATE statement is not reported if you also add the matching ALTER statement.',
   ),
   rationale: joinSentences(
     'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',

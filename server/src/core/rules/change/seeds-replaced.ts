@@ -21,8 +21,8 @@ export default defineRule({
   versions: 'all',
   title: 'seed list with every seed replaced',
   description:
-    'Reports a node whose new seed list keeps none of the old seeds. Before Cassandra 6.0, the finding is an error ' +
-    'if the new list contains no known node, and the node has no peer to contact instead.',
+    'Reports a node whose new seed list keeps none of the old seeds. The finding is an error if the node has ' +
+    'nobody left to contact: no known seed and no other node. That error applies only before Cassandra 6.0.',
   rationale:
     'After every seed is replaced, a restarting node depends on the new seeds. ' +
     'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +
@@ -98,8 +98,8 @@ const descriptions = {
     'so it cannot be the first node to start after an outage. Add a running node to the seed list.',
   ),
   'all-replaced': joinSentences(
-    'keeps none of its old seeds. If it restarts while the new seeds are down, it depends on the peers that it has',
-    'saved. Replace the seeds one at a time.',
+    'keeps none of its old seeds. If the new seeds are down when it restarts,',
+    'it must reach another node that it already knows. Replace the seeds one at a time.',
   ),
 }
 

@@ -9,7 +9,7 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'changed field of a StatefulSet that cannot be updated',
+  title: 'edit of an immutable StatefulSet field',
   description: 'Reports an edit of `volumeClaimTemplates`, `serviceName`, `selector` or `podManagementPolicy`.',
   rationale: joinSentences(
     'The API server rejects the whole update, including any other change in it.',

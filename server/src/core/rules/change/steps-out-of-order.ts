@@ -11,8 +11,8 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'edit that skips or combines steps of a procedure',
   description: joinSentences(
-    'Reports an edit that performs a step of a `foretell plan` procedure before an earlier step,',
-    'or that performs several steps that must be rolled out one after another.',
+    'Reports an edit that does not follow the order of a `foretell plan` procedure.',
+    'Either it skips a step, or it combines steps that must be rolled out separately.',
   ),
   rationale: joinSentences(
     'Each step of a procedure is safe only once the previous step is finished on all nodes.',

@@ -22,9 +22,8 @@ export default defineRule({
     'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
   remedy:
-    'Stop all nodes for this change. In 4.0 and later, you can instead migrate the cluster to a new datacenter ' +
-    'that uses the new port. With either method, in 4.0 and later, also add the new port to the seed lists, as ' +
-    '`address:port`.',
+    'Stop all nodes for this change. From Cassandra 4.0, you can instead migrate to a new datacenter that uses the ' +
+    'new port. From 4.0, both methods also need the new port in the seed lists, as `address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
   invalid: `

@@ -20,18 +20,20 @@ export default defineRule({
   versions: 'all',
   title: 'data volume that is removed, renamed or made ephemeral',
   description: joinSentences(
-    'Reports a Compose service or a pod whose data directory or commit log ends up on another volume, or on none.',
-    'A new Compose project name, StatefulSet name or mount path has this effect too.',
-    'The finding is a warning if only the commit log is affected, if the old storage was not persistent, or if the',
-    'cluster is a single development node.',
+    'Reports a container that will no longer find its data or commit log, because its volume changes or is removed.',
+    'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
+    'The finding is only a warning in three cases: only the commit log moves, the old storage was not persistent,',
+    'or the cluster is a single development node.',
   ),
   rationale: joinSentences(
     'Neither Docker nor Kubernetes copies data to a new volume. A node without its data counts as a new node, and will',
     'not start while other nodes know its address. If all containers are recreated together, the cluster starts empty.',
   ),
   remedy: joinSentences(
-    'Restore the old volume. In Compose, `name:` under the top-level `volumes` keeps a volume whose key or project is',
-    'renamed. To move to new storage, take one node at a time: drain and stop it, copy its files, and start it.',
+    'Restore the old volume.',
+    'To rename a Compose project or volume key safely, set `name:` under the top-level `volumes` to the name of the',
+    'existing volume.',
+    'To move to new storage, take one node at a time: drain and stop it, copy its files, and start it.',
   ),
   errorMessages: ['A node with address … already exists, cancelling join'],
   sources: ['cassandra.yaml: data_file_directories, commitlog_directory', 'Docker documentation: volumes'],
@@ -113,6 +115,6 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
     isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
     isPersistent(before) && 'Restore the old volume.',
     isPersistent(after) &&
-      `To move the files, drain and stop one node at a time, and copy them before you recreate its ${unit}.`,
+      `To move the files, work on one node at a time: drain it, stop it, copy the files, then recreate its ${unit}.`,
   )
 }

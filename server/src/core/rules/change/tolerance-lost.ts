@@ -17,10 +17,10 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'failure that is no longer tolerated',
+  title: 'edit that reduces failure tolerance',
   description:
-    'Reports a replication change that makes client requests fail during an outage that they survived before. ' +
-    'Checks the outage of one node, rack, datacenter, tunnel or gateway.',
+    'Reports a replication change after which the cluster tolerates fewer failures. Foretell compares which ' +
+    'requests succeed before and after the edit, with one node, rack, datacenter, tunnel or gateway down.',
   rationale:
     'Before the edit, requests to the keyspace succeeded while any one node, rack or datacenter was down. After ' +
     'the edit, requests for part of the data fail during such an outage.',

@@ -75,10 +75,10 @@ PersistentKeepalive = 25
         span: port.span ?? after.span,
         message: joinSentences(
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
-          'Its tunnels will be down until both ends have loaded the new WireGuard configuration,',
+          'Its tunnels will be down until both ends have loaded the new WireGuard configuration.',
           keepalive > 0
-            ? `or until this host sends a keepalive (within ${keepalive} s).`
-            : 'or until this host sends a packet.',
+            ? `They also recover when this host sends a keepalive (within ${keepalive} s).`
+            : 'They also recover when this host sends a packet.',
           'Open the new port in the firewall first.',
         ),
         entities: [hostEntity(after)],

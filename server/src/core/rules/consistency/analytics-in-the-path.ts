@@ -23,8 +23,7 @@ export default defineRule({
   versions: 'all',
   title: 'requests that may wait for an analytics datacenter',
   description: joinSentences(
-    'Reports a consistency level that counts replicas in an analytics or search datacenter, although the clients are',
-    'in another datacenter.',
+    'Reports application requests that may wait for replicas in a separate analytics or search datacenter.',
     'Uses `workloads` and the `role` of each datacenter from foretell.yaml.',
   ),
   rationale: joinSentences(

@@ -87,7 +87,7 @@ workloads:
         'Each datacenter runs Paxos on its own, so two conflicting updates of the same row can both be applied.',
         toleratesDatacenterFailure(replication)
           ? 'Use SERIAL, or run the transactions in only one datacenter.'
-          : 'Run the transactions in only one datacenter, or use SERIAL, which will fail during a datacenter outage.',
+          : 'Run the transactions in only one datacenter. SERIAL is also safe, but fails during a datacenter outage.',
       ),
       related: serialUses.slice(serialUses.indexOf(first) + 1).map(({ workload, use }) => ({
         span: locateConsistencyLevel(workload, use, 'serial').span,

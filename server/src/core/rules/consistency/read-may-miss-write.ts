@@ -27,9 +27,9 @@ export default defineRule({
   versions: 'all',
   title: 'reads that may miss the latest write',
   description: joinSentences(
-    'Reports read and write consistency levels with which a read may miss the latest write.',
+    'Reports consistency levels that allow stale reads, such as writing and reading at ONE with RF 3.',
     'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
-    'The finding is an error if the entry there has `strong: true`.',
+    'The finding is an error if the workload has `strong: true`.',
   ),
   rationale:
     'A read is guaranteed to see the latest acknowledged write only if at least one replica takes part in both ' +

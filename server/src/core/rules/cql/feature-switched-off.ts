@@ -47,10 +47,11 @@ export default defineRule({
     '(CDC).',
   ),
   rationale: joinSentences(
-    'Cassandra rejects materialized views, user-defined functions,',
-    'SASI indexes and DROP COMPACT STORAGE while they are disabled in cassandra.yaml,',
-    'which is the default from 4.0 on.',
-    'While cdc_enabled is false, it accepts a table with `cdc = true`, but writes no change data capture (CDC) log for it.',
+    'From Cassandra 4.0, materialized views, user-defined functions, SASI indexes and DROP COMPACT STORAGE are',
+    'disabled by default.',
+    'Cassandra rejects statements that use a disabled feature.',
+    'Change data capture (CDC) is different.',
+    'With `cdc_enabled: false`, Cassandra accepts a table with `cdc = true` but writes no CDC log.',
   ),
   remedy:
     'Enable the setting that the message names on every node and do a rolling restart, or do not use the feature.',

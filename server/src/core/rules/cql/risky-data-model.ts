@@ -18,8 +18,10 @@ export default defineRule({
   appliesTo: 'production',
   title: 'data model that does not scale',
   description: joinSentences(
-    'Reports materialized views, SASI indexes, legacy secondary indexes, lists that are not frozen, and partition keys',
-    'that consist only of booleans. Each kind is one finding, with an occurrence for each table or index.',
+    'Reports materialized views, SASI indexes, legacy secondary indexes, lists that are not frozen, and partition',
+    'keys that consist only of booleans.',
+    'You get one finding for each kind of problem.',
+    'It lists the affected tables or indexes.',
   ),
   rationale: joinSentences(
     'Cassandra calls materialized views and SASI experimental, and does not recommend them for production.',

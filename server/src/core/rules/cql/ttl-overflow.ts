@@ -30,12 +30,14 @@ export default defineRule({
   versions: 'all',
   title: 'default TTL beyond the maximum expiration date',
   description: joinSentences(
-    'Reports a default_time_to_live with which data would expire after 2038-01-19, on a cluster that cannot store such',
-    `a date. If the writes start to fail between ${firstFutureYear} and ${firstDistantYear - 1}, the finding is a warning.`,
+    'Reports a default_time_to_live that is too long for the cluster.',
+    'Data would expire after 2038-01-19, and the cluster cannot store such a date.',
+    `The finding is a warning if writes start to fail between ${firstFutureYear} and ${firstDistantYear - 1}.`,
   ),
   rationale: joinSentences(
-    'Before 5.0, and with `storage_compatibility_mode: CASSANDRA_4`, the last date on which data can expire is',
-    '2038-01-19. Cassandra creates the table, but rejects every write that would expire later.',
+    'Before Cassandra 5.0, data cannot expire later than 2038-01-19.',
+    'The same limit applies with `storage_compatibility_mode: CASSANDRA_4`.',
+    'Cassandra creates the table, but rejects every write that would expire later.',
     'A TTL that works today therefore starts to fail on a fixed date, without any change to the cluster.',
   ),
   remedy: joinSentences(

@@ -13,7 +13,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'container that announces an address that other hosts cannot reach',
+  title: 'container address unreachable from other hosts',
   description: joinSentences(
     'Reports a Compose service on a bridge network that has a seed on another host,',
     'but does not set CASSANDRA_BROADCAST_ADDRESS.',
@@ -21,7 +21,7 @@ export default defineRule({
   rationale: joinSentences(
     'By default, a container announces its address on the bridge network, which exists only on its own host.',
     'Nodes on other hosts cannot connect back to it.',
-    'A seed that is listed by the address of its host also does not recognize itself as a seed.',
+    'Also, a seed container does not know that it is a seed if the seed list has the address of its host.',
   ),
   remedy: 'Set CASSANDRA_BROADCAST_ADDRESS to the address of the host, and publish the storage port (7000).',
   errorMessages: ['Unable to gossip with any peers'],

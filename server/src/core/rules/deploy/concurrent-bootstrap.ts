@@ -19,8 +19,10 @@ export default defineRule({
   versions: 'all',
   title: 'containers that bootstrap at the same time',
   description: joinSentences(
-    'Reports two or more containers that are not seeds and do not wait for each other, before Cassandra 6.0.',
-    'A container with a custom command or an init container is not reported, because it may wait by itself.',
+    'Reports two or more non-seed containers that start without waiting for each other.',
+    'Containers with a custom command or an init container are skipped, because they may have their own way to',
+    'wait.',
+    'The rule applies only before Cassandra 6.0.',
   ),
   rationale: joinSentences(
     'A node that is not a seed bootstraps on its first start, and exits if it sees another node bootstrapping.',

@@ -26,10 +26,12 @@ export default defineRule({
   title: 'data or commit log outside a persistent volume',
   description: joinSentences(
     'Reports a container whose data directory or commit log is not on a persistent volume.',
-    'A single node, or a Compose project on one machine, is only reported if it has a volume in the wrong place.',
+    'For a single node or a Compose project on one machine, it reports only a volume that is mounted at the wrong',
+    'path.',
   ),
   rationale: joinSentences(
-    'Files outside a persistent volume are deleted with the container, and an emptyDir volume with the pod.',
+    'Files outside a persistent volume are deleted with the container.',
+    'An emptyDir volume is deleted with the pod.',
     'A rolling update then empties one node after another, so replication does not protect the data.',
     'The official image keeps its data in /var/lib/cassandra, and the Bitnami image in /bitnami/cassandra.',
     'A volume at any other path stays empty.',

@@ -11,8 +11,9 @@ export default defineRule({
   versions: 'all',
   title: 'operator option for a Java version that the pods do not run',
   description: joinSentences(
-    'Reports `gc`, `gc_g1_*` and `additionalJvm11ServerOptions` in a K8ssandraCluster,',
-    'and `jvm11-server-options` in a CassandraDatacenter, from Cassandra 5.0.',
+    'Reports Java 11 options that have no effect with Cassandra 5.0 or later.',
+    'In a K8ssandraCluster, these are `gc`, `gc_g1_*` and `additionalJvm11ServerOptions`.',
+    'In a CassandraDatacenter, it is `jvm11-server-options`.',
   ),
   rationale: joinSentences(
     'The operators write these options to jvm11-server.options.',
@@ -77,7 +78,7 @@ spec:
 })
 
 function describeAlternative(option: string): string {
-  if (option === 'gc') return 'Pass `-XX:-UseG1GC` and the flag of the garbage collector in `additionalOptions`.'
+  if (option === 'gc') return 'In `additionalOptions`, pass `-XX:-UseG1GC` and the flag of the collector that you want.'
   return option === 'jvm11-server-options'
     ? 'Pass the JVM flags in `additional-jvm-opts` under `jvm17-server-options`.'
     : 'Pass the JVM flags in `additionalOptions`.'

@@ -54,8 +54,8 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`The Kubernetes operator converts both this cluster name and "${otherName.value}" to "${sharedName}",`,
-          'so the two clusters will share a seed service.',
+          msg`This cluster and cluster "${otherName.value}" will share a seed service.`,
+          msg`The Kubernetes operator converts both names to "${sharedName}".`,
           'A node that finds only seeds of the other cluster will not start. Use another name or another namespace.',
         ),
         related: [{ span: otherName.span, message: 'name of the other cluster' }],

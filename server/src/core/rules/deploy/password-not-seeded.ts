@@ -16,9 +16,10 @@ export default defineRule({
     'if no container has CASSANDRA_PASSWORD_SEEDER=yes.',
   ),
   rationale: joinSentences(
-    'Only the password seeder creates the user or sets its password, and only on its first start.',
-    'Every other container waits for that login on its first start, and exits if the login never works.',
-    'After a restart it runs with the default user `cassandra` and the default password.',
+    'The password seeder is the container with CASSANDRA_PASSWORD_SEEDER=yes.',
+    'Only this container creates the user or sets its password, and only on its first start.',
+    'On their first start, the other containers wait for that login, and exit if it never works.',
+    'After a restart, they run with the default user `cassandra` and the default password.',
   ),
   remedy: joinSentences(
     'Set CASSANDRA_PASSWORD_SEEDER=yes on exactly one node before its first start.',
@@ -59,7 +60,8 @@ services:
     yield {
       span: variables[0]!.span,
       message: joinSentences(
-        msg`${variables.map(({ value }) => value)} [has|have] no effect, because no node is the password seeder.`,
+        msg`${variables.map(({ value }) => value)} [has|have] no effect.`,
+        'No container is configured to create the login.',
         'The first start will fail ("Could not access CQL server"), and the default login `cassandra` will stay active.',
         'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start.',
         'If the cluster already has data, set the password with `ALTER ROLE` instead.',

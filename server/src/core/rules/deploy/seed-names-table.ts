@@ -138,7 +138,7 @@ function reportNamespace({ namespace }: PodFacts, name: ClusterDnsName): SeedNam
   const replacement = formatName({ ...name, namespace })
   return {
     reason: msg`The pods in these files are in namespace ${code(namespace!)}.`,
-    remedy: msg`Unless the seed is a node in another namespace, use ${code(replacement)}.`,
+    remedy: msg`If the seed is one of these pods, use ${code(replacement)}.`,
     replacement,
     mayBeExternal: true,
   }

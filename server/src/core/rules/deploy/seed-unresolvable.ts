@@ -16,10 +16,12 @@ export default defineRule({
   versions: 'all',
   title: 'seed name that a container cannot resolve',
   description: joinSentences(
-    'In Kubernetes, reports a seed with the wrong namespace or Service, a seed that is not a pod of its StatefulSet,',
-    'a seed that names a pod of a Deployment, and a Service that is not headless or does not select the pods.',
-    'In Compose, reports a seed that is not a service, or is a service on another network.',
-    'Also reports names that the host network hides.',
+    'Reports a seed name that will not resolve inside a container.',
+    'In Kubernetes, a seed must be a pod of a StatefulSet, not of a Deployment.',
+    'Its name needs the right namespace and Service.',
+    'That Service must be headless and select the pods.',
+    'In Compose, a seed must be a service on the same network.',
+    'The rule also reports names that do not resolve on the host network.',
   ),
   rationale: joinSentences(
     'Cassandra skips a seed that does not resolve, and will not start if no seed is left.',
@@ -27,7 +29,9 @@ export default defineRule({
     'SERVICE is the headless Service that `serviceName` names.',
     'In Compose, a service name only resolves on the networks of that service.',
   ),
-  remedy: 'Name the first pods of the StatefulSet under its headless Service, or services on a shared network.',
+  remedy:
+    'In Kubernetes, use the DNS names of the first StatefulSet pods, such as `db-0.db.shop.svc.cluster.local`. In ' +
+    'Compose, use the names of services on the same network.',
   errorMessages: ["Seed provider couldn't lookup host …", 'The seed provider lists no seeds.'],
   sources: [
     'Cassandra: SimpleSeedProvider.getSeeds',

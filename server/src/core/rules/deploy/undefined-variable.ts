@@ -14,10 +14,12 @@ export default defineRule({
   versions: 'all',
   title: 'undefined Ansible variable',
   description: joinSentences(
-    'Reports an Ansible variable that a Cassandra or WireGuard file needs, and that no file defines for some or all hosts.',
-    'It is not reported if it has a default, or if it may come from a vault, a fact, a dynamic inventory or a missing role.',
-    'A variable that no host has is also not reported if a task checks for it,',
-    'or if a script, Makefile or README passes it to Ansible as an extra variable.',
+    'Reports an Ansible variable that a Cassandra or WireGuard file needs, but that is undefined for at least one',
+    'host.',
+    'The rule skips variables that have a default.',
+    'It also skips variables that may come from a vault, a fact, a dynamic inventory or a missing role.',
+    'If no host has the variable, you may be passing it with `--extra-vars`.',
+    'The rule skips it if a script, Makefile or README does so, or if a task checks for it.',
   ),
   rationale: joinSentences(
     'Ansible stops the play on each host that needs the variable, so those hosts keep their old configuration or get none.',

@@ -21,9 +21,9 @@ export default defineRule({
     'quotes can be special. Such characters change the value or make the container exit.',
   remedy:
     'Remove the special characters. In a name, use only letters, digits, spaces, dots, hyphens and underscores. ' +
-    'With the official image, you can keep ` #` or `: ` in the cluster name if you add single quotes inside the ' +
-    'value. For example, write `"\'Shop #2\'"` in a Compose file. Inner quotes do not protect `&`, `/` or `\\`. Do ' +
-    'not add them to CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK, where they become part of the value.',
+    'With the official image, inner single quotes let you keep ` #` or `: ` in the cluster name. In a Compose ' +
+    'file, write `"\'Shop #2\'"`. This does not work for `&`, `/` or `\\`. Do not use inner quotes in ' +
+    'CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK, because they become part of the value.',
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',

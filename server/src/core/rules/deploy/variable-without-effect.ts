@@ -14,15 +14,17 @@ export default defineRule({
   versions: 'all',
   title: 'environment variable without effect',
   description: joinSentences(
-    'Reports an environment variable that is misspelled, has a space before `=`, or belongs to another Cassandra image.',
-    'Also reports a variable that the entrypoint does not write to a mounted file, unless the file has the same value.',
+    'Reports an environment variable that is misspelled, has a space before `=`, or belongs to another Cassandra',
+    'image.',
+    'Also reports a variable that is ignored because you mount a configuration file with another value.',
   ),
   rationale: joinSentences(
-    'The official image and the Bitnami image use different variable names,',
-    'such as CASSANDRA_DC and CASSANDRA_DATACENTER.',
+    'The official image and the Bitnami image use different variable names, such as CASSANDRA_DC and',
+    'CASSANDRA_DATACENTER.',
     'An image ignores variables that it does not know.',
     'The Bitnami image does not edit a mounted cassandra.yaml or cassandra-rackdc.properties.',
-    'The official image only replaces existing lines, and does not recognize `dc = name` with spaces.',
+    'The official image edits only lines that already exist in the file.',
+    'It misses a line with spaces around `=`, such as `dc = name`.',
   ),
   remedy: joinSentences(
     'Use the variable name that this image reads, or set the value in the mounted file.',

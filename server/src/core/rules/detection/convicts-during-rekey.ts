@@ -81,8 +81,8 @@ AllowedIPs = 10.20.1.11/32
       message: joinSentences(
         msg`[Node|Nodes] ${lowPhiNodes} will mark other nodes down after only ${formatDecimal(value * Math.LN10)} s`,
         `(phi_convict_threshold is ${formatDecimal(value)}).`,
-        `A restarted WireGuard tunnel without keepalive can stall for longer, up to ${maxStallSeconds} s.`,
-        'Running nodes can then be marked down.',
+        `Without keepalive, a WireGuard tunnel can stall for up to ${maxStallSeconds} s after a restart.`,
+        'That is long enough for healthy nodes to be marked down.',
         'Set `PersistentKeepalive = 25` on the WireGuard peers, or raise phi_convict_threshold to 10.',
       ),
       related: [{ span: peer.section.header, message: `no keepalive on host ${peer.iface.host.name}` }],

@@ -45,8 +45,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Add the missing file.',
-    'Instead of cassandra-rackdc.properties, you can declare the datacenter and rack of the node in foretell.yaml.',
-    'Instead of the WireGuard file, you can declare the address of the node there.',
+    'Or put the missing facts in foretell.yaml.',
+    "For cassandra-rackdc.properties, these are the node's datacenter and rack.",
+    "For the WireGuard file, it is the node's address.",
   ),
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',

@@ -25,8 +25,8 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'all replicas of some data in one rack',
   description: joinSentences(
-    'Reports a keyspace that stores, or may store, all replicas of some data in one rack,',
-    'although the cluster has other racks.',
+    'Reports a keyspace that may have all replicas of some rows in the same rack.',
+    'Applies only if the cluster has several racks.',
   ),
   rationale: joinSentences(
     'Replicas protect data only if they do not all fail together.',

@@ -27,7 +27,7 @@ export default defineRule({
   title: 'requests that fail with one datacenter down',
   description: joinSentences(
     'Reports client requests that fail while another datacenter is down or unreachable.',
-    'Also reports requests that still fail after the clients have failed over.',
+    'Also reports requests that fail even after the clients switch to another datacenter.',
     'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(

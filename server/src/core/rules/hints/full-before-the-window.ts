@@ -77,8 +77,7 @@ workloads:
       message: joinSentences(
         `If datacenter ${forecast.failedDatacenter} goes down, hints will reach max_hints_size_per_host`,
         `after ${timeToCap}. That is before the hint window of ${formatDuration(window)} ends.`,
-        'Further hints will be dropped.',
-        'The nodes in that datacenter will miss those writes until they are repaired.',
+        'Further hints will be dropped, so that datacenter will miss writes until it is repaired.',
         `Raise max_hints_size_per_host, or run a repair after any outage that is longer than ${timeToCap}.`,
       ),
       entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],

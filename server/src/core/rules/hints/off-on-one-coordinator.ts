@@ -13,8 +13,8 @@ export default defineRule({
   versions: 'all',
   title: 'hints for a datacenter disabled on only some nodes',
   description: joinSentences(
-    'Reports a datacenter for which only some coordinators store hints.',
-    'Some nodes outside that datacenter list it in hinted_handoff_disabled_datacenters, and others do not.',
+    'Reports a datacenter that is in hinted_handoff_disabled_datacenters on some nodes but not on others.',
+    'Only nodes outside that datacenter are compared.',
   ),
   rationale: joinSentences(
     'Hints are stored by the node that coordinates a write.',

@@ -20,8 +20,9 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'no hints for a second outage',
   description: joinSentences(
-    'Reports a cluster that may need a repair after a second outage, because no hints would be stored for it.',
-    'Undelivered hints from the first outage block new hints once they are older than max_hint_window.',
+    'Reports that a second outage soon after the first may need a repair.',
+    'Hints from the first outage can still be undelivered when max_hint_window ends.',
+    'Cassandra then stores no new hints until the old ones are delivered.',
     'Uses `longestOutage` and the write load from foretell.yaml.',
   ),
   rationale: joinSentences(
@@ -74,11 +75,13 @@ longestOutage: 2h
       message: joinSentences(
         `A second outage of datacenter ${firstGap.failedDatacenter} may need a repair, because`,
         'old hints block new ones.',
-        'Cassandra stores no new hints for a node while an undelivered hint for it is older than max_hint_window.',
-        `A first outage of ${formatDuration(outage.value)} will leave such old hints.`,
-        `They will block new hints from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
-        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the first outage began.`,
-        'If the datacenter goes down again during that time, run a repair afterward.',
+        `After an outage of ${formatDuration(outage.value)},`,
+        'some hints will still be undelivered when max_hint_window ends.',
+        'Cassandra stores no new hints until the old ones are delivered.',
+        'Counted from the start of the first outage, this gap lasts',
+        `from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
+        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })}.`,
+        'If the datacenter goes down again in this gap, run a repair afterward.',
       ),
       entities: [cluster],
     }

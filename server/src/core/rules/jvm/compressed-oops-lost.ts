@@ -18,7 +18,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'heap just too large for compressed object pointers',
+  title: 'heap slightly above the limit for compressed object pointers',
   description: joinSentences(
     'Reports a heap between about 32 GiB and 48 GiB,',
     'which is too large for compressed object pointers (compressed oops).',

@@ -19,9 +19,9 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinSentences(
-    'Reports an Endpoint that is a container bridge address, or the private address of a peer in another datacenter.',
-    'The Endpoint is reported only if the peer is known to have a public address.',
-    'Foretell learns that address from the Endpoint that another host of the mesh uses for the peer.',
+    "Reports an Endpoint that works only inside the peer's own network.",
+    'It is a container bridge address, or a private address in another datacenter.',
+    'The rule applies only if another host uses a public address for the same peer.',
   ),
   rationale: joinSentences(
     'A private address or a container bridge address reaches its host only from within the same network.',

@@ -17,8 +17,8 @@ export default defineRule({
   versions: 'all',
   title: 'Cassandra address in AllowedIPs with no route into the tunnel',
   description: joinSentences(
-    'Reports `Table = off` when AllowedIPs lists the address of another Cassandra node,',
-    'but no route sends that address into the tunnel.',
+    'Reports Cassandra traffic that bypasses the tunnel because of `Table = off`.',
+    'The address of the other node is in AllowedIPs, but it has no route into the tunnel.',
   ),
   rationale: joinSentences(
     'With `Table = off`, wg-quick creates no routes.',

@@ -25,8 +25,8 @@ export default defineRule({
   title: 'pair of Cassandra nodes without a tunnel',
   description: joinSentences(
     'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
-    'Both nodes must be in the same cluster and tunnel network.',
-    'The nodes are not reported if either node routes the address of the other to a third peer, such as a gateway.',
+    'Applies to nodes in the same cluster and tunnel network.',
+    'The rule skips the pair if one of them sends the traffic through a third host, such as a gateway.',
   ),
   rationale: joinSentences(
     'Every node in a cluster connects to every other node for gossip, writes to replicas and streaming.',

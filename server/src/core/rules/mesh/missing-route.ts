@@ -50,9 +50,10 @@ export default defineRule({
   versions: 'all',
   title: 'AllowedIPs entry without a route in systemd-networkd or netplan',
   description: joinSentences(
-    'Reports an entry of AllowedIPs in a .netdev file or a netplan tunnel that no route sends into the tunnel.',
-    'Wide entries such as `10.0.0.0/8` are usually left to a routing daemon,',
-    'and are reported only if they contain the address of a Cassandra node.',
+    'Reports an AllowedIPs entry that has no route into the tunnel.',
+    'Checks .netdev files and netplan tunnels.',
+    'Wide entries such as `10.0.0.0/8` usually get their routes from a routing daemon.',
+    'They are reported only if they contain a Cassandra node.',
   ),
   rationale: joinSentences(
     'wg-quick adds a route for every entry of AllowedIPs, but systemd-networkd and netplan do not.',

@@ -17,14 +17,15 @@ export default defineRule({
   title: 'WireGuard prefix inside a wider prefix of another peer',
   description: joinSentences(
     'Reports an AllowedIPs prefix that lies inside a wider prefix of another peer.',
-    'A prefix is not reported if it is only the address of the peer that it is listed for.',
-    'A default route does not count as a wider prefix.',
+    'For example, one peer has 10.30.5.0/24 and another has 10.30.0.0/16.',
+    "The rule ignores default routes, and an entry that is just the peer's own address.",
   ),
   rationale: joinSentences(
-    'The longest matching prefix wins in both directions.',
-    'Traffic for the narrower prefix goes only to the peer with the narrower prefix.',
-    'Packets from the narrower prefix are dropped if they arrive through the peer with the wider prefix.',
-    'The overlap is harmless unless you rely on the peer with the wider prefix for failover.',
+    'WireGuard always uses the most specific prefix.',
+    'Suppose that peer A has 10.30.5.0/24 and peer B has 10.30.0.0/16.',
+    'Traffic to 10.30.5.0/24 goes only to A, even while A is down.',
+    'Packets from that network are dropped if they arrive through B.',
+    'This is harmless unless you rely on B for failover.',
   ),
   remedy: 'No change is needed if the overlap is intended. Otherwise, give the peers prefixes that do not overlap.',
   sources: [

@@ -110,7 +110,7 @@ PersistentKeepalive = 25
         message: joinSentences(
           msg`Host ${passiveName} has no Endpoint for host ${initiatorName}.`,
           msg`After ${passiveName} restarts, it cannot reach ${initiatorName} until ${initiatorName} sends a packet.`,
-          msg`To make ${initiatorName} send packets regularly, set ${code('PersistentKeepalive = 25')} in its [Peer] section for ${passiveName}.`,
+          msg`On ${initiatorName}, set ${code('PersistentKeepalive = 25')} in the [Peer] section for ${passiveName}.`,
         ),
         related: [{ span: passive.section.header, message: msg`no Endpoint for host ${initiatorName} here` }],
         entities: [interfaceTunnelEntity(initiator.iface, passive.iface)],

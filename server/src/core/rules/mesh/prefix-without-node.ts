@@ -25,8 +25,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
-    'A prefix that contains no node of the mesh either opens the mesh to other machines or is left',
-    'over from a removed node.',
+    'If a prefix contains no node, it may be left over from a removed node.',
+    'Otherwise, it gives other machines access to the mesh.',
   ),
   remedy: joinSentences(
     'Remove the prefix from AllowedIPs.',

@@ -22,7 +22,7 @@ export default defineRule({
     'The prefix can come from Address or from AllowedIPs.',
   ),
   rationale: joinSentences(
-    'wg-quick adds a route for every prefix in AllowedIPs that lies outside the network in Address.',
+    'wg-quick adds a route for each prefix in AllowedIPs, unless Address already covers it.',
     'If another interface already has that route, `ip route add` fails and wg-quick removes the interface.',
     'At boot, the start order decides which of the two interfaces is missing.',
   ),

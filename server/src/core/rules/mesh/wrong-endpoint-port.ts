@@ -19,13 +19,13 @@ export default defineRule({
   description: joinSentences(
     "Reports an Endpoint port that differs from the peer's ListenPort.",
     'Also reports an Endpoint for a peer that has no fixed ListenPort.',
-    "Both are reported only if your configuration shows that the Endpoint address is the peer's own.",
-    'Any other address may belong to a router that forwards the port.',
+    'The rule applies only if the Endpoint address is known to belong to the peer itself.',
+    'Another address may be a router that forwards the port.',
   ),
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',
-    'The tunnel still works once the peer has connected from its side.',
-    'The mistake then shows only after the host with the wrong Endpoint restarts.',
+    'The mistake can stay hidden, because the tunnel works if the peer connects first.',
+    'It shows when the host with the wrong Endpoint restarts.',
     'A peer without ListenPort picks a new random port at every start.',
   ),
   remedy: 'Use the ListenPort of the peer in Endpoint. If the peer has no ListenPort, set one.',

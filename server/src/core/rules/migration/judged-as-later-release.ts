@@ -12,9 +12,9 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesBefore('4.0'),
-  title: 'version 3.0 that is checked as 3.11',
+  title: 'Cassandra 3.0 checked with the rules for 3.11',
   description: joinSentences(
-    'Reports a cluster that runs Cassandra 3.0, or a container image of another version before 3.11.',
+    'Reports a cluster that runs Cassandra 3.0, or any container image older than 3.11.',
     'Foretell checks it as if it were 3.11, so some results for individual settings may be wrong.',
   ),
   rationale: joinSentences(

@@ -18,7 +18,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'upgrade from 3.x with internode encryption but without the legacy TLS port',
+  title: 'legacy TLS port missing in an upgrade from 3.x',
   description: 'Reports a planned upgrade from Cassandra 3.x to 4.x in a cluster that uses internode encryption.',
   rationale: joinSentences(
     'Cassandra 3.x nodes connect to ssl_storage_port for TLS. Since 4.0, a node listens on that port only if the',

@@ -19,7 +19,8 @@ export default defineRule({
     'Reports a cluster whose nodes run different Cassandra versions.',
     'Foretell takes the version of each node from sources such as foretell.yaml.',
     'The finding is usually informational.',
-    'It is a warning if a node with 5.0 or later uses `storage_compatibility_mode: NONE` while others are below 5.0.',
+    'It is a warning if an upgraded node uses `storage_compatibility_mode: NONE` while other nodes still run a',
+    'version before 5.0.',
   ),
   rationale: joinSentences(
     'Schema changes, repairs and adding nodes may fail between nodes of different versions.',

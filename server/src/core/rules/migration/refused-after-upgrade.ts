@@ -24,7 +24,7 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'setting, schema or JVM option that the planned version rejects',
+  title: 'configuration that needs a change for the planned upgrade',
   description: joinSentences(
     'Reports settings, CQL statements and JVM options that work now but will be rejected or ignored after an upgrade.',
     'Also reports settings that have a new name in the target version.',

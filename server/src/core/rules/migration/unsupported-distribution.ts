@@ -12,7 +12,7 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'configuration of another product or of a version before 3.0',
+  title: 'unsupported product or Cassandra version',
   description: joinSentences(
     'Reports a cassandra.yaml that belongs to DataStax Enterprise, ScyllaDB, or Cassandra 2 or older.',
     'The file is not reported if you specify a Cassandra version, for example with `cassandra` in foretell.yaml.',

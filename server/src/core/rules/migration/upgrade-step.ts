@@ -48,7 +48,7 @@ cluster_name: prod
     if (first.version.series[0] === target.series[0]) return
     const message = joinSentences(
       `The upgrade to Cassandra ${target.series} needs manual steps.`,
-      ...listUpgradeSteps(cluster, target),
+      ...listUpgradeSteps(cluster, target).map((step, i) => `(${i + 1}) ${step}`),
       'For the commands, run `foretell plan upgrade`.',
     )
     yield { span: first.span, message, entities: [cluster] }

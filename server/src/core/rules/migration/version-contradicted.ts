@@ -16,9 +16,10 @@ export default defineRule({
   versions: 'all',
   title: 'cassandra.yaml for a different version than the specified one',
   description: joinSentences(
-    'Reports a cassandra.yaml that seems to be written for another Cassandra version than the one you specified,',
-    'for example in foretell.yaml.',
-    'The specified version rejects three or more setting names in the file. Another version accepts all of the names.',
+    'Reports a cassandra.yaml that does not fit the Cassandra version that you specified, for example in',
+    'foretell.yaml.',
+    'The specified version rejects three or more setting names in the file.',
+    'Another version accepts all of the names.',
   ),
   rationale: joinSentences(
     'The Cassandra version that you specified rejects several setting names in cassandra.yaml.',
@@ -65,8 +66,8 @@ seed_provider:
       span: anchor.key.span,
       message: joinSentences(
         'This file seems to be written for another Cassandra version.',
-        msg`It is checked as Cassandra ${version.series},`,
-        msg`which rejects ${rejected.length} of its settings (${rejected}).`,
+        msg`It is checked as Cassandra ${version.series}.`,
+        msg`That version rejects ${rejected.length} of its settings (${rejected}).`,
         `Cassandra ${matchingSeries.join(' or ')} accepts all of them.`,
         'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
       ),

@@ -28,9 +28,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'To keep the clamp instead, round the resulting MTU down to a multiple of 16.',
-    'Then subtract 40, or 60 for IPv6 inside the tunnel.',
-    'Use the result for `--set-mss`.',
+    'To keep the clamp instead, calculate `--set-mss` from that MTU.',
+    'Round it down to a multiple of 16, then subtract 40 (60 for IPv6 inside the tunnel).',
+    'For example, MTU 1420 gives 1408 minus 40, which is 1368.',
   ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
@@ -109,7 +109,7 @@ function* checkClamps(
         message: joinSentences(
           msg`With a TCP MSS of ${size}, encrypted packets from host ${formatInterfaceName(iface)} will be larger than`,
           msg`the network MTU of ${String(underlayMtu)}.`,
-          'The packet size includes padding, because WireGuard pads packets to a multiple of 16 bytes.',
+          'This includes the padding that WireGuard adds (to a multiple of 16 bytes).',
           isConfigured
             ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
             : 'Instead of clamping the MSS, lower the MTU setting to fit the path.',

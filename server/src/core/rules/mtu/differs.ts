@@ -21,10 +21,10 @@ export default defineRule({
     'It is not reported if foretell.yaml gives the MTU of the network between the two hosts.',
   ),
   rationale: joinSentences(
-    'TCP sizes its packets for the smaller of the two MTUs.',
-    'WireGuard then pads each packet to a multiple of 16 bytes, but never beyond the MTU of the sender.',
-    'The side with the larger MTU can therefore send slightly longer packets.',
-    'A path with a small MTU drops those packets.',
+    'TCP sizes its packets for the smaller MTU, but WireGuard then adds padding.',
+    'It pads each packet to a multiple of 16 bytes, up to the MTU of the sender.',
+    'So the host with the larger MTU can send packets that are a few bytes longer.',
+    'A path with a small MTU drops them.',
   ),
   remedy: 'Use the smallest MTU on all hosts of the mesh, or set `network.underlayMtu` in foretell.yaml.',
   sources: [

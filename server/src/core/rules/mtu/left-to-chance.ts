@@ -24,9 +24,8 @@ export default defineRule({
   rationale: joinSentences(
     'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
     'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
-    'If there are several cards, versions of wg-quick from 2026 choose a different card than older versions.',
-    'An upgrade can therefore change the MTU.',
-    'systemd-networkd and netplan always use 1420.',
+    'On a host with several cards, upgrading wg-quick can change the MTU, because versions from 2026 choose a',
+    'different card. systemd-networkd and netplan always use 1420.',
   ),
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',
@@ -105,8 +104,7 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
         ? [`so the interface will have the default of ${autoMtu}, whatever the links on the path allow.`]
         : [
             `so wg-quick will probably use ${autoMtu}.`,
-            'wg-quick derives that value from a local network card (its MTU minus 80)',
-            'and ignores smaller links on the path.',
+            'That may be too large, because wg-quick looks only at the local network card (its MTU minus 80).',
           ]),
       safeMtu === undefined
         ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'

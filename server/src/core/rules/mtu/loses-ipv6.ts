@@ -16,7 +16,7 @@ export default defineRule({
   title: 'WireGuard MTU below 1280 with an IPv6 address',
   description: joinSentences(
     'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280.',
-    'The MTU is either set in the file or derived by wg-quick from the network MTU in foretell.yaml.',
+    'If the file sets no MTU, Foretell calculates it as wg-quick would, from the network MTU in foretell.yaml.',
   ),
   rationale: joinSentences(
     'IPv6 needs an MTU of at least 1280. Below that, the kernel removes IPv6 from the interface.',

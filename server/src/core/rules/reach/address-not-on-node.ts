@@ -17,13 +17,13 @@ export default defineRule({
   versions: 'all',
   title: 'listen address that the node does not have',
   description: joinSentences(
-    'Reports a listen_address or rpc_address in the tunnel network that the node does not have.',
-    'Compares it with Address in each WireGuard file of the node.',
+    'Reports a listen_address or rpc_address that is in the tunnel network but does not belong to this node.',
+    "Foretell compares it with Address in the node's WireGuard files.",
   ),
   rationale: joinSentences(
     'A process can only bind to addresses of its own host.',
-    'If an address in the tunnel network is not in the WireGuard file of the node,',
-    'it belongs to another host or to no host. Cassandra cannot bind to it and will not start.',
+    "A tunnel address belongs to a node only if it is in the node's WireGuard file.",
+    'With any other tunnel address, Cassandra will not start.',
   ),
   remedy: 'Use the Address from the WireGuard file of the node, or add the address to the interface.',
   errorMessages: [

@@ -25,8 +25,7 @@ export default defineRule({
   versions: 'all',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports a node whose broadcast address is outside the WireGuard tunnel.',
-    "The node is reported only if that address is a public address or the node's WireGuard endpoint.",
+    'Reports a node that broadcasts a public address or its WireGuard endpoint instead of its tunnel address.',
     'Only meshes with several datacenters are checked.',
   ),
   rationale: joinSentences(

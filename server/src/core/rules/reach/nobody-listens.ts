@@ -14,16 +14,16 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'tunnel broadcast address that Cassandra does not listen on',
+  title: 'node that does not listen on its WireGuard broadcast address',
   description: joinSentences(
-    'Reports a node that does not listen on its broadcast_address.',
-    "The broadcast_address is the node's own WireGuard address, but Cassandra listens only on a different",
-    'listen_address.',
+    'Reports a node that tells other nodes to connect to its WireGuard address (broadcast_address), but listens',
+    'only on another address (listen_address).',
   ),
   rationale: joinSentences(
     'Cassandra listens only on listen_address, unless listen_on_broadcast_address is true.',
     'Other nodes connect to the broadcast address.',
-    'If that is the tunnel address of the host itself, no NAT router translates it, and every connection is refused.',
+    'Behind NAT, a router forwards those connections to listen_address.',
+    "Nothing does that for the host's own tunnel address, so every connection is refused.",
   ),
   remedy: 'Set `listen_on_broadcast_address: true`, or set listen_address to the tunnel address.',
   sources: [

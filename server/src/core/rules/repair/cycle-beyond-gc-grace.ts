@@ -90,9 +90,9 @@ repair: { interval: 7d, throughput: 100MB/s }
       span: (table.gcGraceSeconds.kind === 'known' && table.gcGraceSeconds.span) || table.name.span,
       message: joinSentences(
         msg`Deleted rows can come back in [table|tables] ${tableNames}.`,
-        msg`A tombstone may wait ${formatLowerBound(longestSeconds)} to be repaired,`,
+        msg`A repair cycle takes ${formatLowerBound(longestSeconds)},`,
         msg`but gc_grace_seconds is ${formatDuration(graceSeconds * 1000)}.`,
-        msg`The wait is ${formatDuration(interval.value)} between repairs,`,
+        msg`The cycle is ${formatDuration(interval.value)} between repairs,`,
         msg`plus ${formatLowerBound(repairSeconds)} for the repair itself.`,
         'Repair more often, or raise gc_grace_seconds.',
       ),

@@ -14,7 +14,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'repair interval that is not shorter than gc_grace_seconds',
+  title: 'repair interval too long for gc_grace_seconds',
   description: joinSentences(
     'Reports tables whose gc_grace_seconds is shorter than or equal to the time between repairs.',
     'Uses `repair.interval` in foretell.yaml.',

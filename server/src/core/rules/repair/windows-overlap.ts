@@ -25,8 +25,8 @@ export default defineRule({
   description: 'Reports two datacenters whose repair windows in foretell.yaml overlap.',
   rationale: joinSentences(
     'A repair compares and streams data between all replicas, including those in other datacenters.',
-    'Two repairs at the same time share the link between the datacenters,',
-    'and each validates data that the other is changing.',
+    'Two repairs at the same time compete for the link between the datacenters.',
+    'Each repair also checks data while the other one is changing it.',
   ),
   remedy: 'Schedule the repair windows of the datacenters one after another.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter', 'Apache Cassandra documentation: Repair, best practices'],

@@ -86,7 +86,7 @@ CREATE KEYSPACE shop WITH replication =
               'ignores racks and any datacenter that you add later.',
               `Use NetworkTopologyStrategy with datacenter ${names[0]}.`,
             ),
-        'If the keyspace has data, reads can miss some of it after the change until a full repair has finished.',
+        'Then run a full repair. Until it has finished, reads can miss existing data.',
       ),
       entities: [keyspace],
       fixes: () => {

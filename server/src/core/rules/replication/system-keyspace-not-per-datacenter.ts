@@ -56,8 +56,7 @@ export default defineRule({
     'With authentication enabled, every login reads its role from `system_auth`.',
     'If too few replicas are up for that read, the user cannot log in.',
     'By default, the keyspace has SimpleStrategy and RF 1, so each role is stored on only one node.',
-    'Before Cassandra 4.1, the read uses LOCAL_ONE.',
-    'In 4.1 and later, the read uses auth_read_consistency_level (LOCAL_QUORUM by default).',
+    'The read uses auth_read_consistency_level, which is LOCAL_QUORUM by default (LOCAL_ONE before Cassandra 4.1).',
     'The role of the default superuser `cassandra` is always read at QUORUM.',
   ),
   remedy: joinSentences(

@@ -66,7 +66,7 @@ CREATE KEYSPACE shop WITH replication =
       message: joinSentences(
         `Keyspace ${code(keyspace)} has ${formatList(factorLabels, 6)}.`,
         compareTolerance(lowest, highest),
-        `The lower tolerance also affects clients that fail over to ${lowest.name}.`,
+        `Clients that fail over to ${lowest.name} will be less protected.`,
       ),
       entities: [keyspace],
     }

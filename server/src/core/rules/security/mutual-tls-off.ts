@@ -18,8 +18,8 @@ export default defineRule({
   title: 'TLS without client certificates',
   description: joinSentences(
     'Reports TLS without `require_client_auth: true`.',
-    'Checks connections between nodes if internode_encryption is `all`.',
-    'Checks client connections if the node requires TLS from clients.',
+    'For traffic between nodes, the rule applies with `internode_encryption: all`.',
+    'For clients, it applies if the node requires TLS.',
   ),
   rationale: joinSentences(
     'Without require_client_auth, only the side that accepts a connection presents a certificate.',

@@ -18,7 +18,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'internode encryption that a spoofed address can bypass',
+  title: 'internode encryption only between datacenters or racks',
   description: 'Reports `internode_encryption: dc` and `internode_encryption: rack`.',
   rationale: joinSentences(
     'With internode_encryption set to `dc` or `rack`, a node accepts unencrypted connections from its own datacenter',

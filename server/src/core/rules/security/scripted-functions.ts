@@ -17,7 +17,7 @@ export default defineRule({
   title: 'JavaScript user-defined functions that can escape the sandbox',
   description: joinSentences(
     'Reports a node that runs JavaScript user-defined functions (UDFs) without separate threads.',
-    'This takes three settings: UDFs enabled, scripted UDFs enabled, and UDF threads disabled.',
+    'This happens when UDFs and scripted UDFs are enabled, and UDF threads are disabled.',
   ),
   rationale: joinSentences(
     'If UDFs and scripted UDFs are enabled and UDF threads are disabled, a function can escape the JavaScript sandbox.',

@@ -78,7 +78,7 @@ seed_provider:
         msg`The nodes of datacenter ${name} list only seeds in [datacenter|datacenters] ${[...seedDatacenters]}.`,
         msg`While ${name} is cut off from those seeds, no new node can join ${name}.`,
         isSeriesBefore(cluster.version.series, '6.0') &&
-          'If all of its nodes restart during that time, they will not start.',
+          'If the whole datacenter restarts while it is cut off, its nodes will not start.',
         msg`Add two nodes of ${name} to every seed list.`,
       ),
       related: nodes

@@ -18,9 +18,10 @@ export default defineRule({
   title: 'empty entry in a seed list',
   description: 'Reports an empty entry, such as a trailing comma, in a seed list that also has other entries.',
   rationale: joinSentences(
-    'Up to Cassandra 3.11, an empty entry is looked up as a host name and resolves to 127.0.0.1, so the node tries to',
-    'use its own host as a seed. A node that broadcasts 127.0.0.1 then counts as a seed and may start a cluster of',
-    'its own. Cassandra 4.0 and later skip the entry.',
+    'Cassandra 3.11 and earlier read an empty entry as 127.0.0.1.',
+    'The node then tries to use its own host as a seed.',
+    'If its broadcast address is 127.0.0.1, it may start a separate cluster.',
+    'Cassandra 4.0 and later skip the entry.',
   ),
   remedy: 'Remove the empty entry and its comma.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],

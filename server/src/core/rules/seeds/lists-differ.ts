@@ -23,10 +23,9 @@ export default defineRule({
     'Also reports a node that is a seed only in its own seed list.',
   ),
   rationale: joinSentences(
-    'If seed lists differ, discovery and gossip do not work the same way on every node.',
-    'A new node discovers the cluster through its seeds, while nodes that have already joined remember their peers.',
-    'Every node also gossips with its seeds more often than with other nodes.',
-    'A node that is in its own seed list does not bootstrap, so it joins without data.',
+    'With different seed lists, nodes do not all find the cluster in the same way.',
+    'A new node depends on its seeds, and every node gossips with its seeds more often.',
+    'Also, a new node that lists itself as a seed does not bootstrap, so it joins without data.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',
   errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.'],

@@ -19,8 +19,8 @@ export default defineRule({
   title: 'deprecated setting',
   description: 'Reports a setting in cassandra.yaml that is deprecated in the Cassandra version of the node.',
   rationale: joinSentences(
-    'Cassandra marks the setting as deprecated. Either it no longer has any effect, or a later version will reject',
-    'it.',
+    'A deprecated setting may already have no effect.',
+    'A later Cassandra version may reject it and fail to start.',
   ),
   remedy: 'Remove the line.',
   sources: ['Cassandra: Config (@Deprecated)'],
@@ -49,7 +49,7 @@ seed_provider:
         span: entry.key.span,
         message: joinSentences(
           `The setting ${entry.key.text} is deprecated, but it does not stop the node from starting.`,
-          `Either Cassandra ${version.series} ignores it, or a later version will reject it.`,
+          `Cassandra ${version.series} may already ignore it, and a later version may reject it. Plan to remove it.`,
         ),
         entities: [nodeSettingEntity(node, entry.key.text)],
         fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteYamlEntry(entry)] }],

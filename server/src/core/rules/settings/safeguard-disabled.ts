@@ -13,9 +13,10 @@ export default defineRule({
   appliesTo: 'production',
   title: 'limit that no longer protects the node',
   description: joinSentences(
-    'Reports a tombstone_failure_threshold of 1,000,000 or more, a batch_size_fail_threshold above 1 MiB, request',
-    'timeouts above 1 minute, a compaction_throughput of 0, and authentication caches that are valid for more than',
-    '1 hour.',
+    'Reports a safety limit that is too high to protect the node.',
+    'Examples are a tombstone_failure_threshold of 1,000,000 or more and a batch_size_fail_threshold above 1 MiB.',
+    'The rule also reports request timeouts above 1 minute, unlimited compaction_throughput (0), and authentication',
+    'caches that are valid for more than 1 hour.',
   ),
   rationale: joinSentences(
     'These limits make one bad request fail so that the node stays available for all others.',

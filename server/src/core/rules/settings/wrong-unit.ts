@@ -23,9 +23,10 @@ export default defineRule({
     'its unit.',
   ),
   rationale: joinSentences(
-    'Since Cassandra 4.1, durations, sizes and rates include their unit. Cassandra will not start if a value has no',
-    'unit, a space before the unit, KB instead of KiB, a rate in megabits, or a unit that is smaller than the setting',
-    'allows.',
+    'Since Cassandra 4.1, durations, sizes and rates include their unit.',
+    'Cassandra will not start if the unit is missing or wrong.',
+    'Common mistakes are a space before the unit, KB instead of KiB, and a rate in megabits.',
+    'Some settings also reject units that are too small.',
   ),
   remedy: 'Use an integer followed by an accepted unit, without a space. Match the case of the unit exactly.',
   errorMessages: [

@@ -28,14 +28,15 @@ export default defineRule({
   description: joinSentences(
     'Reports datacenter and rack names that the snitch does not read.',
     'The names can be in cassandra-rackdc.properties or in the environment variables of a container.',
-    'Before Cassandra 6.0, also reports a wrong datacenter or rack in cassandra-topology.properties.',
-    'An entry is wrong if it differs from the cassandra-rackdc.properties of the node that it describes.',
+    "Also reports an entry in cassandra-topology.properties that disagrees with the node's own",
+    'cassandra-rackdc.properties.',
+    'That second check applies only before Cassandra 6.0.',
   ),
   rationale: joinSentences(
     'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties.',
-    'SimpleSnitch puts every node in datacenter datacenter1, rack rack1. It is the default in container images.',
-    'Before Cassandra 6.0, GossipingPropertyFileSnitch looks up other nodes in cassandra-topology.properties',
-    'until they gossip. After a restart, an outdated entry in that file puts a node in the wrong datacenter or rack.',
+    'SimpleSnitch, the default in container images, puts every node in datacenter1 and rack1.',
+    'An outdated cassandra-topology.properties is also harmful before Cassandra 6.0.',
+    'After a restart, GossipingPropertyFileSnitch uses that file for other nodes until it hears from them.',
   ),
   remedy: joinSentences(
     'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch.',
@@ -98,9 +99,8 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
             msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
             describeEffectiveLocation(nodes),
             'On new nodes, use GossipingPropertyFileSnitch.',
-            'A node with data will not start if its datacenter or rack changes.',
-            'Before you change the snitch of such a node,',
-            'put its current datacenter and rack in cassandra-rackdc.properties.',
+            'Before you switch a node with data, put its current datacenter and rack in cassandra-rackdc.properties.',
+            'It will not start if either name changes.',
           ),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),

@@ -18,8 +18,8 @@ export default defineRule({
   title: 'prefer_local that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports `prefer_local=true` when it makes traffic bypass the WireGuard tunnel.',
-    'This happens when another node in the same datacenter has its broadcast address inside the tunnel',
-    'and its listen_address outside the tunnel.',
+    "With this setting, nodes of one datacenter connect to each other's listen_address.",
+    'The rule applies if that address is outside the tunnel, while the broadcast address is inside.',
   ),
   rationale: joinSentences(
     'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',

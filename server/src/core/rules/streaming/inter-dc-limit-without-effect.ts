@@ -55,8 +55,8 @@ inter_dc_stream_throughput_outbound: 24MiB/s
       span: interDc.span,
       message: joinSentences(
         'This cross-datacenter streaming limit has no effect.',
-        `The overall limit, stream_throughput_outbound, already holds streaming to ${formatBytes(overall.value)}/s,`,
-        'and this limit is not lower.',
+        `stream_throughput_outbound already limits all streaming to ${formatBytes(overall.value)}/s.`,
+        'Only a lower value would make a difference here.',
       ),
       related: [{ span: overall.span, message: 'the overall streaming limit' }],
       entities: [nodeSettingEntity(node, 'inter_dc_stream_throughput_outbound')],

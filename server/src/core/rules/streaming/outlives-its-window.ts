@@ -25,7 +25,7 @@ export default defineRule({
     'The planned time is `windows.rebuild` or `windows.replace` of the datacenter in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'Streaming can take longer than planned, because only nodes that share data with the new node send data to it.',
+    'A new node gets its data only from the nodes that have replicas of that data.',
     'Each of them streams at no more than stream_throughput_outbound, however fast the network is.',
     'If a node replacement takes longer than the hint window, the new node needs a repair afterward.',
     'If a rebuild is late, the datacenter must not serve clients until the rebuild has finished.',

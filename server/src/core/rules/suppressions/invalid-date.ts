@@ -23,7 +23,8 @@ export default defineRule({
   versions: 'all',
   title: 'suppression with an invalid date',
   description: joinSentences(
-    'Reports an `until` date of a suppression that is ambiguous, incomplete, not in the calendar or in the wrong place.',
+    'Reports a suppression with an `until` date that Foretell cannot use.',
+    'The date is ambiguous (01/02/2027), incomplete, impossible or in the wrong place.',
     'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
   ),
   rationale: 'Foretell cannot tell when the suppression ends, so it may hide its findings longer than was intended.',

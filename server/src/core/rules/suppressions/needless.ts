@@ -18,12 +18,12 @@ export default defineRule({
   title: 'unused suppression',
   description: joinSentences(
     'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
-    'Also reports an entry whose `entity` matches several objects.',
-    'The `entity` names the one node, keyspace or other object that the entry applies to.',
+    'Also reports an entry whose `entity` is ambiguous.',
+    'That field must name exactly one node, keyspace or other object.',
   ),
   rationale: joinSentences(
-    'The finding that the suppression was written for is gone.',
-    'If the suppression stays, it will hide the next finding of the same rule here before anyone has reviewed it.',
+    'The original finding is gone.',
+    'If you keep the suppression, it will silently hide any new finding of the same rule in this place.',
   ),
   remedy: joinSentences(
     'Delete the suppression.',

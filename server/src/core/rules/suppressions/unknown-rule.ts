@@ -15,9 +15,9 @@ export default defineRule({
   versions: 'all',
   title: 'suppression of an unknown rule',
   description: joinSentences(
-    'Reports a rule id that does not exist, in a suppression or a severity override.',
-    'Also reports a pattern, such as `seeds/*`, that is used to hide an error.',
-    'Only the exact rule id can hide an error.',
+    'Reports a rule id that does not exist, in a suppression or where you set the severity of a rule.',
+    'Also reports an attempt to hide an error with a pattern such as `seeds/*`.',
+    'To hide an error, you must use the exact rule id.',
   ),
   rationale: joinSentences(
     'A suppression with an unknown rule id hides nothing, so the finding is still reported.',

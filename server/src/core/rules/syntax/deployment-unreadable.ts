@@ -33,13 +33,14 @@ export default defineRule({
   versions: 'all',
   title: 'syntax error in a Compose, Kubernetes or Ansible file',
   description: joinSentences(
-    'Reports the first syntax error in a Compose file, Kubernetes manifest, kustomization, patch or Ansible file',
-    'that belongs to a Cassandra cluster or a WireGuard mesh. Templates, such as those of Helm and Jinja, are not reported.',
+    'Reports the first syntax error in a file that deploys Cassandra or WireGuard.',
+    'Checks Compose files, Kubernetes manifests, kustomizations, patches and Ansible files.',
+    'Templates, such as Helm and Jinja files, are skipped.',
   ),
   rationale: joinSentences(
     'The tool that deploys the cluster cannot read the file, so the deployment will fail.',
-    'The part before the error would describe a cluster with missing nodes and wrong values,',
-    'so Foretell skips the nodes that depend on the file, and their schema, until the error is fixed.',
+    'Until you fix the error, Foretell skips the nodes that depend on this file, and their schema.',
+    'Checking only part of the file would give wrong results.',
   ),
   remedy: joinSentences(
     'Correct the syntax, then run the check again. The most common causes are a tab in the indentation,',

@@ -61,7 +61,7 @@ rack=r3
           `The ${label} is "${truncate(entry.value.trimEnd())}",`,
           `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
           'Move the comment to its own line.',
-          setsLocation && 'Moving it changes the name, and a node that already has data will then not start.',
+          setsLocation && 'This changes the name, so a node that already has data will not start.',
         ),
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),

@@ -81,8 +81,8 @@ export default defineRule({
   versions: 'all',
   title: 'file saved as UTF-16 or with a byte order mark',
   description: joinSentences(
-    'Reports a file that is saved as UTF-16 or begins with a byte order mark, if the program that reads it does not',
-    'accept that. Cassandra accepts both in cassandra.yaml, and cqlsh accepts both in a CQL script.',
+    'Reports a file with an encoding that its program cannot read: UTF-16, or a byte order mark at the start.',
+    'cassandra.yaml and CQL scripts are not reported, because Cassandra and cqlsh accept both.',
   ),
   rationale: joinSentences(
     'Some Windows editors and PowerShell 5 save files this way, and the file looks normal in an editor.',

@@ -92,7 +92,7 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
       message: joinSentences(
         msg`New nodes of datacenter ${datacenter.name} can fail to join if they start in the wrong order.`,
         msg`Token allocation for RF ${rf} needs ${rf} racks.`,
-        msg`While only ${rackRange} are in the ring, no more nodes can join those racks.`,
+        msg`While the ring has only ${rackRange}, another node in one of them will fail to join.`,
         msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
       ),
       entities: [datacenter],

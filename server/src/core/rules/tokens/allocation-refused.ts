@@ -97,8 +97,8 @@ allocate_tokens_for_local_replication_factor: 3
       message: joinSentences(
         describeJoinFailure(rejected, nodes),
         msg`Token allocation for RF ${rf} needs ${rf} racks, but datacenter ${name} has ${racks.length} racks.`,
-        msg`Add a rack. Or, if no keyspace has an RF above ${racks.length} in this datacenter,`,
-        msg`set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
+        msg`Add a rack, or set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
+        msg`Lower it only if no keyspace has an RF above ${racks.length} in this datacenter.`,
       ),
       related: racks.slice(0, 5).flatMap(rack => {
         const rackFact = rack.nodes[0]!.location.rack

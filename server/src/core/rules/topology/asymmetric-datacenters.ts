@@ -21,12 +21,12 @@ export default defineRule({
   description: joinSentences(
     'Reports two datacenters that have the same replication factor for a keyspace but different layouts.',
     'Either their numbers of racks differ, or one has more than twice as many nodes.',
-    'Skips a datacenter if foretell.yaml gives it any `state`, or gives it a `role` other than `operational`.',
+    'The rule skips datacenters that have a `state` in foretell.yaml.',
+    'It also skips those with a special `role`, such as `analytics`.',
   ),
   rationale: joinSentences(
     'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',
-    'They do not tolerate the same failures if their numbers of racks differ, or if one has',
-    'fewer than half as many nodes.',
+    'A different number of racks, or less than half as many nodes, makes one of them weaker.',
   ),
   remedy: joinSentences(
     'Give the datacenters that serve your applications the same number of racks and about the same number of nodes.',

@@ -46,7 +46,7 @@ rack=r1
         message: joinSentences(
           msg`Datacenters ${zones} are availability zones of one region.`,
           'If a zone is down, LOCAL_QUORUM will fail in its datacenter.',
-          'With the region as the datacenter and the zones as racks, LOCAL_QUORUM can tolerate one zone down.',
+          'To tolerate a zone failure, use the region as the datacenter and the zones as racks.',
           'Make this change only in a new cluster that has no data yet.',
         ),
         related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),

@@ -16,7 +16,7 @@ export default defineRule({
   title: 'racks with different numbers of nodes',
   description: joinSentences(
     'Reports a datacenter whose racks have different numbers of nodes.',
-    'Applies when a keyspace has a replica in every rack, but its RF is lower than the number of nodes.',
+    'Applies when a keyspace has a replica in every rack, but not on every node.',
   ),
   rationale: joinSentences(
     'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',

@@ -38,9 +38,10 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'systemd-networkd logs a warning for such a line and starts anyway.',
-    'It drops the whole peer if PublicKey, Endpoint or PersistentKeepalive is invalid,',
-    'and does not create the interface without a valid private key.',
-    'Unlike in wg-quick, names are case-sensitive, and a comment after a value is part of the value.',
+    'If PublicKey, Endpoint or PersistentKeepalive is invalid, it drops the whole peer.',
+    'Without a valid private key, it does not create the interface.',
+    'It is also stricter than wg-quick.',
+    'Names are case-sensitive, and a comment after a value becomes part of the value.',
   ),
   remedy: 'Correct the line. `journalctl -u systemd-networkd` shows the warnings of a running host.',
   errorMessages: [

@@ -14,9 +14,10 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard line that needs newer wireguard-tools',
   description: joinSentences(
-    'Reports three things that older wireguard-tools do not support: a `+` or `-` before a prefix, a quoted `#` in a',
-    'hook, and setting the private key in PreUp.',
-    'They are not reported if `wireguardTools` in foretell.yaml is a version that supports them.',
+    'Reports syntax that older wireguard-tools do not support.',
+    'There are three cases: `+` or `-` before a prefix, a quoted `#` in a hook, and a private key that is set in',
+    'PreUp.',
+    'If your version supports them, state it with `wireguardTools` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',

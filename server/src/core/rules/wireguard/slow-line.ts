@@ -22,10 +22,12 @@ export default defineRule({
   title: 'very long line in a WireGuard file',
   description: joinSentences(
     'Reports a line with thousands of characters, which wg-quick is slow to parse.',
-    'Lines other than AllowedIPs are reported only if `wireguardTools` in foretell.yaml is 1.0.20260223 or later.',
+    'Normally, only AllowedIPs lines are checked.',
+    'If `wireguardTools` in foretell.yaml is 1.0.20260223 or later, all lines are checked.',
   ),
   rationale: joinSentences(
-    'wg-quick trims each line with shell patterns, and the time for that grows with the square of the line length.',
+    'wg-quick is slow to read long lines.',
+    'A line that is twice as long takes four times as long to read.',
     'One line with 1,000 prefixes adds 7 seconds to every start, and twice that with wireguard-tools from 2026.',
   ),
   remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',

@@ -30,8 +30,8 @@ export default defineRule({
   rationale: joinSentences(
     'wg assigns a prefix to only one peer, the last one in the file that lists it.',
     'With systemd-networkd and netplan, it is the first one.',
-    'The other peers get no traffic for the prefix, and their packets from it are dropped.',
-    'wg ignores host bits, so 10.0.0.2/24 and 10.0.0.3/24 are the same prefix.',
+    'For the other peers, traffic to and from that prefix does not work. wg ignores host bits, so 10.0.0.2/24 and',
+    '10.0.0.3/24 are the same prefix.',
   ),
   remedy: joinSentences(
     'Give each peer its own prefixes. For a single host, use its address with /32 (/128 for IPv6).',
