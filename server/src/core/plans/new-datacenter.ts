@@ -9,7 +9,7 @@ import type { Node } from '../model/node/node.ts'
 import { findJoiningNodes } from '../simulation/joining-nodes.ts'
 import { listDatacenterNodes, listNames } from './data-commands.ts'
 import { type NewNode, validateNodeCopyable } from './new-node-files.ts'
-import type { PlanClusterState, PlanRequest } from './procedure.ts'
+import type { OptionChoice, PlanClusterState, PlanRequest } from './procedure.ts'
 import { listSimpleKeyspaces, spreadFactors, validateDatacentersKnown } from './procedures/change-strategy.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn, type RfByDatacenter } from './replication-edits.ts'
 import type { FactorsByKeyspace } from './replication-steps.ts'
@@ -137,4 +137,16 @@ function selectKeyspaces(
       msg`The files define ${choices.map(code)}.`,
     ),
   )
+}
+
+/** Lists the keyspaces that a new datacenter can get. Those that `selectKeyspaces` takes by default are selected. */
+export function listKeyspaceChoices(cluster: Cluster): readonly OptionChoice[] {
+  const simple = listSimpleKeyspaces(cluster)
+  const sources = listSources(cluster, '')
+  return cluster.keyspaces
+    .filter(keyspace => !keyspace.isSystem && (simple.has(keyspace.name) || findRfByDatacenter(keyspace)))
+    .map(keyspace => ({
+      value: keyspace.name,
+      isSelected: simple.has(keyspace.name) || sources.every(({ name }) => getRfIn(keyspace, name) > 0),
+    }))
 }

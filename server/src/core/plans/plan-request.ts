@@ -41,7 +41,7 @@ export function toPlanRequest(options: PlanOptions): Result<PlanRequest> {
   })
 }
 
-const namePattern = /^\w[\w.-]*$/
+export const isValidName = (name: string): boolean => /^\w[\w.-]*$/.test(name)
 
 /**
  * Parses a host such as `db7=10.20.3.11,r1,198.51.100.71`. Only the name is required, because a container gets its
@@ -50,7 +50,7 @@ const namePattern = /^\w[\w.-]*$/
 function parseNewHost(text: string): NewHost | undefined {
   const [name = '', ...rest] = text.split('=')
   const [address = '', rack = '', endpoint = '', ...extra] = rest.join('=').split(',')
-  const isValid = namePattern.test(name) && (rack === '' || namePattern.test(rack)) && extra.length === 0
+  const isValid = isValidName(name) && (rack === '' || isValidName(rack)) && extra.length === 0
   if (!isValid || (address !== '' && !parseIpAddress(address))) return undefined
   return { name, address, ...(rack === '' ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) }
 }

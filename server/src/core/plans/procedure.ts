@@ -117,6 +117,40 @@ export interface PlanRequest {
   readonly ignoresAssumptions?: boolean
 }
 
+/** The answers to the questions of a procedure, by id. The id of an option's question is its key. */
+export type PlanAnswers = Readonly<Record<string, string>>
+
+export interface OptionChoice {
+  readonly value: string
+  /** Shown instead of the value. */
+  readonly label?: string
+  readonly description?: string
+  /** Whether the choice starts out selected, in a list that allows several. */
+  readonly isSelected?: boolean
+}
+
+/** An option with one value, and how to ask for it. The procedure itself validates the value. */
+export interface ValueOption {
+  /** The flag of `foretell plan`. The value `yes` sets `dead`. */
+  readonly key: 'to' | 'dc' | 'node' | 'keyspace' | 'dead'
+  readonly prompt: string
+  readonly listChoices?: (cluster: Cluster, answers: PlanAnswers) => readonly OptionChoice[]
+  /** The error if there are no choices. Without it, the option is then omitted. */
+  readonly withoutChoices?: string
+  readonly isMultiple?: boolean
+  /** Lets the user type a value like this one. */
+  readonly example?: string
+  /** Makes the option optional, and labels the choice that omits it. */
+  readonly ifOmitted?: string
+  readonly isRelevant?: (cluster: Cluster, answers: PlanAnswers) => boolean
+}
+
+/** The hosts to add. A `node` runs Cassandra, and a `host` only WireGuard. */
+export interface HostsOption {
+  readonly key: 'new'
+  readonly noun: 'node' | 'host'
+}
+
 export interface Procedure {
   /** The name on the command line, such as `add-datacenter`. */
   readonly name: string
@@ -124,5 +158,11 @@ export interface Procedure {
   readonly summary: string
   /** Example options, such as `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly usage: string
+  /** Other terms that users search for, separated by commas. */
+  readonly keywords: string
+  /** The options, in the order in which the editor asks for them. */
+  readonly options: readonly (ValueOption | HostsOption)[]
+  /** The editor offers the procedure only for a cluster with a WireGuard mesh. */
+  readonly needsMesh?: boolean
   readonly plan: (request: PlanRequest, state: PlanClusterState) => Result<PlanOutline>
 }

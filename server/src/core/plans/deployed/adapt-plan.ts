@@ -41,7 +41,8 @@ export function adaptRequestToDeployment(
   return getPlatform(cluster) === 'kubernetes' ? adaptRequestToStatefulSet(procedure, request, cluster) : ok(request)
 }
 
-const needsAddresses = ({ nodes }: Cluster) => nodes.some(node => !isContainer(node) || node.knownAddresses.length > 0)
+export const needsAddresses = ({ nodes }: Cluster): boolean =>
+  nodes.some(node => !isContainer(node) || node.knownAddresses.length > 0)
 
 export function adaptPlanToDeployment(plan: Plan): Result<Plan> {
   const { cluster } = plan.start

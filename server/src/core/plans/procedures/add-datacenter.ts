@@ -15,7 +15,7 @@ import { buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../d
 import { checkKeyspacesKnown } from '../data-preconditions.ts'
 import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../file-drafts.ts'
 import { buildLiveSeedReloadAction } from '../leaving-steps.ts'
-import { type NewDatacenter, resolveNewDatacenter } from '../new-datacenter.ts'
+import { listKeyspaceChoices, type NewDatacenter, resolveNewDatacenter } from '../new-datacenter.ts'
 import { draftNewNodeFiles } from '../new-node-files.ts'
 import { chooseEvenToken, listTokenPreconditions, writeInitialToken } from '../new-node-tokens.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
@@ -46,6 +46,17 @@ export const addDatacenterProcedure: Procedure = {
   name: 'add-datacenter',
   summary: 'Add a datacenter and stream the existing data to it. --keyspace selects the keyspaces',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
+  keywords: 'expand, region, rebuild, multi-DC, disaster recovery',
+  options: [
+    { key: 'dc', prompt: 'Enter the name of the new datacenter', example: 'madrid' },
+    { key: 'new', noun: 'node' },
+    {
+      key: 'keyspace',
+      prompt: 'Select the keyspaces to replicate to the new datacenter',
+      isMultiple: true,
+      listChoices: listKeyspaceChoices,
+    },
+  ],
   plan(request, state) {
     const result = resolveNewDatacenter(request, state)
     if (!result.ok) return result

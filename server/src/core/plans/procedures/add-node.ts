@@ -17,6 +17,7 @@ import { createPlanFileDrafts } from '../file-drafts.ts'
 import { draftNewNodeFiles, type NewNode, validateNodeCopyable } from '../new-node-files.ts'
 import { listTokenPreconditions, splitLargestRange, writeInitialToken } from '../new-node-tokens.ts'
 import type { NewHost, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { createDatacenterOption } from '../procedure-options.ts'
 import { getRfIn } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 import { createTunnelStep } from './add-site.ts'
@@ -25,6 +26,8 @@ export const addNodeProcedure: Procedure = {
   name: 'add-node',
   summary: 'Add nodes to an existing datacenter',
   usage: '--dc amsterdam --new db7=10.20.1.14,r1,198.51.100.14',
+  keywords: 'bootstrap, join, scale out, expand, capacity',
+  options: [createDatacenterOption('Select the datacenter of the new nodes'), { key: 'new', noun: 'node' }],
   plan({ datacenter, hosts }, state) {
     const { datacenters, nodes, mesh } = state.cluster
     const names = datacenters.map(({ name }) => name as string)

@@ -16,6 +16,12 @@ export const addSiteProcedure: Procedure = {
   name: 'add-site',
   summary: 'Add hosts that do not run Cassandra yet to the WireGuard mesh',
   usage: '--dc milan --new gw1=10.20.9.1,,203.0.113.9',
+  keywords: 'VPN, peer, tunnel, gateway',
+  options: [
+    { key: 'dc', prompt: 'Enter the name of the site', example: 'milan' },
+    { key: 'new', noun: 'host' },
+  ],
+  needsMesh: true,
   plan({ datacenter, hosts }, state) {
     if (datacenter === undefined || hosts.length === 0)
       return err('add-site needs --dc NAME, and --new NAME=ADDRESS,,ENDPOINT for each host.')

@@ -20,6 +20,7 @@ import { describeRepairAfterDowntime, stableRingPrecondition } from '../cluster-
 import { validateNodesEditable } from '../file-drafts.ts'
 import { getReloadSeedsCommand, nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { createNodeOption } from '../procedure-options.ts'
 import { buildConfigRestartActions } from '../rolling-restart.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 import { buildTunnelSyncActions, formatHosts, listRouteActions, requireWgQuick } from '../sync-tunnels.ts'
@@ -38,6 +39,11 @@ export const changeAddressProcedure: Procedure = {
   name: 'change-address',
   summary: 'Change the IP address of a node',
   usage: '--node db3 --to 10.20.1.33',
+  keywords: 'listen_address, broadcast_address, renumber, move',
+  options: [
+    createNodeOption('Select the node'),
+    { key: 'to', prompt: 'Enter the new IP address', example: '10.20.1.33' },
+  ],
   plan({ node: name, to }, state) {
     const { nodes, mesh } = state.cluster
     const unsupported = requireWgQuick(mesh)

@@ -21,6 +21,8 @@ export const changeClientPortProcedure: Procedure = {
   name: 'change-client-port',
   summary: 'Change the client port (native_transport_port)',
   usage: '--to 9142',
+  keywords: 'CQL port, native transport, 9042, driver',
+  options: [{ key: 'to', prompt: 'Enter the new client port', example: '9142' }],
   plan({ to = '' }, state) {
     const { nodes, datacenters } = state.cluster
     const port = Number(to)

@@ -34,6 +34,29 @@ export const changeRfProcedure: Procedure = {
   name: 'change-factor',
   summary: 'Raise or lower the replication factor of a keyspace',
   usage: '--keyspace shop --dc amsterdam --to 5',
+  keywords: 'RF, replicas, ALTER KEYSPACE, increase, decrease',
+  options: [
+    {
+      key: 'keyspace',
+      prompt: 'Select the keyspace',
+      listChoices: ({ keyspaces }) =>
+        keyspaces.map(keyspace => ({
+          value: keyspace.name,
+          description: [...(findRfByDatacenter(keyspace) ?? [])].map(([name, rf]) => `${name}: RF ${rf}`).join(', '),
+        })),
+      withoutChoices: 'The files define no keyspace. Add your CQL schema to the workspace.',
+    },
+    {
+      key: 'dc',
+      prompt: 'Select the datacenter',
+      listChoices: (cluster, { keyspace = '' }) =>
+        [...(findRfByDatacenter(findKeyspace(cluster, keyspace)) ?? [])].map(([value, rf]) => ({
+          value,
+          description: `RF ${rf}`,
+        })),
+    },
+    { key: 'to', prompt: 'Enter the new replication factor', example: '3' },
+  ],
   plan(request, state) {
     const result = resolveParameters(request, state)
     if (!result.ok) return result

@@ -19,6 +19,9 @@ export const changeMtuProcedure: Procedure = {
   name: 'change-mtu',
   summary: 'Change the MTU of the WireGuard mesh',
   usage: '--to 1380',
+  keywords: 'VPN, tunnel, packet size, fragmentation',
+  options: [{ key: 'to', prompt: 'Enter the new MTU in bytes', example: '1380' }],
+  needsMesh: true,
   plan({ to = '' }, state) {
     const newMtu = Number(to)
     if (!/^\d{3,5}$/.test(to) || newMtu < 576 || newMtu > 65535)

@@ -6,15 +6,28 @@
 import { err, ok } from '../../control-flow/result.ts'
 import { formatList } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getSeedHost } from '../../model/node/loopback-seeds.ts'
+import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
-import type { PlanStep, Procedure } from '../procedure.ts'
+import type { OptionChoice, PlanStep, Procedure } from '../procedure.ts'
 import { buildSeedReloadActions, listSeedNames, writeSeeds } from '../seed-lists.ts'
 
 export const changeSeedsProcedure: Procedure = {
   name: 'change-seeds',
   summary: 'Replace the seed nodes',
   usage: '--to 10.20.1.12,10.20.2.12',
+  keywords: 'seed list, seed_provider, gossip',
+  options: [
+    {
+      key: 'to',
+      prompt: 'Select the nodes that will be the seeds',
+      isMultiple: true,
+      listChoices: listSeedChoices,
+      withoutChoices: 'The files do not state the address of any node.',
+    },
+  ],
   plan({ to }, state) {
     const newSeeds = (to ?? '').split(',').flatMap(seed => seed.trim() || [])
     if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS.')
@@ -78,3 +91,16 @@ const createSeedStep = (
     ),
   outOfOrder,
 })
+
+/** Lists each node by the name that the seed lists already use for it, or else by its address. */
+function listSeedChoices({ nodes }: Cluster): readonly OptionChoice[] {
+  const seeds = new Set(
+    nodes.flatMap(({ seeds }) => (seeds.kind === 'known' ? seeds.value.map(({ value }) => getSeedHost(value)) : [])),
+  )
+  return nodes.flatMap(node => {
+    const names = listSeedNames(node)
+    const value = names.find(name => seeds.has(name)) ?? names[0]
+    if (value === undefined) return []
+    return { value, label: node.name, description: describeNodeLocation(node), isSelected: seeds.has(value) }
+  })
+}

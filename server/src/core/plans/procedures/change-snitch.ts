@@ -17,6 +17,8 @@ export const changeSnitchProcedure: Procedure = {
   name: 'change-snitch',
   summary: 'Switch the snitch and keep the datacenter and rack names',
   usage: `--to ${targetSnitch}`,
+  keywords: 'GossipingPropertyFileSnitch, SimpleSnitch, endpoint_snitch, topology',
+  options: [],
   plan({ to = targetSnitch }, state) {
     const { nodes } = state.cluster
     if (to !== targetSnitch)

@@ -29,6 +29,22 @@ export const changeStrategyProcedure: Procedure = {
   name: 'change-strategy',
   summary: 'Move keyspaces from SimpleStrategy to NetworkTopologyStrategy. --to sets the RF per datacenter',
   usage: '[--keyspace shop] [--to 3]',
+  keywords: 'replication strategy, ALTER KEYSPACE, NTS, system_auth',
+  options: [
+    {
+      key: 'keyspace',
+      prompt: 'Select the keyspace',
+      ifOmitted: 'All keyspaces that use SimpleStrategy',
+      listChoices: cluster => [...listSimpleKeyspaces(cluster).keys()].map(value => ({ value })),
+      withoutChoices: 'No keyspace in the files uses SimpleStrategy.',
+    },
+    {
+      key: 'to',
+      prompt: 'Select or enter the replication factor per datacenter',
+      ifOmitted: 'Derive it from the current replication factor',
+      example: '3',
+    },
+  ],
   plan({ keyspace, to }, { cluster }) {
     const simple = listSimpleKeyspaces(cluster)
     if (keyspace !== undefined && !simple.has(keyspace))

@@ -12,6 +12,7 @@ import { knownValue } from '../../source/fact.ts'
 import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
 import { listMissingTlsStoreSettings } from '../keystore-settings.ts'
 import type { PlanStep, Procedure } from '../procedure.ts'
+import { createEnumOption } from '../procedure-options.ts'
 import { createRollingStep } from '../rolling-restart.ts'
 
 const section = 'client_encryption_options'
@@ -21,6 +22,8 @@ export const clientEncryptionProcedure: Procedure = {
   name: 'client-encryption',
   summary: 'Enable or disable TLS for clients',
   usage: '--to on | off',
+  keywords: 'SSL, encryption, certificates, security, driver',
+  options: [createEnumOption('Select the new state of TLS for clients', { on: 'Require TLS', off: 'Disable TLS' })],
   plan({ to = 'on' }, state) {
     if (to !== 'on' && to !== 'off') return err(`Invalid --to "${to}". Choose from: on, off`)
     const undetermined = state.cluster.nodes.find(node => getTlsState(node) === undefined)

@@ -28,6 +28,7 @@ import {
 } from '../leaving-steps.ts'
 import { nodetoolCommands, quoteShellWord } from '../operator-commands.ts'
 import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { createNodeOption } from '../procedure-options.ts'
 import { findKeyspace, getRfIn } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 
@@ -35,6 +36,8 @@ export const decommissionProcedure: Procedure = {
   name: 'decommission',
   summary: 'Remove a live node from the cluster',
   usage: '--node db3',
+  keywords: 'decommission, scale in, shrink, retire',
+  options: [createNodeOption('Select the node to decommission')],
   plan({ node: name }, state) {
     const { cluster } = state
     if (name === undefined) return err('decommission needs --node NAME.')

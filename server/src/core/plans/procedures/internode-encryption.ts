@@ -14,6 +14,7 @@ import { knownValue } from '../../source/fact.ts'
 import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
 import { defaultKeystorePath, listMissingTlsStoreSettings } from '../keystore-settings.ts'
 import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import { createEnumOption } from '../procedure-options.ts'
 import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
 
 const encryptionModes: readonly InternodeEncryption[] = ['none', 'dc', 'rack', 'all']
@@ -43,6 +44,15 @@ export const internodeEncryptionProcedure: Procedure = {
   name: 'internode-encryption',
   summary: 'Enable or disable TLS between nodes',
   usage: '--to all | dc | rack | none',
+  keywords: 'SSL, internode encryption, certificates, security',
+  options: [
+    createEnumOption('Select the connections to encrypt', {
+      all: 'All connections between nodes',
+      dc: 'Connections between datacenters',
+      rack: 'Connections between racks',
+      none: 'Disable TLS',
+    }),
+  ],
   plan({ to = 'all' }, state) {
     const { nodes } = state.cluster
     const mode = encryptionModes.find(candidate => candidate === to)

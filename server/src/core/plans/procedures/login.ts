@@ -36,6 +36,8 @@ export const enableAuthProcedure: Procedure = {
   name: 'login',
   summary: 'Enable authentication and authorization',
   usage: '',
+  keywords: 'password, login, roles, permissions, PasswordAuthenticator, security',
+  options: [],
   plan(_, state) {
     const problem = validateNodesEditable(state, state.cluster.nodes)
     if (problem !== undefined) return err(problem)

@@ -25,6 +25,7 @@ import {
 import { validateNodesEditable } from '../file-drafts.ts'
 import { earlyFileRemovalWarning, listSeedRemovalSteps } from '../leaving-steps.ts'
 import type { PlanClusterState, PlanOutline, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import { createDatacenterOption, successorOption } from '../procedure-options.ts'
 import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn } from '../replication-edits.ts'
 import {
@@ -41,6 +42,19 @@ export const removeDatacenterProcedure: Procedure = {
   name: 'remove-datacenter',
   summary: 'Move the clients of a datacenter away, and remove it. Add --dead if its nodes are permanently down',
   usage: '--dc frankfurt [--to amsterdam] [--dead]',
+  keywords: 'decommission, retire, region, shrink, lost datacenter',
+  options: [
+    createDatacenterOption('Select the datacenter to remove'),
+    {
+      key: 'dead',
+      prompt: 'Select the state of its nodes',
+      listChoices: () => [
+        { value: 'no', label: 'The nodes are running' },
+        { value: 'yes', label: 'The nodes are permanently down' },
+      ],
+    },
+    successorOption,
+  ],
   plan(request, state) {
     const removal = resolveRemoval(request, state)
     if (!removal.ok) return removal

@@ -16,12 +16,15 @@ import { validateNodesEditable } from '../file-drafts.ts'
 import { draftNodeRemoval, findCurrentNodes, listRetireActions, listSeedRemovalSteps } from '../leaving-steps.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanStep, Procedure } from '../procedure.ts'
+import { createNodeOption } from '../procedure-options.ts'
 import { validateNotLastNode } from './decommission.ts'
 
 export const removeNodeProcedure: Procedure = {
   name: 'remove-node',
   summary: 'Remove a dead node without replacing it',
   usage: '--node db3',
+  keywords: 'removenode, assassinate, failed node, down',
+  options: [createNodeOption('Select the dead node to remove', { isDead: true })],
   plan(request, state) {
     const { cluster } = state
     const { node: name } = request

@@ -15,10 +15,12 @@ import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { buildConfirmDeadAction, buildNodeRepairAction, buildStreamingStartAction } from '../data-commands.ts'
 import { listAssumedAuthPreconditions, listCmsPreconditions, noRepairPrecondition } from '../data-preconditions.ts'
 import { validateDeadNodes } from '../dead-nodes.ts'
+import { needsAddresses } from '../deployed/adapt-plan.ts'
 import { createPlanFileDrafts, draftSettingEdit, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { buildLiveSeedReloadAction, listSeedRemovalSteps } from '../leaving-steps.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { createNodeOption } from '../procedure-options.ts'
 import { writeSeeds } from '../seed-lists.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 import { buildTunnelSyncActions, findNetworkTool, listRouteActions } from '../sync-tunnels.ts'
@@ -38,6 +40,17 @@ export const replaceNodeProcedure: Procedure = {
   name: 'replace-node',
   summary: 'Replace a dead node with an empty one. Add --to if the new node has another address',
   usage: '--node db3 [--to 10.20.1.33]',
+  keywords: 'replace_address, bootstrap, failed disk, hardware failure, down',
+  options: [
+    createNodeOption('Select the dead node to replace', { isDead: true }),
+    {
+      key: 'to',
+      prompt: 'Keep the IP address, or enter a new one',
+      ifOmitted: 'Keep the address of the dead node',
+      example: '10.20.1.33',
+      isRelevant: needsAddresses,
+    },
+  ],
   plan(request, state) {
     const { cluster } = state
     const { node: name, to } = request

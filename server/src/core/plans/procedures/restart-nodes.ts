@@ -1,4 +1,5 @@
 /** Procedure: restarts the whole cluster, one datacenter or one node, without interrupting clients. */
+
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
@@ -14,6 +15,7 @@ import {
   stableRingPrecondition,
 } from '../cluster-checks.ts'
 import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import { createDatacenterOption, createNodeOption } from '../procedure-options.ts'
 import {
   describeRestartCheck,
   groupNodesByDatacenter,
@@ -26,6 +28,15 @@ export const rollingRestartProcedure: Procedure = {
   name: 'rolling-restart',
   summary: 'Restart every node, one datacenter or one node in safe batches',
   usage: '[--dc amsterdam | --node db3]',
+  keywords: 'rolling restart, reboot, drain, maintenance, patching',
+  options: [
+    {
+      ...createDatacenterOption('Select the datacenter to restart'),
+      ifOmitted: 'All datacenters, or a single node',
+      isRelevant: ({ datacenters }, { node }) => datacenters.length > 1 && !node,
+    },
+    { ...createNodeOption('Select the nodes to restart'), ifOmitted: 'All nodes', isRelevant: (_, { dc }) => !dc },
+  ],
   plan(request, state) {
     const { cluster } = state
     const selection = selectNodes(request, cluster)

@@ -6,7 +6,12 @@
 import { lazy } from '../../cache/memoize.ts'
 import { type CassandraVersion, isSeriesBefore, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
-import { latestVersionBySeries } from '../../catalog/versions/version-series.ts'
+import {
+  allVersionSeries,
+  latestStableSeries,
+  latestVersionBySeries,
+  previewSeries,
+} from '../../catalog/versions/version-series.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { computeVersionMigration } from '../../editor/cassandra-yaml/version-migration.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -26,6 +31,21 @@ export const rollingUpgradeProcedure: Procedure = {
   name: 'upgrade',
   summary: 'Upgrade Cassandra to a new version or patch release',
   usage: '--to 5.0 | 4.1.10',
+  keywords: 'rolling upgrade, update, migrate, upgradesstables',
+  options: [
+    {
+      key: 'to',
+      prompt: 'Select or enter the new version',
+      example: latestVersionBySeries[latestStableSeries],
+      listChoices: ({ version }) =>
+        allVersionSeries
+          .filter(series => !isSeriesBefore(series, version.series))
+          .map(series => ({
+            value: series === version.series ? latestVersionBySeries[series] : series,
+            description: previewSeries.includes(series) ? 'preview' : '',
+          })),
+    },
+  ],
   plan({ to }, state) {
     const { cluster } = state
     const requested = to === undefined ? cluster.config.upgradeTo : parseCassandraVersion(to)

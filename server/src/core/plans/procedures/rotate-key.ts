@@ -19,6 +19,15 @@ export const rotateKeyProcedure: Procedure = {
   name: 'rotate-key',
   summary: 'Rotate the WireGuard key of a host',
   usage: '--node db3',
+  keywords: 'VPN, private key, rekey, leaked key, security',
+  options: [
+    {
+      key: 'node',
+      prompt: 'Select the host',
+      listChoices: ({ mesh }) => (mesh?.hosts ?? []).map(({ name }) => ({ value: name })),
+    },
+  ],
+  needsMesh: true,
   plan({ node: name }, state) {
     const { mesh } = state.cluster
     if (!mesh) return err('No WireGuard configuration was found for this cluster.')

@@ -13,6 +13,7 @@ import { draftClientMove, listClientMoveEdits } from '../client-edits.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { createDatacenterOption, successorOption } from '../procedure-options.ts'
 import { writeWorkloadClients } from '../project-config-edits.ts'
 import { findRfByDatacenter } from '../replication-edits.ts'
 import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from '../step-outage.ts'
@@ -21,6 +22,8 @@ export const switchClientsProcedure: Procedure = {
   name: 'switch-clients',
   summary: 'Move clients to another datacenter and back',
   usage: '--dc amsterdam --to frankfurt',
+  keywords: 'failover, failback, evacuate, traffic, maintenance',
+  options: [createDatacenterOption('Select the datacenter that the clients leave'), successorOption],
   plan({ datacenter: from, to }, state) {
     const names = state.cluster.datacenters.map(({ name }) => name as string)
     if (from === undefined || to === undefined) return err('switch-clients needs --dc NAME and --to NAME.')

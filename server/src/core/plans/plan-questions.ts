@@ -1,0 +1,177 @@
+/**
+ * Turns the option definitions of a procedure into questions, and the answers into a request. The answers so far
+ * determine the next question, so a front end needs no knowledge of any procedure.
+ */
+import { err, ok, type Result } from '../control-flow/result.ts'
+import { pluralize } from '../format/text-format.ts'
+import { normalizeIpAddress } from '../ip/ip-network.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { needsAddresses } from './deployed/adapt-plan.ts'
+import { getPlatform } from './deployed/platform.ts'
+import { isValidName } from './plan-request.ts'
+import type {
+  HostsOption,
+  NewHost,
+  OptionChoice,
+  PlanAnswers,
+  PlanRequest,
+  Procedure,
+  ValueOption,
+} from './procedure.ts'
+
+export interface PlanQuestion {
+  /** The key of the answer. */
+  readonly id: string
+  readonly prompt: string
+  /** Without choices, the answer is typed. */
+  readonly choices?: readonly OptionChoice[]
+  /** Several choices can be selected. The answer is their values, joined with commas. */
+  readonly isMultiple?: boolean
+  /** An example of a typed answer. If there are choices too, the user may select one or type another value. */
+  readonly example?: string
+}
+
+/** Yields each question, and receives its answer. Returns early with an error if an answer is invalid. */
+type Interview<T> = Generator<PlanQuestion, Result<T>, string>
+
+export type InterviewState = { readonly question: PlanQuestion } | { readonly request: PlanRequest }
+
+/** Returns the first question without an answer, or the request if there is none. */
+export function findNextQuestion(procedure: Procedure, cluster: Cluster, answers: PlanAnswers): Result<InterviewState> {
+  const interview = askOptions(procedure, cluster, answers)
+  for (let step = interview.next(); ; ) {
+    if (step.done) return step.value.ok ? ok({ request: step.value.value }) : step.value
+    const answer = answers[step.value.id]
+    if (answer === undefined) return ok({ question: step.value })
+    step = interview.next(answer.trim())
+  }
+}
+
+function* askOptions({ options }: Procedure, cluster: Cluster, answers: PlanAnswers): Interview<PlanRequest> {
+  const values: Partial<Record<ValueOption['key'], string>> = {}
+  let hosts: readonly NewHost[] = []
+  for (const option of options) {
+    if (option.key === 'new') {
+      const result = yield* askHosts(option, cluster, values.dc)
+      if (!result.ok) return result
+      hosts = result.value
+    } else if (option.isRelevant?.(cluster, answers) ?? true) {
+      const result = yield* askValue(option, cluster, answers)
+      if (!result.ok) return result
+      if (result.value !== '') values[option.key] = result.value
+    }
+  }
+  const { dc, dead, ...sameNames } = values
+  return ok({
+    ...sameNames,
+    hosts,
+    ...(dc === undefined ? {} : { datacenter: dc }),
+    ...(dead === 'yes' ? { isDead: true } : {}),
+    ...(answers[dataLossId] === 'yes' ? { acceptsDataLoss: true } : {}),
+  })
+}
+
+function* askValue(option: ValueOption, cluster: Cluster, answers: PlanAnswers): Interview<string> {
+  const { key, prompt, ifOmitted, example, isMultiple } = option
+  const choices = option.listChoices?.(cluster, answers)
+  if (choices?.length === 0 && example === undefined)
+    return option.withoutChoices === undefined ? ok('') : err(option.withoutChoices)
+  const omit = ifOmitted === undefined ? [] : [{ value: '', label: ifOmitted }]
+  const answer = yield {
+    id: key,
+    prompt,
+    ...(choices || omit.length > 0 ? { choices: [...omit, ...(choices ?? [])] } : {}),
+    ...(isMultiple ? { isMultiple } : {}),
+    ...(example === undefined ? {} : { example }),
+  }
+  return answer === '' && ifOmitted === undefined ? err('Enter a value.') : ok(answer)
+}
+
+const maxNewHosts = 100
+const nameRule = 'Use only letters, digits, dots, hyphens and underscores.'
+
+function* askHosts(option: HostsOption, cluster: Cluster, datacenter: string | undefined): Interview<NewHost[]> {
+  const count = yield { id: 'count', prompt: `Enter the number of ${option.noun}s to add`, example: '3' }
+  if (!/^[1-9]\d{0,2}$/.test(count) || Number(count) > maxNewHosts)
+    return err(`Enter a number from 1 to ${maxNewHosts}.`)
+  const hosts: NewHost[] = []
+  while (hosts.length < Number(count)) {
+    const result = yield* askHost(option, cluster, { datacenter, earlier: hosts })
+    if (!result.ok) return result
+    hosts.push(result.value)
+  }
+  return ok(hosts)
+}
+
+interface HostContext {
+  readonly datacenter: string | undefined
+  /** The hosts that the user has already described. */
+  readonly earlier: readonly NewHost[]
+}
+
+function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext): Interview<NewHost> {
+  const number = context.earlier.length + 1
+  // An operator names its pods, and distributes them over the racks of an existing datacenter.
+  const isOperator = ['k8ssandra', 'cass-operator'].includes(getPlatform(cluster))
+  const existing = cluster.datacenters.find(({ name }) => name === context.datacenter)
+  const identity = isOperator ? ok({ name: `${number}`, address: '' }) : yield* askIdentity(noun, cluster, context)
+  if (!identity.ok || (isOperator && existing)) return identity
+  const subject = `${noun} ${identity.value.name}`
+  const racks = new Map([
+    ...context.earlier.flatMap(({ rack }) => (rack === undefined ? [] : [[rack, 'new rack'] as const])),
+    ...(existing?.racks ?? []).map(({ name, nodes }) => [name, pluralize(nodes.length, 'node')] as const),
+  ])
+  const choices = [...racks].map(([value, description]) => ({ value, description }))
+  const rackQuestion: PlanQuestion = {
+    id: `rack ${number}`,
+    prompt: `${choices.length > 0 ? 'Select or enter' : 'Enter'} the rack of ${subject}`,
+    example: 'rack1',
+    ...(choices.length > 0 ? { choices } : {}),
+  }
+  const rack = noun === 'node' ? yield rackQuestion : undefined
+  if (rack !== undefined && !isValidName(rack)) return err(`Invalid rack name. ${nameRule}`)
+  const endpointQuestion: PlanQuestion = {
+    id: `endpoint ${number}`,
+    prompt: `Enter the address that WireGuard peers use to reach ${subject}, without a port. You can leave it empty`,
+    example: '198.51.100.71',
+  }
+  const endpoint = cluster.mesh ? yield endpointQuestion : ''
+  if (endpoint !== '' && normalizeIpAddress(endpoint) === undefined && !isValidName(endpoint))
+    return err('Enter an IP address or a host name, without a port.')
+  return ok({ ...identity.value, ...(rack === undefined ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) })
+}
+
+function* askIdentity(noun: string, cluster: Cluster, { earlier, datacenter }: HostContext): Interview<NewHost> {
+  const number = earlier.length + 1
+  const name = yield { id: `name ${number}`, prompt: `Enter the name of new ${noun} ${number}`, example: 'db7' }
+  if (!isValidName(name)) return err(`Invalid ${noun} name. ${nameRule}`)
+  // The files of a new node may already exist, if the user plans the remaining steps again.
+  const others = cluster.datacenters.flatMap(({ name, nodes }) => (name === datacenter ? [] : nodes))
+  if ([...others, ...earlier].some(other => other.name === name)) return err(`The name ${name} is already in use.`)
+  if (!needsAddresses(cluster)) return ok({ name, address: '' })
+  const prompt = `Enter the ${cluster.mesh ? 'tunnel' : 'IP'} address of ${noun} ${name}`
+  const address = normalizeIpAddress(yield { id: `address ${number}`, prompt, example: '10.20.3.11' })
+  if (address === undefined) return err('Enter an IPv4 or IPv6 address, without a prefix length or a port.')
+  const owner =
+    cluster.nodes.find(node => node.name !== name && node.knownAddresses.includes(address)) ??
+    earlier.find(host => host.address === address)
+  return owner ? err(`The address ${address} already belongs to ${owner.name}.`) : ok({ name, address })
+}
+
+const dataLossId = 'accept-data-loss'
+
+/** Returns the question that lets the user accept a loss of data, if that is why a procedure rejected the request. */
+export function findDataLossQuestion(error: string): PlanQuestion | undefined {
+  if (!error.includes(`--${dataLossId}`)) return undefined
+  return { id: dataLossId, prompt: rewordForQuestions(error), choices: [{ value: 'yes', label: 'Accept Data Loss' }] }
+}
+
+/** Rewords an error of a procedure for a user who answered questions, and has typed no flags. */
+export function rewordForQuestions(error: string): string {
+  return error
+    .replace('Invalid --to', 'Invalid value')
+    .replace(`add --${dataLossId}`, 'accept the data loss')
+    .replace('use --node', 'select node')
+    .replace(' with --keyspace NAME,NAME', '')
+    .replace(/`foretell plan ([a-z-]{1,40})(?: [^`]{0,200})?`/g, 'the plan $1')
+}
