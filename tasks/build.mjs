@@ -10,7 +10,7 @@ import * as esbuild from 'esbuild'
 import { bundles } from './bundles.mjs'
 import { packageDefines, root } from './load-sources.mjs'
 import { writeNotices } from './notices.mjs'
-import { lessons } from './samples.mjs'
+import { lessons, starterSamples } from './samples.mjs'
 
 /** What every bundle is made with. */
 function settingsOf(name) {
@@ -90,6 +90,7 @@ if (named.length === 0) {
   mkdirSync(join(root, 'dist'))
   // One file: in the browser an extension cannot list its own folders.
   writeFileSync(join(root, 'dist/course.json'), JSON.stringify(lessons()))
+  writeFileSync(join(root, 'dist/samples.json'), JSON.stringify(starterSamples()))
 }
 if (process.argv.includes('--watch')) await watch(buildable)
 else

@@ -75,6 +75,8 @@ export const bundles = {
   },
   panel: { entry: 'client/panel/what-if.ts', outfile: 'dist/panel/what-if.js', ...browser, format: 'iife' },
   'panel-style': { entry: 'client/panel/what-if.css', outfile: 'dist/panel/what-if.css', ...browser },
+  plan: { entry: 'client/plan/plan.ts', outfile: 'dist/panel/plan.js', ...browser, format: 'iife' },
+  'plan-style': { entry: 'client/plan/plan.css', outfile: 'dist/panel/plan.css', ...browser },
   'web-client': {
     entry: 'client/src/browser.ts',
     outfile: 'dist/web/client.cjs',

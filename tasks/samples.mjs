@@ -26,3 +26,18 @@ export const lessons = () =>
     const [heading, , question] = lesson.files.find(({ path }) => path === 'README.md').text.split(/(?:\r?\n){2}/)
     return { ...lesson, title: heading.slice('# '.length), question: question.replaceAll('`', '') }
   })
+
+const starters = [
+  ['failover', 'Two datacenters and an application', 'Files for each node, a schema, and a client that fails over'],
+  ['two-datacenters', 'Two datacenters over WireGuard', 'Files for each node, including its tunnels'],
+  ['compose-two-datacenters', 'Docker Compose', 'Two datacenters in one compose.yaml'],
+  ['k8ssandra-two-datacenters', 'K8ssandra', 'Two datacenters in a Kubernetes resource'],
+  ['ansible-mesh', 'Ansible', 'An inventory with variables and templates'],
+  ['running-cluster', 'Saved nodetool output', 'A running cluster without any configuration files'],
+]
+
+/** The samples that the extension offers, in the same form as the lessons. */
+export function starterSamples() {
+  const all = samples()
+  return starters.map(([name, title, question]) => ({ ...all.find(sample => sample.name === name), title, question }))
+}

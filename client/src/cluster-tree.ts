@@ -1,15 +1,11 @@
 /**
- * Tree view of clusters in the side bar: cluster › datacenter › rack › node › files, and keyspaces with the failures
- * that they tolerate.
+ * Tree view of clusters in the activity bar: cluster › datacenter › rack › node › files, then keyspaces and clients.
+ * What was not analyzed comes first, because everything below it may be incomplete.
  */
 import * as vscode from 'vscode'
-import type { BaseLanguageClient } from 'vscode-languageclient'
-import {
-  type ClusterTreeNode,
-  type LspFileLocation,
-  requestClusterTree,
-  type WorkspaceStatus,
-} from './server-requests.ts'
+import { pluralize } from '../../server/src/core/format/text-format.ts'
+import type { LanguageServerController } from './server-lifecycle.ts'
+import { type ClusterTreeNode, type LspFileLocation, requestClusterTree } from './server-requests.ts'
 
 const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   cluster: 'globe',
@@ -17,50 +13,90 @@ const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   rack: 'layers',
   node: 'server',
   keyspace: 'database',
+  client: 'plug',
   file: 'file',
   mesh: 'type-hierarchy',
   host: 'vm',
+  gap: 'warning',
 }
 
-export function createClusterTree(
-  client: BaseLanguageClient,
-  onStatus: vscode.Event<WorkspaceStatus>,
-): vscode.Disposable {
+export function createClusterTree({ client, onDidChangeState }: LanguageServerController): vscode.Disposable {
   const changed = new vscode.EventEmitter<undefined>()
+  let isReady = false
   const provider: vscode.TreeDataProvider<ClusterTreeNode> = {
     onDidChangeTreeData: changed.event,
     async getChildren(parent) {
       if (parent) return [...parent.children]
-      return client.isRunning() ? [...(await requestClusterTree(client)).clusters] : []
+      if (!isReady) return []
+      const { clusters, notAnalyzed: children = [] } = await requestClusterTree(client)
+      if (children.length === 0) return [...clusters]
+      const detail = pluralize(children.length, 'item')
+      return [{ kind: 'gap', name: 'Not analyzed', detail, cluster: '', children }, ...clusters]
     },
     getTreeItem: toTreeItem,
   }
   return vscode.Disposable.from(
     vscode.window.createTreeView('foretell.clusters', { treeDataProvider: provider, showCollapseAll: true }),
-    onStatus(() => changed.fire(undefined)),
+    onDidChangeState(({ kind }) => {
+      isReady = kind === 'ready'
+      // The empty view explains itself according to this state.
+      void vscode.commands.executeCommand('setContext', 'foretell.serverState', kind)
+      changed.fire(undefined)
+    }),
     changed,
   )
 }
 
-/** Clusters and datacenters start expanded. An item without children cannot be expanded. */
+/** Nodes start collapsed. So do large racks without a down node, which would push the keyspaces out of sight. */
 function getCollapsibleState({ kind, children }: ClusterTreeNode): vscode.TreeItemCollapsibleState {
   const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState
   if (children.length === 0) return None
-  return kind === 'cluster' || kind === 'mesh' || kind === 'datacenter' ? Expanded : Collapsed
+  if (kind === 'rack') return children.length <= 2 || children.some(({ isDown }) => isDown) ? Expanded : Collapsed
+  return kind === 'node' || kind === 'host' || (kind === 'gap' && children.length > 3) ? Collapsed : Expanded
+}
+
+function getIcon({ kind, isDown }: ClusterTreeNode): vscode.ThemeIcon {
+  if (isDown) return new vscode.ThemeIcon('error', new vscode.ThemeColor('problemsErrorIcon.foreground'))
+  const color = kind === 'gap' ? new vscode.ThemeColor('problemsWarningIcon.foreground') : undefined
+  return new vscode.ThemeIcon(icons[kind], color)
 }
 
 function toTreeItem(node: ClusterTreeNode): vscode.TreeItem {
-  const item = new vscode.TreeItem(node.name, getCollapsibleState(node))
-  item.description = node.detail
-  item.iconPath = new vscode.ThemeIcon(icons[node.kind])
-  item.contextValue = node.loseId ? `${node.kind} losable` : node.kind
-  item.accessibilityInformation = { label: `${node.kind} ${node.name}, ${node.detail}` }
-  if (node.at) {
+  const { kind, name, detail, loseId, isDown, at } = node
+  const item = new vscode.TreeItem(name, getCollapsibleState(node))
+  item.description = detail
+  item.tooltip = `${name}\n${detail}`
+  item.iconPath = getIcon(node)
+  // The context menus in package.json match these words.
+  item.contextValue = [kind, loseId && 'losable', isDown && 'down'].filter(Boolean).join(' ')
+  item.accessibilityInformation = { label: `${kind === 'gap' ? '' : `${kind} `}${name}, ${detail}` }
+  if (at) {
     // With a resource URI, the editor colors the item by its problems, as in the Explorer.
-    if (node.kind === 'file' || node.kind === 'node') item.resourceUri = vscode.Uri.parse(node.at.uri)
-    item.command = createOpenCommand(node.at)
+    if (kind === 'file' || kind === 'node') item.resourceUri = vscode.Uri.parse(at.uri)
+    item.command = createOpenCommand(at)
   }
   return item
+}
+
+const maxFilesWithoutPrompt = 5
+
+/** Opens the files of a tree item and its descendants. If there are many, the user selects one. */
+export async function openTreeItemFiles(item?: ClusterTreeNode): Promise<void> {
+  const listLocations = ({ at, children }: ClusterTreeNode): LspFileLocation[] => [
+    ...children.flatMap(listLocations),
+    ...(at ? [at] : []),
+  ]
+  const locations = new Map((item ? listLocations(item) : []).map(location => [location.uri, location]))
+  const files = [...locations.values()].map(location => ({
+    label: vscode.workspace.asRelativePath(vscode.Uri.parse(location.uri)),
+    location,
+  }))
+  const title = `Open a file of ${item?.kind} ${item?.name}`
+  const picked = files.length > maxFilesWithoutPrompt ? [await vscode.window.showQuickPick(files, { title })] : files
+  for (const { location } of picked.flatMap(file => file ?? [])) {
+    const selection = toVsCodeRange(location)
+    await vscode.window.showTextDocument(vscode.Uri.parse(location.uri), { selection, preview: false })
+  }
 }
 
 export const toVsCodeRange = ({ range: { start, end } }: LspFileLocation) =>

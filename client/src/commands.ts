@@ -2,11 +2,14 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
+import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
+import { openLesson, openSample } from './example-picker.ts'
 import { pickFailureTargets } from './failure-target-picker.ts'
-import { openLesson } from './lesson-picker.ts'
 import { analyzeNodetoolOutput } from './nodetool-output.ts'
+import type { PlanPanels } from './plan-panel.ts'
 import { runPlanChangeCommand } from './plan-picker.ts'
+import { createProjectConfig } from './project-config.ts'
 import { explainRule, showKeyspace } from './report-commands.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
@@ -23,18 +26,21 @@ interface Views {
   readonly reports: MarkdownReportViewer
   readonly whatIf: WhatIfPanel
   readonly comparison: ComparisonController
+  readonly plans: PlanPanels
 }
 
 export function registerCommands(
   server: LanguageServerController,
   extensionUri: vscode.Uri,
-  { reports, whatIf, comparison }: Views,
+  { reports, whatIf, comparison, plans }: Views,
 ): readonly vscode.Disposable[] {
   const { client } = server
   const command = (name: string, run: (...args: never[]) => Promise<void>) =>
     vscode.commands.registerCommand(name, async (...args: never[]) => {
       try {
-        if (!serverlessCommands.has(name)) await server.ensureStarted()
+        // In a workspace without a cluster, the view and the walkthrough stay hidden until the user asks for Foretell.
+        await vscode.commands.executeCommand('setContext', 'foretell.used', true)
+        if (!serverlessCommands.has(name)) await server.whenAnalyzed()
         await run(...args)
       } catch (error) {
         client.error(`The command ${name} failed`, error, false)
@@ -42,12 +48,15 @@ export function registerCommands(
         if ((await vscode.window.showErrorMessage(message, 'Show Log')) !== undefined) client.outputChannel.show()
       }
     })
+  const plan = (item?: ClusterTreeNode, name?: string) => runPlanChangeCommand(client, plans, item, name)
 
   return [
     command('foretell.simulate', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
       simulateFailure(client, whatIf, toSimulateParams(argument)),
     ),
-    command('foretell.showKeyspace', async (params?: Partial<SimulateParams>) => showKeyspace(client, reports, params)),
+    command('foretell.showKeyspace', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
+      showKeyspace(client, reports, toSimulateParams(argument)),
+    ),
     command('foretell.showClusterMap', async () => whatIf.show()),
     command('foretell.analyzeNodetoolOutput', async () => analyzeNodetoolOutput(client, whatIf)),
     command('foretell.planRollingRestart', async () =>
@@ -58,7 +67,14 @@ export function registerCommands(
     command('foretell.explainRule', async (rule?: string) => explainRule(client, reports, rule)),
     command('foretell.setCassandraRelease', setCassandraVersion),
     command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
-    command('foretell.planChange', async () => runPlanChangeCommand(client, reports)),
+    command('foretell.planChange', async () => plan()),
+    command('foretell.planChangeFor', async (item?: ClusterTreeNode) => plan(item)),
+    command('foretell.replaceNode', async (item?: ClusterTreeNode) => plan(item, 'replace-node')),
+    command('foretell.decommissionNode', async (item?: ClusterTreeNode) => plan(item, 'decommission')),
+    command('foretell.openFiles', openTreeItemFiles),
+    command('foretell.createConfig', async () => createProjectConfig(server)),
+    command('foretell.openSample', async () => openSample(extensionUri)),
+    command('foretell.getStarted', openWalkthrough),
     command('foretell.showPlaces', async (uri: string, position: Position, locations: Location[]) => {
       const { asUri, asPosition, asLocation } = client.protocol2CodeConverter
       const editorLocations = locations.map(location => asLocation(location))
@@ -78,7 +94,10 @@ export function registerCommands(
 
 /** Commands that work while the server is not running. */
 const serverlessCommands: ReadonlySet<string> = new Set([
+  'foretell.createConfig',
+  'foretell.getStarted',
   'foretell.menu',
+  'foretell.openSample',
   'foretell.openLesson',
   'foretell.restartServer',
   'foretell.setCassandraRelease',
@@ -120,6 +139,11 @@ async function simulateFailure(
   })
 }
 
+async function openWalkthrough(): Promise<void> {
+  await vscode.commands.executeCommand('foretell.clusters.focus')
+  await vscode.commands.executeCommand('workbench.action.openWalkthrough', 'foretell.foretell#start')
+}
+
 async function showMenu(): Promise<void> {
   const picked = await vscode.window.showQuickPick(
     [
@@ -135,6 +159,8 @@ async function showMenu(): Promise<void> {
       { label: '$(arrow-up) Migrate to version…', command: 'foretell.migrateToRelease' },
       { label: '$(book) Explain a rule…', command: 'foretell.explainRule' },
       { label: '$(list-tree) Show clusters', command: 'foretell.clusters.focus' },
+      { label: '$(new-file) Create foretell.yaml', command: 'foretell.createConfig' },
+      { label: '$(rocket) Get started', command: 'foretell.getStarted' },
       { label: '$(refresh) Restart server', command: 'foretell.restartServer' },
       { label: '$(output) Show log', command: 'foretell.showLog' },
     ],

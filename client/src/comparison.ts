@@ -1,15 +1,18 @@
 /**
- * The *Compare with Branch…* command, which shows how the edits since a branch affect running clusters.
+ * Shows how the edits since HEAD, or since the base of *Compare with Branch…*, affect running clusters.
  *
- * The results appear as a page, a tree, code lenses, and a separate set of diagnostics. They are updated after every
- * edit until the comparison is cleared.
+ * The results appear as a tree, code lenses, a status bar item and a separate set of diagnostics, and are updated after
+ * every edit. The command also shows them as a page.
  */
 import * as vscode from 'vscode'
+import type { BaseLanguageClient } from 'vscode-languageclient'
 import { createChangeLensProvider } from './change-lenses.ts'
 import { createChangeTree } from './change-tree.ts'
+import { type ComparisonBase, type ComparisonScheduler, createComparisonScheduler } from './comparison-scheduler.ts'
+import { createComparisonStatusItem } from './comparison-status-item.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { type CompareParams, requestComparison } from './server-requests.ts'
+import { type CompareResponse, requestComparison } from './server-requests.ts'
 
 export interface ComparisonController extends vscode.Disposable {
   /** Compares the workspace with a revision or a folder. Prompts the user if `base` is omitted. */
@@ -31,73 +34,139 @@ interface GitExtension {
 export function createBranchComparison(
   server: LanguageServerController,
   reports: MarkdownReportViewer,
-  onStatus: vscode.Event<unknown>,
 ): ComparisonController {
   const { client } = server
-  const diagnosticCollection = vscode.languages.createDiagnosticCollection('foretell-change')
+  const views = createComparisonViews(client)
   const changed = new vscode.EventEmitter<void>()
-  const [tree, lenses] = [createChangeTree(), createChangeLensProvider(client)]
-  let current: CompareParams = {}
-  // Requests run one at a time, so that a late response cannot restore a cleared comparison.
-  let queue: Promise<unknown> = Promise.resolve()
-  const enqueue = <T>(task: () => Promise<T>) => {
-    const result = queue.then(task)
-    queue = result.catch(() => undefined)
-    return result
-  }
-  const runComparison = async (params: CompareParams, reuseBase = false) => {
-    await server.ensureStarted()
-    const versions = new Map(vscode.workspace.textDocuments.map(({ uri, version }) => [uri.toString(), version]))
-    const result = await requestComparison(client, { ...params, again: reuseBase })
-    const isNewBase = params !== current
-    if (isNewBase && result.problem !== undefined) return result
-    current = params
-    const { asUri, asDiagnostics } = client.protocol2CodeConverter
-    diagnosticCollection.clear()
-    for (const { uri, diagnostics } of result.files)
-      diagnosticCollection.set(asUri(uri), await asDiagnostics([...diagnostics]))
-    tree.show(params.base ?? '', result)
-    lenses.show(result.lenses, versions)
-    await vscode.commands.executeCommand('setContext', 'foretell.comparing', params.base !== undefined)
-    if (isNewBase) changed.fire()
-    return result
-  }
-  const createRefreshListener = (reuseBase: boolean) => () =>
-    void enqueue(async () => current.base && runComparison(current, reuseBase))
-  // The branch may have moved, so the base is read again when a file is saved.
+  const headWatcher = createHeadWatcher(() => scheduler.refresh('base'))
+  let [hasFiles, isComparing] = [false, false]
+  let versions: ReadonlyMap<string, number> = new Map()
+  let previous = JSON.stringify([{}, ''])
+  const scheduler: ComparisonScheduler = createComparisonScheduler({
+    mayCompareWithHead: () =>
+      hasFiles &&
+      vscode.workspace.isTrusted &&
+      vscode.workspace.getConfiguration('foretell').get('compareWithHead', true),
+    async request(params) {
+      versions = new Map(vscode.workspace.textDocuments.map(({ uri, version }) => [uri.toString(), version]))
+      const response = await requestComparison(client, params)
+      if (response.gitFolders) headWatcher.watch(response.gitFolders)
+      return response
+    },
+    async show(base, response) {
+      isComparing = base.base !== undefined
+      await views.show(base, response, versions)
+      const current = JSON.stringify([base, response.markdown])
+      if (current !== previous) changed.fire()
+      previous = current
+    },
+    logError: error => client.error('The comparison could not be updated', error, false),
+  })
   const subscriptions = [
-    onStatus(createRefreshListener(true)),
-    vscode.workspace.onDidSaveTextDocument(createRefreshListener(false)),
+    // The status follows the diagnostics of each analysis, so a comparison never delays them.
+    server.onDidChangeState(state => {
+      const hadFiles = hasFiles
+      hasFiles = state.kind === 'ready' && state.status.files > 0
+      if (state.kind === 'ready') scheduler.refresh(hadFiles ? 'edit' : 'base')
+    }),
+    vscode.workspace.onDidChangeTextDocument(
+      ({ document }) => document.uri.scheme !== 'output' && scheduler.postpone(),
+    ),
+    ...listBaseEvents().map(event => event(() => hasFiles && scheduler.refresh('base'))),
   ]
+  const clear = async () => void (await scheduler.select({}))
   return {
     onDidChange: changed.event,
     async compare(base) {
-      const picked = base ?? (await pickBase())
+      const picked = typeof base === 'string' || base instanceof vscode.Uri ? base : await pickBase(isComparing)
+      if (picked === stopItem) return clear()
       if (!picked) return
-      const params =
-        typeof picked === 'string'
-          ? { base: picked }
-          : { base: picked.path.split('/').findLast(Boolean) ?? '/', folder: picked.toString() }
-      const { problem, markdown } = await enqueue(() => runComparison(params))
+      const params = toComparisonBase(picked)
+      const { problem, markdown } = await scheduler.select(params)
       if (problem !== undefined) return void vscode.window.showWarningMessage(problem)
       await vscode.commands.executeCommand('foretell.changes.focus')
       await reports.show(`Changes since ${params.base}`, markdown)
     },
-    clear: async () => void (await enqueue(() => runComparison({}))),
-    dispose: () => vscode.Disposable.from(...subscriptions, diagnosticCollection, changed, tree, lenses).dispose(),
+    clear,
+    dispose: () => vscode.Disposable.from(...subscriptions, scheduler, headWatcher, changed, views).dispose(),
   }
 }
 
-async function pickBase(): Promise<string | vscode.Uri | undefined> {
-  const title = 'See how your edits affect running clusters'
-  const [revisionItem, folderItem] = [
-    '$(git-commit) Enter a branch, tag or commit…',
-    '$(folder) Another copy of this folder…',
+const toComparisonBase = (picked: string | vscode.Uri): ComparisonBase =>
+  typeof picked === 'string'
+    ? { base: picked }
+    : { base: picked.path.split('/').findLast(Boolean) ?? '/', folder: picked.toString() }
+
+/** The events after which the base may be another one, even if no `.git` folder is being watched. */
+function listBaseEvents(): readonly ((listener: () => unknown) => vscode.Disposable)[] {
+  const { workspace, window } = vscode
+  return [
+    workspace.onDidSaveTextDocument,
+    workspace.onDidGrantWorkspaceTrust,
+    workspace.onDidChangeWorkspaceFolders,
+    listener => workspace.onDidChangeConfiguration(event => event.affectsConfiguration('foretell') && listener()),
+    listener => window.onDidChangeWindowState(({ focused }) => focused && listener()),
   ]
-  const picked = await vscode.window.showQuickPick([...(await listBranches()), revisionItem, folderItem], {
-    title,
-    placeHolder: 'Select the branch, commit or folder to compare with',
-  })
+}
+
+/** Reports commits, checkouts and resets. It works without the Git extension, which may be disabled. */
+function createHeadWatcher(onMoved: () => void) {
+  const watchers = new Map<string, vscode.Disposable>()
+  const watchFile = (folder: vscode.Uri, name: string) => {
+    const watcher = vscode.workspace.createFileSystemWatcher(new vscode.RelativePattern(folder, name))
+    return vscode.Disposable.from(watcher, watcher.onDidChange(onMoved), watcher.onDidCreate(onMoved))
+  }
+  return {
+    watch(gitFolders: readonly string[]) {
+      for (const folder of gitFolders.filter(uri => !watchers.has(uri))) {
+        const uri = vscode.Uri.parse(folder)
+        // A checkout rewrites HEAD. A commit only appends to its log, or to the reftable if the repository has one.
+        const files = [
+          watchFile(uri, '{HEAD,logs}'),
+          watchFile(vscode.Uri.joinPath(uri, 'logs'), 'HEAD'),
+          watchFile(vscode.Uri.joinPath(uri, 'reftable'), 'tables.list'),
+        ]
+        watchers.set(folder, vscode.Disposable.from(...files))
+      }
+    },
+    dispose: () => vscode.Disposable.from(...watchers.values()).dispose(),
+  }
+}
+
+function createComparisonViews(client: BaseLanguageClient) {
+  const collection = vscode.languages.createDiagnosticCollection('foretell-change')
+  const [tree, lenses, statusItem] = [
+    createChangeTree(),
+    createChangeLensProvider(client),
+    createComparisonStatusItem(),
+  ]
+  return {
+    async show({ base }: ComparisonBase, response: CompareResponse, versions: ReadonlyMap<string, number>) {
+      const { asUri, asDiagnostics } = client.protocol2CodeConverter
+      const diagnostics = await Promise.all(response.files.map(file => asDiagnostics([...file.diagnostics])))
+      collection.clear()
+      collection.set(response.files.map(({ uri }, index) => [asUri(uri), diagnostics[index]] as const))
+      tree.show(base ?? '', response)
+      lenses.show(response.lenses, versions)
+      statusItem.show(base, response)
+      await vscode.commands.executeCommand('setContext', 'foretell.comparing', base !== undefined)
+    },
+    dispose: () => vscode.Disposable.from(collection, tree, lenses, statusItem).dispose(),
+  }
+}
+
+const [revisionItem, folderItem, stopItem] = [
+  '$(git-commit) Enter a branch, tag or commit…',
+  '$(folder) Another copy of this folder…',
+  '$(close) Stop comparing',
+]
+
+async function pickBase(isComparing: boolean): Promise<string | vscode.Uri | undefined> {
+  const title = 'See how your edits affect running clusters'
+  const picked = await vscode.window.showQuickPick(
+    ['HEAD', revisionItem, folderItem, ...(isComparing ? [stopItem] : []), ...(await listBranches())],
+    { title, placeHolder: 'Select the branch, commit or folder to compare with' },
+  )
   if (picked === revisionItem)
     return vscode.window.showInputBox({ title, placeHolder: 'A branch, tag or commit', value: 'main' })
   if (picked !== folderItem) return picked

@@ -4,6 +4,7 @@
  * Connects the commands, the status bar and the views to a language client. The client starts when the workspace turns
  * out to contain Cassandra or WireGuard files, or when a command needs it.
  */
+
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
 import { documentNamesGlob } from '../../server/src/lsp/file-globs.ts'
@@ -11,6 +12,7 @@ import { registerFileRequestHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
 import { createBranchComparison } from './comparison.ts'
+import { createPlanPanels } from './plan-panel.ts'
 import { createReportDocuments } from './report-documents.ts'
 import { registerRuleDocuments, rulePageScheme } from './rule-documents.ts'
 import { createLanguageServerController } from './server-lifecycle.ts'
@@ -48,7 +50,8 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     statusEmitter.fire(status),
   )
   const server = createLanguageServerController(client, statusEmitter.event)
-  const comparison = createBranchComparison(server, reports, statusEmitter.event)
+  const comparison = createBranchComparison(server, reports)
+  const plans = createPlanPanels(server, context.extensionUri)
   const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [statusEmitter.event, comparison.onDidChange])
   context.subscriptions.push(
     reports,
@@ -57,11 +60,12 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     statusSubscription,
     server,
     createStatusItem(server),
-    createClusterTree(client, statusEmitter.event),
+    createClusterTree(server),
+    plans,
     registerFileRequestHandlers(client),
     registerRuleDocuments(server),
     whatIf,
-    ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison }),
+    ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison, plans }),
     watchForRelevantFiles(() => void server.ensureStarted().catch(() => undefined)),
     client,
   )

@@ -1,66 +1,112 @@
-/**
- * The *Plan a Change…* command. Prompts for a procedure and its options, shows the plan as a document, and offers to
- * write the files of the next step.
- */
+/** The *Plan a Change…* command, which asks the wizard's questions in quick picks and input boxes. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { MarkdownReportViewer } from './report-documents.ts'
-import { type PlanParams, requestPlan } from './server-requests.ts'
+import type { PlanPanels } from './plan-panel.ts'
+import { back, runPlanWizard, type WizardAnswers, type WizardHost, type WizardPrompt } from './plan-wizard.ts'
+import { type ClusterTreeNode, requestPlan } from './server-requests.ts'
 
-export async function runPlanChangeCommand(client: BaseLanguageClient, reports: MarkdownReportViewer): Promise<void> {
-  const { procedures, clusters } = await requestPlan(client, {})
-  const cluster = clusters.length > 1 ? await vscode.window.showQuickPick(clusters, { title: 'Select a cluster' }) : ''
-  if (cluster === undefined) return
-  const picked = await vscode.window.showQuickPick(
-    procedures.map(({ name, summary, usage }) => ({ label: name, description: summary, usage })),
-    { title: 'Select the change to plan', matchOnDescription: true },
-  )
-  if (!picked) return
-  const params = { name: picked.label, ...(cluster === '' ? {} : { cluster }) }
-  const options = await promptForOptions(client, params, picked.usage)
-  if (options !== undefined) await showPlan(client, reports, { ...params, options })
+const questionIds: { readonly [K in ClusterTreeNode['kind']]?: string } = {
+  datacenter: 'dc',
+  node: 'node',
+  keyspace: 'keyspace',
 }
 
-/**
- * Prompts for the options until they are valid. An error appears below the input box, where the user can correct it.
- */
-async function promptForOptions(
+/** Runs the wizard and shows the plan. A tree item and the name of a procedure answer their questions in advance. */
+export async function runPlanChangeCommand(
   client: BaseLanguageClient,
-  params: PlanParams,
-  usage: string,
-): Promise<string | undefined> {
-  let value = ''
-  for (let problem = usage; ; ) {
-    const input = await vscode.window.showInputBox({ title: `${params.name} ${usage}`, prompt: problem, value })
-    if (input === undefined) return undefined
-    const result = await requestPlan(client, { ...params, options: input })
-    if (result.problem === undefined) return input
-    problem = result.problem
-    value = input
+  plans: PlanPanels,
+  item?: ClusterTreeNode,
+  procedure?: string,
+): Promise<void> {
+  const id = item && questionIds[item.kind]
+  const preset: WizardAnswers = {
+    ...(item ? { cluster: item.cluster } : {}),
+    ...(id ? { [id]: item.name } : {}),
+    ...(procedure ? { procedure } : {}),
   }
+  // An input stays open and busy until the next one replaces it, so that the wizard does not flicker.
+  let input: vscode.QuickInput | undefined
+  const host: WizardHost = {
+    request: params => requestPlan(client, params),
+    ask: prompt =>
+      new Promise(resolve => {
+        const previous = input
+        input = showPrompt(prompt, resolve)
+        previous?.dispose()
+      }),
+    async showProblem(problem, buttons) {
+      input?.hide()
+      const detail = problem.replaceAll('`', '')
+      return vscode.window.showWarningMessage('Cannot plan this change', { modal: true, detail }, ...buttons)
+    },
+  }
+  const progress = { location: vscode.ProgressLocation.Window, title: 'Planning a change' }
+  const result = await vscode.window.withProgress(progress, () =>
+    runPlanWizard(host, preset).finally(() => input?.dispose()),
+  )
+  if (result) plans.show(result)
 }
 
-async function showPlan(client: BaseLanguageClient, reports: MarkdownReportViewer, params: PlanParams): Promise<void> {
-  const { markdown, next } = await requestPlan(client, params)
-  await reports.show(`Plan: ${params.name}`, markdown)
-  if (!next) return
-  const reminder =
-    next.number > 1 ? ' Finish the earlier steps first. The files do not show whether they are done.' : ''
-  const writeAction = 'Apply Edits'
-  const action = await vscode.window.showInformationMessage(
-    `Step ${next.number} (${next.title}) changes ${pluralize(next.files, 'file')}.${reminder} Apply these edits now?`,
-    writeAction,
-  )
-  if (action !== writeAction) return
-  // Request the plan again, because a file may have changed while the prompt was open.
-  const { next: currentStep } = await requestPlan(client, params)
-  const edit =
-    currentStep?.title === next.title
-      ? await client.protocol2CodeConverter.asWorkspaceEdit(currentStep.edit)
-      : undefined
-  if (!edit || !(await vscode.workspace.applyEdit(edit)))
-    void vscode.window.showWarningMessage(
-      'The edits were not applied, because the files have changed or could not be written. Run Plan a Change again.',
-    )
+type Answer = Awaited<ReturnType<WizardHost['ask']>>
+
+function showPrompt(prompt: WizardPrompt, resolve: (answer: Answer) => void): vscode.QuickInput {
+  const submit = (answer: Answer) => {
+    input.busy = true
+    resolve(answer)
+  }
+  const input = prompt.question.choices ? createChoiceList(prompt, submit) : createTextBox(prompt, submit)
+  input.title = prompt.title
+  // Addresses are often copied from another window.
+  input.ignoreFocusOut = true
+  input.buttons = prompt.canGoBack ? [vscode.QuickInputButtons.Back] : []
+  input.onDidTriggerButton(() => submit(back))
+  input.onDidHide(() => resolve(undefined))
+  input.show()
+  return input
+}
+
+function createTextBox({ question, value = '', error }: WizardPrompt, submit: (answer: string) => void) {
+  const box = vscode.window.createInputBox()
+  box.prompt = question.prompt
+  box.placeholder = question.example && `For example, ${question.example}`
+  box.value = value
+  box.validationMessage = error?.replaceAll('`', '')
+  box.onDidChangeValue(text => {
+    if (text !== value) box.validationMessage = undefined
+  })
+  box.onDidAccept(() => submit(box.value))
+  return box
+}
+
+interface ChoiceItem extends vscode.QuickPickItem {
+  readonly value: string
+}
+
+function createChoiceList({ question, details, value: earlier }: WizardPrompt, submit: (answer: string) => void) {
+  const { choices = [], isMultiple = false, example } = question
+  const items = choices.map(({ value, label = value, description = '', isSelected = false }): ChoiceItem => {
+    const detail = details?.get(value)
+    const picked = earlier === undefined ? isSelected : earlier.split(',').includes(value)
+    return { value, label, description, picked, ...(detail === undefined ? {} : { detail }) }
+  })
+  const list = vscode.window.createQuickPick<ChoiceItem>()
+  list.placeholder = question.prompt
+  list.matchOnDescription = example === undefined
+  list.matchOnDetail = true
+  list.canSelectMany = isMultiple
+  list.items = items
+  if (isMultiple) list.selectedItems = items.filter(({ picked }) => picked)
+  else if (earlier !== undefined) list.activeItems = items.filter(({ value }) => value === earlier)
+  if (example !== undefined)
+    list.onDidChangeValue(text => {
+      const value = text.trim()
+      const isListed = value === '' || items.some(item => item.value === value)
+      list.items = isListed ? items : [{ value, label: value, description: 'Use this value' }, ...items]
+    })
+  list.onDidAccept(() => {
+    // Enter with nothing ticked means the highlighted row, and never an empty selection.
+    const selected = list.selectedItems.length > 0 ? list.selectedItems : list.activeItems
+    if (selected.length > 0) submit(selected.map(({ value }) => value).join(','))
+  })
+  return list
 }

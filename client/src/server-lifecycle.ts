@@ -10,6 +10,8 @@ export type LanguageServerState =
 export interface LanguageServerController extends vscode.Disposable {
   readonly client: BaseLanguageClient
   readonly onDidChangeState: vscode.Event<LanguageServerState>
+  /** Resolves after the first analysis of the workspace. Until then, requests see only some of the files. */
+  whenAnalyzed(): Promise<void>
   /** Starts the server unless it was already started. Rejects if it fails to start. */
   ensureStarted(): Promise<void>
   restart(): Promise<void>
@@ -21,7 +23,11 @@ export function createLanguageServerController(
 ): LanguageServerController {
   const changed = new vscode.EventEmitter<LanguageServerState>()
   let startPromise: Promise<void> | undefined
+  let state: LanguageServerState = { kind: 'idle' }
   const subscriptions = [
+    changed.event(newState => {
+      state = newState
+    }),
     onStatus(status => changed.fire({ kind: 'ready', status })),
     client.onDidChangeState(({ newState }) => {
       if (newState === State.Starting) changed.fire({ kind: 'starting' })
@@ -47,6 +53,17 @@ export function createLanguageServerController(
     client,
     onDidChangeState: changed.event,
     ensureStarted,
+    async whenAnalyzed() {
+      await ensureStarted()
+      if (state.kind !== 'starting') return
+      await new Promise<void>(resolve => {
+        const subscription = changed.event(({ kind }) => {
+          if (kind === 'starting') return
+          subscription.dispose()
+          resolve()
+        })
+      })
+    },
     async restart() {
       if (client.isRunning()) await client.stop()
       startPromise = undefined

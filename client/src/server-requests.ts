@@ -13,6 +13,9 @@ export type {
   LspFileLocation,
   MigrateResponse,
   PlanParams,
+  PlanQuestion,
+  PlanResponse,
+  ProcedureItem,
   SimulateParams,
   WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
@@ -26,6 +29,7 @@ const smallestFailureMethod: typeof requests.smallestFailureRequest = 'foretell/
 const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrateToRelease'
 const planMethod: typeof requests.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
+const initialConfigMethod: typeof requests.initialConfigRequest = 'foretell/initialConfig'
 const clusterTreeMethod: typeof requests.clusterTreeRequest = 'foretell/clusterTree'
 export const listFilesMethod: typeof requests.listFilesRequest = 'foretell/listFiles'
 export const readFileMethod: typeof requests.readFileRequest = 'foretell/readFile'
@@ -85,4 +89,11 @@ export function requestVersionMigration(
 
 export function requestPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanResponse> {
   return client.sendRequest(planMethod, params)
+}
+
+export function requestInitialConfig(
+  client: BaseLanguageClient,
+  folder: string,
+): Promise<requests.InitialConfigResponse> {
+  return client.sendRequest(initialConfigMethod, { folder } satisfies requests.InitialConfigParams)
 }

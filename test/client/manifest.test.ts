@@ -38,6 +38,19 @@ describe('extension manifest', () => {
     expect(menuItems.filter(({ command }) => !commands.has(command))).toEqual([])
   })
 
+  test('links only to existing commands in the walkthrough and the empty view', () => {
+    const commands = new Set(contributes.commands.map(({ command }: { command: string }) => command))
+    const links = JSON.stringify([contributes.walkthroughs, contributes.viewsWelcome]).matchAll(
+      /command:(foretell\.\w+)/g,
+    )
+    expect([...links].map(match => match[1]).filter(command => !commands.has(command))).toEqual([])
+  })
+
+  test('shows no view or walkthrough unconditionally', () => {
+    const items = [...Object.values<{ when?: string }[]>(contributes.views).flat(), ...contributes.walkthroughs]
+    expect(items.filter(({ when }) => !when?.startsWith('foretell.'))).toEqual([])
+  })
+
   test('describes every setting', () => {
     for (const [name, setting] of Object.entries<{ description?: string; markdownDescription?: string }>(
       contributes.configuration.properties,
@@ -64,6 +77,8 @@ describe('extension manifest', () => {
       './dist/server.cjs',
       './dist/web/server.js',
       './dist/panel/what-if.js',
+      './dist/panel/plan.js',
+      './dist/samples.json',
       manifest.icon,
     ])
       expect(packagedFiles).toContain(file.replace(/^\.\//, ''))

@@ -1,10 +1,12 @@
 /**
  * Tests `foretell diff` against a revision of a real Git repository: which files it reads, and that it changes nothing.
  */
+
 import { execFileSync } from 'node:child_process'
 import { readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { readFilesAtRevision } from '../../server/src/entry/revision-host.ts'
 import { healthyCluster } from '../fixture.ts'
 import { unwrap } from '../unwrap.ts'
@@ -105,7 +107,7 @@ test('compares a folder that is reached through a symbolic link', async () => {
   renameRack(path)
   const { status, output } = await outside.foretell('diff', '--base', 'main', 'link/dc1')
   expect([status, output.includes(rackError)]).toEqual([1, true])
-  const files = unwrap(readFilesAtRevision('main', join(outside.path, 'link')))
+  const files = unwrap(runToCompletion(readFilesAtRevision('main', join(outside.path, 'link'))))
   expect(files.map(file => file.path)).toContain(join(outside.path, 'link', rackdcPath))
 })
 

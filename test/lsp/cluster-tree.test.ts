@@ -100,3 +100,54 @@ test('shows no detail for a keyspace with an unknown strategy, and omits system 
 test('has no clusters if there are no nodes', async () => {
   expect(await requestTree({ 'schema.cql': 'USE shop;\n' })).toEqual([])
 })
+
+test('lists clients and the workloads of foretell.yaml', async () => {
+  const files = {
+    ...createTwoDcFiles(),
+    'foretell.yaml': 'workloads:\n  - { keyspace: shop, read: ONE, write: QUORUM, clients: [dc2] }\n',
+    'checkout/src/main/resources/application.conf': `datastax-java-driver.basic {
+  contact-points = ["10.20.1.1:9042"]
+  session-keyspace = shop
+  load-balancing-policy.local-datacenter = dc1
+}`,
+  }
+  expect(renderTree(await requestTree(files)).slice(-2)).toEqual([
+    '  client checkout · shop · LOCAL_ONE · dc1',
+    '  client shop workload · reads ONE · writes QUORUM · dc2',
+  ])
+})
+
+test('marks the nodes that saved output shows as down', async () => {
+  const status = `Datacenter: dc1
+===============
+Status=Up/Down
+|/ State=Normal/Leaving/Joining/Moving
+--  Address   Load     Tokens  Owns (effective)  Host ID                               Rack
+UN  10.0.0.1  1.2 GiB  16      100.0%            11111111-1111-4111-8111-111111111111  r1
+DN  10.0.0.2  1.2 GiB  16      100.0%            22222222-2222-4222-8222-222222222222  r1
+
+`
+  const items = flattenTree(await requestTree({ 'status.txt': status }))
+  expect(items.filter(({ isDown }) => isDown)).toMatchObject([
+    { name: '10.0.0.2', at: { range: { start: { line: 6 } } } },
+  ])
+  expect(items.filter(({ detail }) => detail.startsWith('1 down')).map(({ kind }) => kind)).toEqual([
+    'cluster',
+    'datacenter',
+    'rack',
+  ])
+})
+
+test('lists what was not analyzed, with its location', async () => {
+  const path = 'dc1/db13/cassandra.yaml'
+  lsp = await startLspSession({ ...createTwoDcFiles(), [path]: `${createNodeYaml(1, 3)}\thints_directory: x\n` })
+  const { notAnalyzed } = await lsp.request<ClusterTreeResponse>(clusterTreeRequest, {})
+  expect(notAnalyzed).toMatchObject([{ kind: 'gap', name: expect.stringContaining(path), at: { uri: lsp.uri(path) } }])
+})
+
+test('locates the files of a container in its Compose file', async () => {
+  const compose =
+    'services:\n  db1:\n    image: cassandra:5.0\n  db2:\n    image: cassandra:5.0\n    environment:\n      CASSANDRA_SEEDS: db1\n'
+  const items = flattenTree(await requestTree({ 'compose.yaml': compose }))
+  expect(new Set(items.flatMap(({ at }) => at?.uri ?? []))).toEqual(new Set([lsp.uri('compose.yaml')]))
+})

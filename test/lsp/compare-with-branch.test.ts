@@ -116,3 +116,49 @@ test('does not read the base again for a refresh', async () => {
   for (const again of [false, true, true]) await lsp.request(compareRequest, { base: 'main', again })
   expect(readCount).toBe(1)
 })
+
+test('reads HEAD again only after it has moved', async () => {
+  const edited = { ...baseFiles, [rackdcPath]: 'dc=dc1\nrack=r9\n' }
+  const commits = { first: baseFiles, second: edited }
+  let head: keyof typeof commits = 'first'
+  const reads: string[] = []
+  lsp = await startLspSession(edited, {
+    host: {
+      resolveRevision: folder => ({ gitFolder: `${folder}/.git`, commit: head }),
+      async readRevision(folder) {
+        reads.push(head)
+        return ok(Object.entries(commits[head]).map(([path, text]) => ({ uri: `${folder}/${path}`, text })))
+      },
+    },
+  })
+  const compare = () => lsp.request<CompareResponse>(compareRequest, { base: 'HEAD', ifMoved: true })
+  await compare()
+  expect(await compare()).toMatchObject({ gitFolders: [lsp.uri('.git')], groups: [{ kind: 'refused' }] })
+  head = 'second'
+  expect((await compare()).groups).toEqual([])
+  expect(reads).toEqual(['first', 'second'])
+})
+
+test('names the folder to watch in a repository without a commit', async () => {
+  const resolveRevision = (folder: string) => ({ gitFolder: `${folder}/.git` })
+  lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt, resolveRevision } })
+  expect(await lsp.request(compareRequest, { base: 'HEAD', ifMoved: true })).toMatchObject({
+    problem: expect.stringContaining('Cannot compare with HEAD'),
+    gitFolders: [lsp.uri('.git')],
+  })
+})
+
+test('publishes diagnostics for an edit while the base is still being read', async () => {
+  let finishRead = () => {}
+  const gate = new Promise<void>(resolve => {
+    finishRead = resolve
+  })
+  lsp = await startLspSession(baseFiles, { host: { readRevision: folder => gate.then(() => filesAt(folder, 'main')) } })
+  const comparison = lsp.request<CompareResponse>(compareRequest, { base: 'HEAD' })
+  await lsp.open(rackdcPath)
+  await lsp.edit(rackdcPath, 'rack=r9\n')
+  expect(lsp.published.get(rackdcPath)).not.toEqual([])
+  await lsp.edit(rackdcPath, 'dc=dc1\nrack=r9\n')
+  finishRead()
+  expect((await comparison).groups[0]?.kind).toBe('refused')
+})

@@ -3,9 +3,10 @@
  * to its parent process.
  */
 
-import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { type Connection, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
 import { lazy } from '../core/cache/memoize.ts'
@@ -19,7 +20,9 @@ import { listFiles, readWorkspaceFile } from './disk-files.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { validateLspFraming } from './framed-input.ts'
+import { resolveGitBase } from './git-base.ts'
 import { readFilesAtRevision } from './revision-host.ts'
+import { queryGit } from './run-git.ts'
 import { today } from './today.ts'
 import { findRepositoryRoot, isBelow, validateProjectConfigPath } from './workspace-boundary.ts'
 
@@ -70,9 +73,28 @@ function findPackageFile(path: string): string | undefined {
   return existsSync(absolutePath) ? pathToFileURL(absolutePath).href : undefined
 }
 
+/** Does not start git, which on macOS would ask a user who has never used it to install it. */
+const isInRepository = (folder: string) => findRepositoryRoot(realpathSync(fileURLToPath(folder))) !== undefined
+
+function resolveRevision(folder: string, revision: string) {
+  try {
+    const path = fileURLToPath(folder)
+    const gitFolder = isInRepository(folder) ? queryGit(path, ['rev-parse', '--absolute-git-dir']) : undefined
+    if (gitFolder === undefined) return undefined
+    const base = resolveGitBase(path, revision)
+    return { gitFolder: pathToFileURL(gitFolder).href, ...(base.ok ? { commit: base.value.commit } : {}) }
+  } catch {
+    return undefined
+  }
+}
+
 async function readRevision(folder: string, revision: string): Promise<Result<RevisionFiles>> {
   try {
-    const result = readFilesAtRevision(revision, fileURLToPath(folder))
+    if (!isInRepository(folder)) return err('the workspace is not in a Git repository')
+    const task = readFilesAtRevision(revision, fileURLToPath(folder))
+    let step = task.next()
+    for (; !step.done; step = task.next()) await setImmediate()
+    const result = step.value
     if (!result.ok) return result
     return ok(result.value.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text })))
   } catch {
@@ -105,6 +127,7 @@ serveLsp(connect(), (connection, client) => {
       return () => clearTimeout(timer)
     },
     readRevision,
+    resolveRevision,
     savePage,
     findPackageFile,
     today,

@@ -8,6 +8,7 @@ import { existsSync, realpathSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
+import { runToCompletion, type Task } from '../core/control-flow/task.ts'
 import { fileNotFoundError, getLinkTarget, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { isContentCandidate, isIrrelevantFile, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
@@ -33,7 +34,7 @@ interface RevisionContents {
   readonly ignored: ReadonlyMap<string, SourceFile>
 }
 
-function loadRevision(name: string, folder: string): Result<RevisionContents> {
+function* loadRevision(name: string, folder: string): Task<Result<RevisionContents>> {
   const opened = openGitRevision(folder, name)
   if (!opened.ok) return opened
   const revision = opened.value
@@ -42,6 +43,7 @@ function loadRevision(name: string, folder: string): Result<RevisionContents> {
   const paths = [...revision.objects.keys()].filter(
     path => isInFolder(path, folderInRepository) && shouldReadFile(path) && !isSkippedByWalk(path, findIgnoredPart),
   )
+  yield 'Reading the configuration files'
   const texts = [
     ...revision
       .read(paths.filter(path => !isContentCandidate(path)))
@@ -49,8 +51,9 @@ function loadRevision(name: string, folder: string): Result<RevisionContents> {
     ...revision.unavailable
       .filter(path => mayHaveConfiguration(revision, path))
       .map(path => err({ path, reason: unavailableReason })),
-    ...readContentCandidates(revision, paths.filter(isContentCandidate)),
+    ...(yield* readContentCandidates(revision, paths.filter(isContentCandidate))),
   ]
+  yield 'Reading the ignored files'
   const ignored = readIgnoredFiles(folder, revision, findIgnoredPart)
   const files = [...texts.flatMap(result => (result.ok ? [result.value] : [])), ...ignored.values()]
   const named = collectNamedFiles(files, path =>
@@ -94,19 +97,23 @@ function readNamedFile(
 const candidatesPerBatch = 2000
 
 /** Reads in batches, so that the source code of a large repository is never in memory all at once. */
-function* readContentCandidates(revision: GitRevision, paths: readonly string[]): Generator<FileResult> {
-  for (let start = 0; start < paths.length; start += candidatesPerBatch)
+function* readContentCandidates(revision: GitRevision, paths: readonly string[]): Task<readonly FileResult[]> {
+  const results: FileResult[] = []
+  for (let start = 0; start < paths.length; start += candidatesPerBatch) {
+    yield 'Searching source files for schemas'
     for (const result of revision.read(paths.slice(start, start + candidatesPerBatch))) {
       // A file that a partial clone lacks matters only if it has a schema now.
       if (result.ok ? !isIrrelevantFile(result.value) : hasRelevantContent(join(revision.root, result.error.path)))
-        yield result
+        results.push(result)
     }
+  }
+  return results
 }
 
 /** Reads the files below a folder at a revision. The returned files have absolute paths. */
-export function readFilesAtRevision(name: string, folder: string): Result<readonly SourceFile[]> {
+export function* readFilesAtRevision(name: string, folder: string): Task<Result<readonly SourceFile[]>> {
   const realFolder = realpathSync(folder)
-  const loaded = loadRevision(name, realFolder)
+  const loaded = yield* loadRevision(name, realFolder)
   if (!loaded.ok) return loaded
   const { revision, texts, ignored } = loaded.value
   const toAbsolutePath = (path: string) => join(folder, relativePath(realFolder, join(revision.root, path)))
@@ -125,7 +132,7 @@ export function createGitComparisonHosts(
   folder: string,
   currentHost: CliHost,
 ): Result<ComparisonCliHosts> {
-  const loaded = loadRevision(name, folder)
+  const loaded = runToCompletion(loadRevision(name, folder))
   if (!loaded.ok) return loaded
   const { revision, texts, ignored } = loaded.value
   const toRepositoryPath = (path: string) => relativePath(revision.root, resolve(folder, path))

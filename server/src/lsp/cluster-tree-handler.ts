@@ -1,18 +1,24 @@
 /**
- * Handler for `foretell/clusterTree`. The tree is cluster › datacenter › rack › node › files, with the keyspaces under
- * their cluster. A WireGuard mesh without Cassandra is mesh › host › files.
+ * Handler for `foretell/clusterTree`. The tree is cluster › datacenter › rack › node › files, with the keyspaces and
+ * clients under their cluster. A WireGuard mesh without Cassandra is mesh › host › files.
  */
 
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import type { Cluster } from '../core/model/cluster/cluster.ts'
+import type { Client } from '../core/model/client/client.ts'
+import type { Cluster, Datacenter, Keyspace } from '../core/model/cluster/cluster.ts'
 import type { StandaloneMesh } from '../core/model/mesh/standalone-meshes.ts'
 import type { Node } from '../core/model/node/node.ts'
+import { getRunningCluster } from '../core/model/observed/running-cluster.ts'
+import type { WorkloadConfig } from '../core/model/project-config/project-config.ts'
 import { describeNodeLocation } from '../core/reports/failure-target-list.ts'
 import { summarizeKeyspaceTolerance } from '../core/reports/keyspace-hover.ts'
 import { listHostFiles } from '../core/reports/mesh/mesh-hosts-report.ts'
 import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
+import { getSnapshotState } from '../core/simulation/snapshot-state.ts'
+import { knownValue } from '../core/source/fact.ts'
+import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
 import { baseName, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
@@ -22,7 +28,23 @@ import { toLspLocation, type UriResolver } from './to-lsp.ts'
 
 export function buildClusterTree(snapshot: Snapshot, toUri: UriResolver): ClusterTreeResponse {
   const meshes = selectMeshes(snapshot, {}).map(mesh => buildMeshItem(mesh, toUri))
-  return { clusters: [...snapshot.clusters.map(cluster => buildClusterItem(cluster, toUri)), ...meshes] }
+  return {
+    clusters: [...snapshot.clusters.map(cluster => buildClusterItem(cluster, toUri)), ...meshes],
+    notAnalyzed: snapshot.coverage.notAnalyzed.map(entry => buildGapItem(entry, toUri)),
+  }
+}
+
+function buildGapItem({ file, line, reason }: NotAnalyzed, toUri: UriResolver): ClusterTreeNode {
+  const uri = toUri(file)
+  const start = { line: (line ?? 1) - 1, character: 0 }
+  return {
+    kind: 'gap',
+    name: line === undefined ? file : `${file}:${line}`,
+    detail: reason.replaceAll('`', ''),
+    cluster: '',
+    ...(uri === undefined ? {} : { at: { uri, range: { start, end: start } } }),
+    children: [],
+  }
 }
 
 function buildMeshItem({ name: cluster, hosts }: StandaloneMesh, toUri: UriResolver): ClusterTreeNode {
@@ -33,61 +55,94 @@ function buildMeshItem({ name: cluster, hosts }: StandaloneMesh, toUri: UriResol
       detail: describeMeshHost(host),
       loseId: `node:${host.name}`,
       cluster,
-      ...toLocationField(resolveOrigin(host.span), toUri),
+      ...toLocationField(host.span, toUri),
       children: listHostFiles(host).map(file => buildFileItem(file, cluster, toUri)),
     }),
   )
   return { kind: 'mesh', name: cluster, detail: `WireGuard · ${pluralize(hosts.length, 'host')}`, cluster, children }
 }
 
-function buildClusterItem(cluster: Cluster, toUri: UriResolver): ClusterTreeNode {
-  const clusterField = { cluster: cluster.name }
-  const datacenters = cluster.datacenters.map((datacenter): ClusterTreeNode => {
-    const nodesInRacks = new Set(datacenter.racks.flatMap(rack => rack.nodes))
-    const racks = datacenter.racks.map(
-      (rack): ClusterTreeNode => ({
-        kind: 'rack',
-        name: rack.name,
-        detail: pluralize(rack.nodes.length, 'node'),
-        loseId: `rack:${datacenter.name}/${rack.name}`,
-        ...clusterField,
-        children: rack.nodes.map(node => buildNodeItem(node, cluster, toUri)),
-      }),
-    )
-    return {
-      kind: 'datacenter',
-      name: datacenter.name,
-      detail: `${pluralize(datacenter.nodes.length, 'node')}, ${pluralize(datacenter.racks.length, 'rack')}`,
-      loseId: `dc:${datacenter.name}`,
-      ...clusterField,
-      ...toLocationField(datacenter.span, toUri),
-      children: [
-        ...racks,
-        ...datacenter.nodes.filter(node => !nodesInRacks.has(node)).map(node => buildNodeItem(node, cluster, toUri)),
-      ],
-    }
-  })
-  const keyspaces = cluster.keyspaces
-    .filter(keyspace => !keyspace.isSystem)
-    .map(
-      (keyspace): ClusterTreeNode => ({
-        kind: 'keyspace',
-        name: keyspace.name,
-        detail: summarizeKeyspaceTolerance(keyspace) ?? '',
-        ...clusterField,
-        ...toLocationField(keyspace.nameSpan, toUri),
-        children: [],
-      }),
-    )
+interface ClusterContext {
+  readonly cluster: string
+  readonly toUri: UriResolver
+  /** The nodes that saved output shows as down. */
+  readonly down: ReadonlySet<Node>
+}
+
+const notObserved = 'not in the saved output'
+
+/** Shows the running cluster, as simulations see it, followed by the nodes and keyspaces that only the files have. */
+function buildClusterItem(declared: Cluster, toUri: UriResolver): ClusterTreeNode {
+  const running = getRunningCluster(declared)
+  const { name: cluster, nodes, keyspaces } = running
+  const context = { cluster, toUri, down: new Set(getSnapshotState(running, false)?.down) }
+  const listMissing = <T extends { readonly name: string }>(all: readonly T[], present: readonly T[]) => {
+    const names = new Set(present.map(({ name }) => name))
+    return all.filter(({ name }) => !names.has(name))
+  }
+  const buildKeyspaceItems = (items: readonly Keyspace[], detail?: string) =>
+    items
+      .filter(keyspace => !keyspace.isSystem)
+      .map(
+        (keyspace): ClusterTreeNode => ({
+          kind: 'keyspace',
+          name: keyspace.name,
+          detail: detail ?? summarizeKeyspaceTolerance(keyspace) ?? '',
+          cluster,
+          ...toLocationField(keyspace.nameSpan, toUri),
+          children: [],
+        }),
+      )
   return {
     kind: 'cluster',
-    name: cluster.name,
-    detail: `${describeVersion(cluster.version)} · ${pluralize(cluster.nodes.length, 'node')}`,
-    ...clusterField,
+    name: cluster,
+    detail: `${countDown(nodes, context)}${describeVersion(declared.version)} · ${pluralize(nodes.length, 'node')}`,
+    cluster,
     children: [
-      ...datacenters,
-      ...cluster.nodesWithoutDatacenter.map(node => buildNodeItem(node, cluster, toUri)),
-      ...keyspaces,
+      ...running.datacenters.map(datacenter => buildDatacenterItem(datacenter, context)),
+      ...running.nodesWithoutDatacenter.map(node => buildNodeItem(node, context)),
+      ...listMissing(declared.nodes, nodes).map(node => {
+        const { loseId: _, ...item } = buildNodeItem(node, context)
+        return { ...item, detail: `${notObserved} · ${item.detail}` }
+      }),
+      ...buildKeyspaceItems(keyspaces),
+      ...buildKeyspaceItems(listMissing(declared.keyspaces, keyspaces), notObserved),
+      ...declared.clients.map(client => buildClientItem(client, context)),
+      ...declared.config.workloads
+        .filter(({ keyspace }) => declared.isOnlyCluster || declared.keyspaces.some(({ name }) => name === keyspace))
+        .map(workload => buildWorkloadItem(workload, context)),
+    ],
+  }
+}
+
+function countDown(nodes: readonly Node[], { down }: ClusterContext): string {
+  const count = nodes.filter(node => down.has(node)).length
+  return count === 0 ? '' : `${count} down · `
+}
+
+function buildDatacenterItem({ name, nodes, racks, span }: Datacenter, context: ClusterContext): ClusterTreeNode {
+  const { cluster, toUri } = context
+  const nodesInRacks = new Set(racks.flatMap(rack => rack.nodes))
+  const rackItems = racks.map(
+    (rack): ClusterTreeNode => ({
+      kind: 'rack',
+      name: rack.name,
+      detail: `${countDown(rack.nodes, context)}${pluralize(rack.nodes.length, 'node')}`,
+      loseId: `rack:${name}/${rack.name}`,
+      cluster,
+      children: rack.nodes.map(node => buildNodeItem(node, context)),
+    }),
+  )
+  return {
+    kind: 'datacenter',
+    name,
+    detail: `${countDown(nodes, context)}${pluralize(nodes.length, 'node')}, ${pluralize(racks.length, 'rack')}`,
+    loseId: `dc:${name}`,
+    cluster,
+    ...toLocationField(span, toUri),
+    children: [
+      ...rackItems,
+      ...nodes.filter(node => !nodesInRacks.has(node)).map(node => buildNodeItem(node, context)),
     ],
   }
 }
@@ -96,18 +151,47 @@ function describeVersion({ series, stated }: CassandraVersion): string {
   return `Cassandra ${series}${stated ? '' : ' (inferred from settings)'}`
 }
 
-function buildNodeItem(node: Node, cluster: Cluster, toUri: UriResolver): ClusterTreeNode {
-  const clusterField = { cluster: cluster.name }
+function buildNodeItem(node: Node, { cluster, toUri, down }: ClusterContext): ClusterTreeNode {
+  const mode = node.observed?.mode === 'normal' ? undefined : node.observed?.mode
   return {
     kind: 'node',
     name: node.name,
-    detail: describeNodeLocation(node),
+    detail: joinDetails(down.has(node) ? 'down' : undefined, mode, describeNodeLocation(node)),
     loseId: `node:${node.name}`,
-    ...clusterField,
+    ...(down.has(node) ? { isDown: true } : {}),
+    cluster,
     ...toLocationField(node.span, toUri),
-    children: node.files.map(file => buildFileItem(file, cluster.name, toUri)),
+    children: node.files.map(file => buildFileItem(file, cluster, toUri)),
   }
 }
+
+function buildClientItem(client: Client, { cluster, toUri }: ClusterContext): ClusterTreeNode {
+  const { name, variant, keyspace, profiles, span } = client
+  const [{ consistency, loadBalancing }] = profiles
+  return {
+    kind: 'client',
+    name: variant === undefined ? name : `${name} (${variant})`,
+    detail: joinDetails(knownValue(keyspace), knownValue(consistency), knownValue(loadBalancing.localDatacenter)),
+    cluster,
+    ...toLocationField(span, toUri),
+    children: [],
+  }
+}
+
+function buildWorkloadItem(workload: WorkloadConfig, { cluster, toUri }: ClusterContext): ClusterTreeNode {
+  const { keyspace, read, write, clients, span } = workload
+  const levels = read === write ? [read] : [read && `reads ${read}`, write && `writes ${write}`]
+  return {
+    kind: 'client',
+    name: `${keyspace} workload`,
+    detail: joinDetails(...levels, clients.join(', ')),
+    cluster,
+    ...toLocationField(span, toUri),
+    children: [],
+  }
+}
+
+const joinDetails = (...details: readonly (string | undefined)[]): string => details.filter(Boolean).join(' · ')
 
 function buildFileItem(file: SourceFile, cluster: string, toUri: UriResolver): ClusterTreeNode {
   const location = toLocationField({ file, start: 0, end: 0 }, toUri)
@@ -115,6 +199,6 @@ function buildFileItem(file: SourceFile, cluster: string, toUri: UriResolver): C
 }
 
 function toLocationField(span: Span, toUri: UriResolver): { readonly at?: LspFileLocation } {
-  const location = toLspLocation(span, toUri)
+  const location = toLspLocation(resolveOrigin(span), toUri)
   return location ? { at: location } : {}
 }

@@ -12,41 +12,72 @@ import { buildChangeReport } from '../core/change-review/change-report.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
-import { createWorkspace } from '../core/workspace/workspace.ts'
+import { createWorkspace, type Workspace } from '../core/workspace/workspace.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { groupDiagnosticsByUri } from './diagnostics.ts'
 import { getCurrentSnapshot, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { toLspLocation, toWorkspaceEdit } from './to-lsp.ts'
-import { createWorkspaceRoots, uriToPath } from './uri-paths.ts'
+import { createWorkspaceRoots, findRootUri, uriToPath } from './uri-paths.ts'
 
 export const emptyCompareResponse: CompareResponse = { markdown: '', verdict: '', files: [], groups: [], lenses: [] }
 
-/**
- * Loads the base revision for subsequent comparisons. On failure, returns an error message and keeps the previous base.
- */
+export type LoadedBase = Pick<CompareResponse, 'problem' | 'gitFolders'>
+
+/** Loads the base revision for subsequent comparisons. On failure, keeps the previous base. */
 export async function loadBaseRevision(
   session: LanguageServerSession,
-  { base, folder, again }: CompareParams,
-): Promise<string | undefined> {
-  if (base === undefined) return void setComparisonBase(session, undefined)
-  if (again && session.base?.name === base) return undefined
+  { base, folder, again, ifMoved }: CompareParams,
+): Promise<LoadedBase> {
+  const { host, roots, folderGeneration } = session
+  if (base === undefined) setComparisonBase(session, undefined)
+  const isLoaded = session.base?.name === base
+  if (base === undefined || (again && isLoaded)) return {}
+  const revisions = folder === undefined ? roots.flatMap(({ uri }) => host.resolveRevision?.(uri, base) ?? []) : []
+  const gitFolders = revisions.length > 0 ? { gitFolders: revisions.map(({ gitFolder }) => gitFolder) } : {}
+  const commits = revisions.map(({ commit }) => commit).join(' ')
+  if (ifMoved && isLoaded && commits !== '' && commits === session.base?.commits) return gitFolders
   const files = folder === undefined ? await readRevisionFiles(session, base) : await readFolderCopy(session, folder)
-  if (!files.ok) return files.error
-  const workspace = createWorkspace({ today: session.host.today(), ...toWorkspaceVersionOptions(session) })
-  workspace.apply({ set: files.value })
-  return void setComparisonBase(session, { name: base, workspace })
+  if (!files.ok) return { ...gitFolders, problem: files.error }
+  const workspace = await analyzeInBackground(session, files.value)
+  if (folderGeneration !== session.folderGeneration)
+    return { problem: 'The workspace folders changed while the base was read. Compare again.' }
+  setComparisonBase(session, { name: base, workspace, commits })
+  return gitFolders
+}
+
+const filesPerStep = 32
+
+/** Parses and checks the base in short steps, so that edits and hovers do not have to wait for it. */
+async function analyzeInBackground(session: LanguageServerSession, files: readonly SourceFile[]): Promise<Workspace> {
+  const pause = () => new Promise<void>(resolve => void session.host.schedule(0, resolve))
+  const getOptions = () => ({ today: session.host.today(), ...toWorkspaceVersionOptions(session) })
+  const workspace = createWorkspace(getOptions())
+  for (let start = 0; start < files.length; start += filesPerStep) {
+    await pause()
+    workspace.apply({ set: files.slice(start, start + filesPerStep) })
+  }
+  const [task, { settings }] = [workspace.check(), session]
+  do await pause()
+  while (!session.stopped && !task.next().done)
+  if (settings !== session.settings) workspace.apply({ options: getOptions() })
+  return workspace
 }
 
 async function readRevisionFiles(
-  { host, roots }: LanguageServerSession,
+  session: LanguageServerSession,
   revision: string,
 ): Promise<Result<readonly SourceFile[]>> {
+  const { host, roots, main } = session
   if (!host.readRevision) return err('Git revisions cannot be read in the browser. Compare with a folder instead.')
+  const paths = [...getCurrentSnapshot(session).parsed.keys()]
+  const usedRoots = new Set(paths.map(path => findRootUri(roots, main.toUri(path) ?? '')))
   const files: SourceFile[] = []
   for (const root of roots) {
     const result = await host.readRevision(root.uri, revision)
+    // An unrelated folder of the workspace need not be a repository.
+    if (!result.ok && paths.length > 0 && !usedRoots.has(root.uri)) continue
     if (!result.ok) return err(`Cannot compare with ${revision}: ${result.error}.`)
     for (const { uri, ...text } of result.value) {
       const path = uriToPath(roots, uri)

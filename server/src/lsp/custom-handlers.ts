@@ -10,7 +10,7 @@ import { findSmallestFailure } from '../core/reports/smallest-failure.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { applyEditCommand } from './client-fallbacks.ts'
 import { buildClusterTree } from './cluster-tree-handler.ts'
-import { compareWithBaseRevision, emptyCompareResponse, loadBaseRevision } from './compare-handler.ts'
+import { compareWithBaseRevision, emptyCompareResponse, type LoadedBase, loadBaseRevision } from './compare-handler.ts'
 import {
   type ClusterMapsResponse,
   type ClusterTreeResponse,
@@ -22,6 +22,7 @@ import {
   explainRuleRequest,
   type FailureTargetItem,
   failureTargetsRequest,
+  initialConfigRequest,
   type MigrateResponse,
   migrateToVersionRequest,
   type PlanResponse,
@@ -41,6 +42,7 @@ import {
   parseSimulateParams,
   parseSmallestFailureParams,
 } from './from-lsp.ts'
+import { handleInitialConfig } from './initial-config-handler.ts'
 import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
 import { failedPlanResponse, handlePlanRequest } from './plan-handler.ts'
 import type { LspRequestRunner } from './request-runner.ts'
@@ -94,6 +96,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
       ),
   )
   registerCompareHandler(connection, runner)
+  registerInitialConfigHandler(connection, runner)
   connection.onExecuteCommand(params => runCommand(connection, runner, params))
 }
 
@@ -144,15 +147,21 @@ function getRequestedSnapshot(session: LanguageServerSession, params: unknown): 
 
 function registerCompareHandler(connection: Connection, { withSession }: LspRequestRunner): void {
   connection.onRequest(compareRequest, async (params: unknown): Promise<CompareResponse> => {
-    const errorMessage = 'The comparison failed. See the Foretell log for details.'
-    const problem = await withSession<Promise<string | undefined>>(
-      'reading a revision',
-      Promise.resolve(errorMessage),
-      session => loadBaseRevision(session, parseCompareParams(params)),
+    const problem = 'The comparison failed. See the Foretell log for details.'
+    const loaded = await withSession<Promise<LoadedBase>>('reading a revision', Promise.resolve({ problem }), session =>
+      loadBaseRevision(session, parseCompareParams(params)),
     )
-    if (problem !== undefined) return { ...emptyCompareResponse, problem }
-    return withSession('comparison', { ...emptyCompareResponse, problem: errorMessage }, compareWithBaseRevision)
+    if (loaded.problem !== undefined) return { ...emptyCompareResponse, ...loaded }
+    return { ...withSession('comparison', { ...emptyCompareResponse, problem }, compareWithBaseRevision), ...loaded }
   })
+}
+
+function registerInitialConfigHandler(connection: Connection, { withSession }: LspRequestRunner): void {
+  connection.onRequest(initialConfigRequest, (params: unknown) =>
+    withSession('initial foretell.yaml', { text: '' }, session =>
+      handleInitialConfig(session, findJsonStringProperty(params, 'folder') ?? ''),
+    ),
+  )
 }
 
 function runMigrateRequest({ withSession }: LspRequestRunner, version: string): MigrateResponse {

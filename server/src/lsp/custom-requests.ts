@@ -7,6 +7,8 @@
 
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
 import type { ChangeGroup } from '../core/change-review/change-groups.ts'
+import type { PlanPage } from '../core/plans/plan-page.ts'
+import type { PlanQuestion } from '../core/plans/plan-questions.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import type { OutageAdvice } from '../core/reports/outage-advice.ts'
 import type { SmallestFailure } from '../core/reports/smallest-failure.ts'
@@ -23,6 +25,7 @@ export const smallestFailureRequest = 'foretell/smallestLoss'
 export const migrateToVersionRequest = 'foretell/migrateToRelease'
 export const planRequest = 'foretell/plan'
 export const compareRequest = 'foretell/compare'
+export const initialConfigRequest = 'foretell/initialConfig'
 /** Server → client. */
 export const listFilesRequest = 'foretell/listFiles'
 export const readFileRequest = 'foretell/readFile'
@@ -126,21 +129,41 @@ export interface MigrateResponse {
   readonly markdown: string
 }
 
+export type { PlanPage, PlanQuestion }
+
 export interface PlanParams {
   /** The procedure's name. Without it, the response only lists the procedures. */
   readonly name?: string
   /** The options in command line syntax: `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly options?: string
+  /** Replaces `options`: the answers so far, by question id. The response has a `question` until all are given. */
+  readonly answers?: Readonly<Record<string, string>>
   readonly cluster?: string
+}
+export interface ProcedureItem {
+  readonly name: string
+  readonly summary: string
+  readonly usage: string
+  /** The summary without remarks about flags. */
+  readonly title: string
+  readonly keywords: string
+  /** The ids of the questions that select one thing that the cluster has, such as `node`, `dc` or `keyspace`. */
+  readonly selects: readonly string[]
+  /** False for a WireGuard procedure if the cluster has no mesh. */
+  readonly isApplicable: boolean
 }
 /** The plan of a procedure for the workspace. The request changes no files. */
 export interface PlanResponse {
   /** Tells the user why there is no plan, or what is missing. */
   readonly problem?: string
-  readonly procedures: readonly { readonly name: string; readonly summary: string; readonly usage: string }[]
+  readonly procedures: readonly ProcedureItem[]
   readonly clusters: readonly string[]
   /** The checklist for display. */
   readonly markdown: string
+  /** The next question. If `problem` is set too, the question confirms that the user wants the plan anyway. */
+  readonly question?: PlanQuestion
+  /** The checklist as data. `editableSteps` has the numbers of the steps whose edits Foretell can apply. */
+  readonly page?: PlanPage & { readonly editableSteps: readonly number[]; readonly coverage: Coverage }
   /** The first step whose file changes have not been applied yet. */
   readonly next?: {
     readonly number: number
@@ -157,6 +180,8 @@ export interface CompareParams {
   readonly folder?: string
   /** Only the workspace has changed, so the base need not be read again. */
   readonly again?: boolean
+  /** Reads the base again only if it is now another commit. */
+  readonly ifMoved?: boolean
 }
 /** The effects of the edits since a revision on running clusters. */
 export interface CompareResponse {
@@ -169,6 +194,8 @@ export interface CompareResponse {
   /** The changes, grouped by when they take effect on running clusters, with the worst group first. */
   readonly groups: readonly ChangeGroupItem[]
   readonly lenses: readonly ChangeLensItem[]
+  /** The URIs of the `.git` folders, where a client can watch for commits. Not set if Git was not consulted. */
+  readonly gitFolders?: readonly string[]
 }
 export interface ChangeGroupItem extends Pick<ChangeGroup, 'kind' | 'title'> {
   /** `at` is the row's location. It is not set for something that exists only in the base. */
@@ -195,17 +222,31 @@ export interface ExplainRuleResponse {
 }
 
 export interface ClusterTreeNode {
-  readonly kind: 'cluster' | 'datacenter' | 'rack' | 'node' | 'keyspace' | 'file' | 'mesh' | 'host'
+  readonly kind: 'cluster' | 'datacenter' | 'rack' | 'node' | 'keyspace' | 'file' | 'mesh' | 'host' | 'client' | 'gap'
   readonly name: string
   readonly detail: string
   /** The id that simulates this item's failure. Not set for an item that cannot fail. */
   readonly loseId?: string
+  /** Saved output shows this node as down. */
+  readonly isDown?: boolean
   readonly cluster: string
   readonly at?: LspFileLocation
   readonly children: readonly ClusterTreeNode[]
 }
 export interface ClusterTreeResponse {
   readonly clusters: readonly ClusterTreeNode[]
+  /** What was not analyzed, as items of kind `gap`. Their `cluster` is empty. */
+  readonly notAnalyzed?: readonly ClusterTreeNode[]
+}
+
+export interface InitialConfigParams {
+  /** The URI of the workspace folder to describe. */
+  readonly folder: string
+}
+/** The foretell.yaml that `foretell init` prints. The request writes no file. */
+export interface InitialConfigResponse {
+  /** Empty if the request failed. */
+  readonly text: string
 }
 
 export interface WorkspaceStatus {

@@ -35,6 +35,14 @@ export interface LanguageServerHost {
    */
   readRevision?(folder: string, revision: string): Promise<Result<RevisionFiles>>
   /**
+   * Finds the URI of a folder's `.git` folder, and the commit that a revision names, if there is one. Returns undefined
+   * outside a repository. Not available without a file system.
+   */
+  resolveRevision?(
+    folder: string,
+    revision: string,
+  ): { readonly gitFolder: string; readonly commit?: string } | undefined
+  /**
    * Writes a page to a file that the editor can open. Resolves to its URI, or to undefined on failure. Not available
    * without a file system.
    */

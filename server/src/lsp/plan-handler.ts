@@ -1,15 +1,19 @@
 /** Handler for `foretell/plan`, which returns the plan of a procedure and the file edits of its next step. */
 
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
+import { escapeControlCharacters } from '../core/format/escape.ts'
+import type { Cluster } from '../core/model/cluster/cluster.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
-import type { PlannedFileChange } from '../core/plans/plan.ts'
+import type { Plan, PlannedFileChange } from '../core/plans/plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
+import { findDataLossQuestion, findNextQuestion, rewordForQuestions } from '../core/plans/plan-questions.ts'
 import { parsePlanRequest } from '../core/plans/plan-request.ts'
+import type { Procedure } from '../core/plans/procedure.ts'
 import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import type { PlanParams, PlanResponse } from './custom-requests.ts'
+import type { PlanParams, PlanResponse, ProcedureItem } from './custom-requests.ts'
 import { toLspRange, type UriResolver } from './to-lsp.ts'
 
 export const failedPlanResponse: PlanResponse = {
@@ -22,31 +26,70 @@ export const failedPlanResponse: PlanResponse = {
 /** Generates a plan, and the edit of the first step that has one. Without a name, only lists the procedures. */
 export function handlePlanRequest(
   snapshot: Snapshot,
-  { name, options = '', cluster: clusterName }: PlanParams,
+  { name, options = '', answers, cluster: clusterName }: PlanParams,
   toUri: UriResolver,
 ): PlanResponse {
+  const cluster = snapshot.clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
   const listing = {
-    procedures: allProcedures.map(({ name, summary, usage }) => ({ name, summary, usage })),
+    procedures: allProcedures.map(procedure => toProcedureItem(procedure, cluster)),
     clusters: snapshot.clusters.map(cluster => cluster.name),
     markdown: '',
   }
   if (name === undefined) return listing
   const procedure = allProcedures.find(candidate => candidate.name === name)
-  const cluster = snapshot.clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
   if (!procedure || !cluster)
     return { ...listing, problem: procedure ? 'No Cassandra cluster was found.' : `Unknown procedure "${name}".` }
-  const request = parsePlanRequest(options)
-  const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
-  if (!result.ok) return { ...listing, problem: result.error }
-  const plan = result.value
-  const nextIndex = plan.steps.findIndex(({ files, pendingEdits }) => files.length + pendingEdits.length > 0)
-  const next = plan.steps[nextIndex]
-  // Applying only a part of a step's edits would leave the files in a state that was not simulated.
-  const edit = next?.pendingEdits.length === 0 ? toPlanEdit(next.files, toUri) : undefined
+  if (!answers) {
+    const request = parsePlanRequest(options)
+    const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
+    return { ...listing, ...(result.ok ? describePlan(result.value, snapshot, toUri) : { problem: result.error }) }
+  }
+  const state = findNextQuestion(procedure, cluster, answers)
+  if (!state.ok) return { ...listing, problem: state.error }
+  if ('question' in state.value) return { ...listing, question: state.value.question }
+  const result = generatePlan(procedure, state.value.request, { snapshot, cluster })
+  if (result.ok) return { ...listing, ...describePlan(result.value, snapshot, toUri) }
+  const question = findDataLossQuestion(result.error)
+  return { ...listing, problem: rewordForQuestions(result.error), ...(question ? { question } : {}) }
+}
+
+function toProcedureItem(procedure: Procedure, cluster: Cluster | undefined): ProcedureItem {
+  const { name, summary, usage, keywords, options, needsMesh } = procedure
   return {
-    ...listing,
-    markdown: renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(snapshot.coverage),
-    ...(next && edit ? { next: { number: nextIndex + 1, title: next.title, files: next.files.length, edit } } : {}),
+    name,
+    summary,
+    usage,
+    title: summary.split('. ')[0]!,
+    keywords,
+    selects: options.flatMap(option =>
+      option.key !== 'new' && option.listChoices && !option.isMultiple ? option.key : [],
+    ),
+    isApplicable: !needsMesh || cluster?.mesh !== undefined,
+  }
+}
+
+function describePlan(
+  plan: Plan,
+  { coverage }: Snapshot,
+  toUri: UriResolver,
+): Pick<PlanResponse, 'markdown' | 'page' | 'next'> {
+  // Applying only a part of a step's edits would leave the files in a state that was not simulated.
+  const editableSteps = plan.steps.flatMap(({ files, pendingEdits }, index) =>
+    files.length > 0 && pendingEdits.length === 0 ? index + 1 : [],
+  )
+  const number = plan.steps.findIndex(({ files, pendingEdits }) => files.length + pendingEdits.length > 0) + 1
+  const next = plan.steps[number - 1]
+  const edit = next && editableSteps.includes(number) ? toPlanEdit(next.files, toUri) : undefined
+  const page = buildPlanPage(plan)
+  // Commands are copied to a terminal, so they must not hide anything.
+  const steps = page.steps.map(({ title, lines }) => ({
+    title,
+    lines: lines.map(line => ({ ...line, text: escapeControlCharacters(line.text) })),
+  }))
+  return {
+    markdown: renderPlanMarkdown(page) + renderCoverageMarkdown(coverage),
+    page: { ...page, steps, editableSteps, coverage },
+    ...(next && edit ? { next: { number, title: next.title, files: next.files.length, edit } } : {}),
   }
 }
 

@@ -64,8 +64,8 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   /** Incremented whenever the folders change, so that reads for the previous folders are abandoned. */
   folderGeneration: number
   stopped: boolean
-  /** The revision that the folders are compared with. */
-  base: { readonly name: string; readonly workspace: Workspace } | undefined
+  /** The revision that the folders are compared with. `commits` identifies it, and is empty for a folder. */
+  base: { readonly name: string; readonly workspace: Workspace; readonly commits: string } | undefined
   /** The number of nodes in the last full pass. */
   nodeCount: number
   /** These cancel the pending full pass and the pending incremental check. */

@@ -1,0 +1,105 @@
+/**
+ * Hosts the checklist of a plan in a webview panel. The checklist does not follow later edits, because the operator may
+ * be halfway through it.
+ */
+import * as vscode from 'vscode'
+import type { WorkspaceEdit as LspWorkspaceEdit } from 'vscode-languageclient'
+import type { MessageFromPlanPage, MessageToPlanPage, SavedPlan } from '../plan/messages.ts'
+import type { WizardResult } from './plan-wizard.ts'
+import type { LanguageServerController } from './server-lifecycle.ts'
+import { requestPlan } from './server-requests.ts'
+
+const viewType = 'foretell.plan'
+
+export interface PlanPanels extends vscode.Disposable {
+  show(result: WizardResult): void
+}
+
+export function createPlanPanels(server: LanguageServerController, extensionUri: vscode.Uri): PlanPanels {
+  const attachPanel = (panel: vscode.WebviewPanel, plan: SavedPlan) => {
+    const { webview } = panel
+    const post = (message: MessageToPlanPage) => void webview.postMessage(message)
+    panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')
+    webview.options = { enableScripts: true, localResourceRoots: [vscode.Uri.joinPath(extensionUri, 'dist/panel')] }
+    webview.onDidReceiveMessage(async (message: MessageFromPlanPage) => {
+      if (message.kind === 'ready') post({ kind: 'plan', plan })
+      else if (message.kind === 'copy') await vscode.env.clipboard.writeText(message.text)
+      else {
+        const outcome = await previewStepEdits(server, plan, message.step).catch(error => {
+          server.client.error('The edits of a plan could not be applied', error, false)
+          return 'The edits could not be applied. See the Foretell log for details.'
+        })
+        post({ kind: 'outcome', step: message.step, outcome })
+      }
+    })
+    webview.html = renderPlanHtml(webview, extensionUri)
+  }
+  const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
+    async deserializeWebviewPanel(panel, state: { readonly plan?: SavedPlan } | undefined) {
+      if (state?.plan) attachPanel(panel, state.plan)
+      else panel.dispose()
+    },
+  })
+  return {
+    show({ params, response: { page, markdown } }) {
+      const options = { enableFindWidget: true, retainContextWhenHidden: true }
+      const panel = vscode.window.createWebviewPanel(
+        viewType,
+        `Plan: ${params.name}`,
+        vscode.ViewColumn.Active,
+        options,
+      )
+      attachPanel(panel, { params, page: page!, markdown })
+    },
+    dispose: () => serializer.dispose(),
+  }
+}
+
+/** Shows the edits of a step in the refactor preview. Resolves to a message that says what happened. */
+async function previewStepEdits(server: LanguageServerController, plan: SavedPlan, step: number): Promise<string> {
+  await server.whenAnalyzed()
+  // The edits must fit the files as they are now, so the rest of the plan is generated again.
+  const { next, page } = await requestPlan(server.client, plan.params)
+  const titles = plan.page.steps.map(({ title }) => title)
+  if (!next || next.title !== titles[step - 1]) {
+    const pending = page?.steps.find(({ lines }) => lines.some(({ label }) => label === 'Edit'))
+    const pendingStep = titles.indexOf(pending?.title ?? '') + 1
+    return pendingStep > 0 && pendingStep < step
+      ? `Finish step ${pendingStep} first. The files do not have its edits yet.`
+      : 'The files have changed since this plan was made, and may already have these edits. To check, plan again.'
+  }
+  const edit = await server.client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
+  requirePreview(edit, `Step ${step}: ${next.title}`, next.edit)
+  return (await vscode.workspace.applyEdit(edit, { isRefactoring: true }))
+    ? 'The edits were applied to the workspace. Deploy them as this step describes.'
+    : 'The edits were not applied.'
+}
+
+/**
+ * Makes the editor preview an edit. It does so if any part needs confirmation, and leaves those parts unselected. An
+ * empty insertion takes that role, so that the user does not have to select the same edit for every node.
+ */
+function requirePreview(edit: vscode.WorkspaceEdit, label: string, { documentChanges = [] }: LspWorkspaceEdit): void {
+  const metadata = { label, needsConfirmation: true }
+  const edited = documentChanges.findLast(change => 'textDocument' in change)
+  const deleted = documentChanges.findLast(change => 'kind' in change && change.kind === 'delete')
+  if (edited) edit.insert(vscode.Uri.parse(edited.textDocument.uri), new vscode.Position(0, 0), '', metadata)
+  else if (deleted) edit.deleteFile(vscode.Uri.parse(deleted.uri), { ignoreIfNotExists: true }, metadata)
+}
+
+function renderPlanHtml(webview: vscode.Webview, extensionUri: vscode.Uri): string {
+  const getAssetUri = (name: string) => webview.asWebviewUri(vscode.Uri.joinPath(extensionUri, 'dist/panel', name))
+  const source = webview.cspSource
+  const policy = `default-src 'none'; style-src ${source}; script-src ${source}; base-uri 'none'; form-action 'none'`
+  return `<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<link rel="stylesheet" href="${getAssetUri('plan.css')}">
+<title>Plan</title>
+</head>
+<body><main></main><script src="${getAssetUri('plan.js')}"></script></body>
+</html>`
+}

@@ -1,0 +1,127 @@
+/**
+ * The steps of the *Plan a Change…* wizard: the cluster, the procedure, and then the questions that the server derives
+ * from that procedure. This file does not use the editor's API.
+ */
+import type { PlanParams, PlanQuestion, PlanResponse } from './server-requests.ts'
+
+export const back = Symbol('back')
+
+export interface WizardPrompt {
+  readonly title: string
+  readonly question: PlanQuestion
+  /** A second line for each choice, by value. It can be searched too. */
+  readonly details?: ReadonlyMap<string, string>
+  /** The user's earlier answer, after going back or after an error. */
+  readonly value: string | undefined
+  readonly error: string | undefined
+  readonly canGoBack: boolean
+}
+
+export interface WizardHost {
+  request(params: PlanParams): Promise<PlanResponse>
+  /** Resolves to undefined if the user cancels. */
+  ask(prompt: WizardPrompt): Promise<string | typeof back | undefined>
+  /** Explains why there is no plan, and resolves to the button that the user selects. */
+  showProblem(problem: string, buttons: readonly string[]): Promise<string | undefined>
+}
+
+/** Answers by question id. The ids `cluster` and `procedure` are the wizard's own. */
+export type WizardAnswers = Readonly<Record<string, string>>
+
+export interface WizardResult {
+  readonly params: PlanParams
+  readonly response: PlanResponse
+}
+
+interface Answer {
+  readonly question: PlanQuestion
+  readonly value: string
+}
+
+interface WizardState {
+  readonly history: readonly Answer[]
+  /** The answer that was just taken back, and the reason if the server rejected it. */
+  readonly undone?: Answer | undefined
+  readonly error?: string
+}
+
+const wizardTitle = 'Plan a Change'
+
+/** Runs the wizard, and skips the questions that `preset` answers. Resolves to undefined if the user cancels. */
+export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Promise<WizardResult | undefined> {
+  const { clusters } = await host.request({})
+  if (clusters.length === 0)
+    return void (await host.showProblem('No Cassandra cluster was found. Open the folder with its configuration.', []))
+  for (let state: WizardState | undefined = { history: [] }; state; ) {
+    const params = toPlanParams(preset, state)
+    if (params.cluster === undefined && clusters.length > 1) {
+      state = await ask(host, state, buildClusterPrompt(clusters))
+      continue
+    }
+    const response = await host.request(params)
+    if (response.page) return { params, response }
+    state = await (response.problem === undefined
+      ? ask(host, state, buildPrompt(response, params))
+      : resolveProblem(host, state, response.problem, response.question))
+  }
+  return undefined
+}
+
+function toPlanParams(preset: WizardAnswers, { history }: WizardState): PlanParams {
+  const given = Object.fromEntries(history.map(({ question, value }) => [question.id, value]))
+  const { cluster, procedure: name, ...answers } = { ...preset, ...given }
+  return { answers, ...(cluster === undefined ? {} : { cluster }), ...(name === undefined ? {} : { name }) }
+}
+
+const goBack = ({ history }: WizardState): WizardState => ({ history: history.slice(0, -1), undone: history.at(-1) })
+
+async function ask(host: WizardHost, state: WizardState, prompt: Prompt): Promise<WizardState | undefined> {
+  const { history, undone, error } = state
+  const earlier = undone?.question.id === prompt.question.id ? undone.value : undefined
+  const value = await host.ask({ ...prompt, value: earlier, error, canGoBack: history.length > 0 })
+  if (value === undefined) return undefined
+  return value === back ? goBack(state) : { history: [...history, { question: prompt.question, value }] }
+}
+
+/** `override` is the question with which the user can get the plan despite the problem. */
+async function resolveProblem(
+  host: WizardHost,
+  state: WizardState,
+  problem: string,
+  override: PlanQuestion | undefined,
+): Promise<WizardState | undefined> {
+  const last = state.history.at(-1)
+  // An error about typed text fits below its input box, where the user can correct it.
+  if (last && !last.question.choices && !override) return { ...goBack(state), error: problem }
+  const choices = new Map(override?.choices?.map(({ label, value }) => [label ?? value, value]))
+  // Back comes first, so that Enter never accepts a loss of data.
+  const button = await host.showProblem(problem, [...(last || override ? ['Back'] : []), ...choices.keys()])
+  const value = choices.get(button ?? '')
+  if (override && value !== undefined) return { history: [...state.history, { question: override, value }] }
+  return last && button === 'Back' ? goBack(state) : undefined
+}
+
+type Prompt = Pick<WizardPrompt, 'title' | 'question' | 'details'>
+
+const buildClusterPrompt = (clusters: readonly string[]): Prompt => ({
+  title: wizardTitle,
+  question: { id: 'cluster', prompt: 'Select the cluster', choices: clusters.map(value => ({ value })) },
+})
+
+function buildPrompt({ procedures, question }: PlanResponse, { name, answers = {} }: PlanParams): Prompt {
+  const subjects = [answers.keyspace, answers.dc, answers.node].filter(Boolean).join(', ')
+  const addSubjects = (title: string) => (subjects === '' ? title : `${title}: ${subjects}`)
+  if (question) return { title: addSubjects(procedures.find(item => item.name === name)!.title), question }
+  const offered = procedures.filter(
+    ({ isApplicable, selects }) => isApplicable && Object.keys(answers).every(id => selects.includes(id)),
+  )
+  return {
+    title: addSubjects(wizardTitle),
+    question: {
+      id: 'procedure',
+      prompt: 'Select a change, or search for a term such as replication, bootstrap or failover',
+      choices: offered.map(({ name, title }) => ({ value: name, label: title, description: name })),
+    },
+    details: new Map(offered.map(({ name, keywords }) => [name, keywords])),
+  }
+}
