@@ -7,6 +7,7 @@
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { loadSources } from '../../tasks/load-sources.mjs'
 import { startEditor } from './editor.mjs'
 import { installTools } from './install-tools.mjs'
 import { brokenCluster } from './scenarios/broken-cluster.mjs'
@@ -55,12 +56,33 @@ const inWeb = {
   'workbench.colorTheme': 'Default Light Modern',
 }
 
+const { clusterView, emptyState, planWizard, writeDownNode } = await loadSources('test/e2e/scenarios/cluster-view.ts')
+const { headComparison } = await loadSources('test/e2e/scenarios/head-comparison.ts')
+const inLight = { 'workbench.colorTheme': 'Default Light Modern' }
+
 /** Each with a folder of its own. `write` makes it, and may answer with what is to be opened instead. */
 const scenarios = {
   'broken-cluster': { write: copyOf('test/e2e/workspace'), run: brokenCluster },
   changes: { write: copyOf('test/e2e/workspace'), run: changes },
   comparison: { write: edited, run: comparison },
   course: { write: folder => mkdirSync(join(folder, 'lessons')), run: course },
+  'head-comparison': { write: copyOf('samples/two-datacenters'), run: headComparison },
+  'plan-wizard': { write: copyOf('samples/two-datacenters'), run: planWizard },
+  'cluster-view': {
+    write(folder) {
+      copyOf('samples/two-datacenters')(folder)
+      writeDownNode(folder)
+    },
+    settings: inLight,
+    run: clusterView,
+  },
+  'empty-state': {
+    write(folder) {
+      mkdirSync(join(folder, 'samples'))
+      writeFileSync(join(folder, 'notes.txt'), 'Buy milk\n')
+    },
+    run: emptyState,
+  },
   'quiet-folder': {
     write: folder => writeFileSync(join(folder, 'compose.yaml'), 'services:\n  web:\n    image: nginx:1.29\n'),
     run: quietFolder,

@@ -145,7 +145,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   })
 
   await step('the tree shows the cluster as it is written', async () => {
-    await runCommand('Explorer: Focus on Cassandra Clusters View')
+    await runCommand('Focus on Clusters View')
     await page.locator('.monaco-list-row', { hasText: 'rack2' }).first().waitFor()
     await page.mouse.move(700, 880)
     await picture('clusters')

@@ -54,7 +54,7 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
     await whatIf.locator('td[title*="frankfurt: LOCAL_QUORUM"] .on-base').first().waitFor()
     await picture('before-and-after')
-    await runCommand('Foretell: Clear Comparison')
+    await runCommand('Foretell: Stop Comparing')
     await whatIf.locator('.compared').waitFor({ state: 'detached' })
     await rowOf(page, 'Moves data').waitFor({ state: 'hidden' })
   })

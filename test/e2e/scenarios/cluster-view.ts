@@ -1,0 +1,152 @@
+/** The view in the activity bar: its empty state, its context menus, and the plan wizard that they start. */
+import assert from 'node:assert/strict'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import type { Stage } from './stage-types.ts'
+
+const findIcon = (page: Page) => page.locator('.activitybar').getByRole('tab', { name: 'Foretell' })
+const findRow = (page: Page, label: string) => page.locator(`.part.sidebar .monaco-list-row[aria-label^="${label}"]`)
+
+async function selectInContextMenu(page: Page, label: string, item: string): Promise<void> {
+  await findRow(page, label).click({ button: 'right' })
+  // The menu ignores clicks for a moment after it opens, but not keys.
+  await page.getByRole('menuitem', { name: item }).hover()
+  await page.keyboard.press('Enter')
+}
+
+/** Runs in a folder that has no cluster, and a subfolder `samples`. */
+export async function emptyState({ editor, folder, step, picture, status }: Stage): Promise<void> {
+  const { page, runCommand, openFile, quickInput, pickFolder } = editor
+  const findButton = (name: string) => page.locator('.part.sidebar').getByRole('button', { name })
+  await step('an unrelated folder has no icon until a command is run', async () => {
+    await openFile('notes.txt')
+    assert.equal(await findIcon(page).count(), 0)
+    await runCommand('Foretell: Get Started')
+    await page.locator('.getting-started-step', { hasText: 'Open a cluster' }).waitFor()
+    for (const name of ['Open a Sample Cluster', 'Analyze nodetool Output', 'Create foretell.yaml'])
+      await findButton(name).waitFor()
+    assert.equal(await page.locator('.statusbar-item', { hasText: 'Foretell' }).count(), 0)
+    await picture('walkthrough')
+  })
+  await step('an empty window opens a sample with its client, and compares nothing without Git', async () => {
+    await page.goto(new URL('/?ew=true', page.url()).href)
+    await page.locator('.statusbar').waitFor()
+    await findIcon(page).click()
+    await findButton('Open a Sample Cluster').click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'an application' }).click()
+    await pickFolder(folder, 'samples', 'Copy Here')
+    await status('6 nodes in 2 datacenters')
+    await runCommand('Focus on Clusters View')
+    await findRow(page, 'client').first().waitFor()
+    assert.equal(await page.locator('.statusbar-item', { hasText: 'HEAD' }).count(), 0)
+    await picture('sample')
+  })
+}
+
+/** Adds saved output in which node db2 is down to a copy of samples/two-datacenters, and a file that cannot be read. */
+export function writeDownNode(folder: string): void {
+  const formatDatacenter = (name: string, site: number) => [
+    `Datacenter: ${name}`,
+    '=====================',
+    'Status=Up/Down',
+    '|/ State=Normal/Leaving/Joining/Moving',
+    '--  Address     Load     Tokens  Owns (effective)  Host ID                               Rack',
+    ...[1, 2, 3].map(rack => {
+      const state = site === 1 && rack === 2 ? 'DN' : 'UN'
+      const hostId = `000000${site}${rack}-0000-4000-8000-000000000000`
+      return `${state}  10.20.${site}.1${rack}  1.2 GiB  16      100.0%            ${hostId}  r${rack}`
+    }),
+    '',
+  ]
+  const lines = [...formatDatacenter('amsterdam', 1), ...formatDatacenter('frankfurt', 2), '']
+  writeFileSync(join(folder, 'status.txt'), lines.join('\n'))
+  writeFileSync(join(folder, 'compose.yaml'), 'services:\n  test:\n    image: cassandra:5.0\n\tports: []\n')
+  rmSync(join(folder, 'foretell.yaml'))
+}
+
+/** Runs in the folder of `writeDownNode`. */
+export async function clusterView({ editor, folder, step, picture, status, whatIf: plan }: Stage): Promise<void> {
+  const { page, runCommand } = editor
+  await step('the view shows the down node and what was not analyzed', async () => {
+    await status('6 nodes in 2 datacenters')
+    await findIcon(page).click()
+    await findRow(page, 'node db2, down').waitFor()
+    await findRow(page, 'Not analyzed').waitFor()
+    await findRow(page, 'node db4').click({ button: 'right' })
+    await page.getByRole('menuitem', { name: 'Decommission Node' }).waitFor()
+    await picture('menu')
+    await page.keyboard.press('Escape')
+  })
+  await step('the context menu opens the files of a node', async () => {
+    await selectInContextMenu(page, 'node db4', 'Open Files')
+    for (const name of ['cassandra.yaml', 'wg0.conf']) await page.locator('.tab', { hasText: name }).waitFor()
+  })
+  await step('Create foretell.yaml writes the file once', async () => {
+    await runCommand('Foretell: Create foretell.yaml')
+    await page.locator('.tab.active', { hasText: 'foretell.yaml' }).waitFor()
+    assert.match(readFileSync(join(folder, 'foretell.yaml'), 'utf8'), /db1: \{ address/)
+    await runCommand('Foretell: Create foretell.yaml')
+    await page.locator('.notification-toast', { hasText: 'already exists' }).waitFor()
+  })
+  await step('the context menu plans the replacement of the down node', async () => {
+    await selectInContextMenu(page, 'node db2', 'Replace Dead Node')
+    await editor.quickInput.locator('.monaco-list-row', { hasText: 'Keep the address' }).click()
+    await plan.getByRole('heading', { name: /replace.*db2/ }).waitFor()
+    await picture('replace')
+  })
+}
+
+/** Runs in a copy of samples/two-datacenters. */
+export async function planWizard({ editor, folder, step, picture, status, whatIf: plan }: Stage): Promise<void> {
+  const { page, runCommand, quickInput, typeInPalette } = editor
+  const answer = async (prompt: string, text: string) => {
+    await quickInput.getByPlaceholder(prompt).waitFor()
+    await typeInPalette(text)
+    await page.keyboard.press('Enter')
+  }
+  await step('the wizard is searched, goes back and validates', async () => {
+    await status('6 nodes in 2 datacenters')
+    await runCommand('Foretell: Plan a Change…')
+    await quickInput.getByPlaceholder('Select a change').waitFor()
+    await typeInPalette('replication')
+    await picture('search')
+    await quickInput.locator('.monaco-list-row', { hasText: 'change-factor' }).click()
+    await answer('Select the keyspace', 'shop')
+    await answer('Select the datacenter', 'amsterdam')
+    await quickInput.getByPlaceholder('For example').waitFor()
+    await quickInput.getByRole('button', { name: 'Back' }).click()
+    await answer('Select the datacenter', 'frankfurt')
+    await answer('For example', 'two')
+    await quickInput.getByText('Expected a replication factor').waitFor()
+    await picture('validation')
+    await answer('For example', '2')
+  })
+  await step('the page starts with the failure, and has checkboxes, a diff and copy buttons', async () => {
+    await plan.locator('.summary > li:first-child.fails').waitFor()
+    await plan.locator('.diff .added').first().waitFor()
+    await plan.getByRole('checkbox').first().check()
+    await picture('plan')
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await plan.locator('.command', { hasText: 'ALTER KEYSPACE' }).getByRole('button', { name: 'Copy' }).click()
+    await page.waitForFunction('navigator.clipboard.readText().then(text => text.startsWith("ALTER KEYSPACE shop"))')
+  })
+  await step('edits are written only after the preview', async () => {
+    const readSchema = () => readFileSync(join(folder, 'schema.cql'), 'utf8')
+    const before = readSchema()
+    await plan.getByRole('button', { name: 'Preview Edits' }).click()
+    await page.locator('.bulk-edit-panel .monaco-list-row', { hasText: 'schema.cql' }).waitFor()
+    await picture('preview')
+    assert.equal(readSchema(), before)
+    await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
+    await page.locator('.tab', { hasText: 'Plan: change-factor' }).click()
+    await plan.getByText('The edits were applied').waitFor()
+    await runCommand('File: Save All Files')
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' })
+    assert.match(readSchema(), /'frankfurt': 2/)
+  })
+  await step('the checklist keeps its ticks after a reload', async () => {
+    await page.reload()
+    await plan.getByRole('checkbox', { checked: true }).waitFor()
+  })
+}

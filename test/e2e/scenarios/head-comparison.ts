@@ -1,0 +1,60 @@
+/** The comparison with HEAD, which needs trust but no command. The Git extension is disabled. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import type { Stage } from './stage-types.ts'
+
+/** Runs in a copy of samples/two-datacenters that is not a repository yet. */
+export async function headComparison({ editor, folder, step, picture, status }: Stage): Promise<void> {
+  const { page, runCommand, openFile, quickInput } = editor
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], { cwd: folder })
+  const commit = () => git('commit', '--quiet', '--no-gpg-sign', '--all', '--message=Deploy')
+  const lens = page.locator('.codelens-decoration a', { hasText: 'Node db3 will not start' })
+  const statusItem = page.locator('.statusbar-item', { hasText: 'Comparing with' })
+  const rackdc = 'amsterdam/db3/cassandra-rackdc.properties'
+  const appendToRack = async (text: string) => {
+    await page.locator('.view-line', { hasText: /^rack=/ }).click()
+    await page.keyboard.press('End')
+    await page.keyboard.type(text)
+  }
+  git('init', '--quiet', '--initial-branch=main')
+  git('add', '.')
+  commit()
+  await step('nothing is compared in Restricted Mode, until the folder is trusted', async () => {
+    await status('6 nodes in 2 datacenters')
+    await status('Restricted Mode')
+    await openFile(rackdc)
+    await page.locator('.codelens-decoration').first().waitFor()
+    await runCommand('Workspaces: Manage Workspace Trust')
+    const trust = page.locator('.workspace-trust-editor').getByRole('button', { name: /^Trust\b/ })
+    await trust.first().waitFor()
+    assert.equal(await statusItem.count(), 0)
+    await trust.first().click()
+    await status('Comparing with HEAD')
+    await page.keyboard.press('Escape')
+  })
+  await step('the warning appears as the edit is typed', async () => {
+    await openFile(rackdc)
+    await page.locator('.codelens-decoration').first().waitFor()
+    await appendToRack('x')
+    await lens.waitFor()
+    await picture('typed')
+  })
+  await step('the base follows a commit and a checkout', async () => {
+    await runCommand('File: Save All Files')
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' })
+    await lens.waitFor()
+    commit()
+    await lens.waitFor({ state: 'detached' })
+    git('reset', '--quiet', '--soft', 'HEAD~')
+    await lens.waitFor()
+    git('checkout', '--quiet', '-b', 'racks')
+    commit()
+    await lens.waitFor({ state: 'detached' })
+  })
+  await step('the status bar item stops the comparison', async () => {
+    await statusItem.click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'Stop comparing' }).click()
+    await statusItem.waitFor({ state: 'hidden' })
+  })
+}

@@ -1,0 +1,19 @@
+/** The part of `stage.mjs` and `editor.mjs` that the scenarios in TypeScript use. */
+import type { FrameLocator, Locator, Page } from 'playwright-core'
+
+export interface Stage {
+  readonly editor: {
+    readonly page: Page
+    readonly quickInput: Locator
+    runCommand(title: string): Promise<void>
+    openFile(path: string): Promise<void>
+    typeInPalette(text: string): Promise<void>
+    pickFolder(path: string, inside: string, button: string): Promise<void>
+  }
+  readonly folder: string
+  /** The content of the first webview. */
+  readonly whatIf: FrameLocator
+  picture(name: string): Promise<unknown>
+  status(text: string): Promise<void>
+  step(name: string, action: () => Promise<void>): Promise<void>
+}
