@@ -18,6 +18,9 @@ test.each([
   ['peers.txt', ' peer | data_center | rack\n'],
   ['net/10-vpn.netdev', '[NetDev]\nKind=wireguard\n'],
   ['src/main/resources/application.properties', 'spring.cassandra.local-datacenter=dc1\n'],
+  ['application-prod.yml', 'spring:\n  data:\n    cassandra:\n      port: 9042\n'],
+  ['application.yaml', 'spring.cassandra:\n  port: 9042\n'],
+  ['conf/application.conf', 'datastax-java-driver {\n  basic.session-keyspace = shop\n}\n'],
   ['foretell.yaml', ''],
 ])('%s starts the server', (path, text) => {
   expect(isEvidenceOfClusterOrMesh({ path, text })).toBe(true)
@@ -35,6 +38,10 @@ test.each([
   ['migration.sql', 'DROP TABLE users;\nCREATE TABLE users (id int);\n'],
   ['measure.cql', "library Asthma version '1'\nusing FHIR version '4.0.1'\ndefine Author: 'Cassandra'\n"],
   ['config/jvm.options', '-Xmx1g\n'],
+  ['application.yml', 'spring:\n  application:\n    name: cassandra-exporter\n'],
+  ['application.properties', 'spring.autoconfigure.exclude=org.example.cassandra.CassandraAutoConfiguration\n'],
+  ['application.properties', 'spring.data.cassandra.repositories.type=none\n'],
+  ['application.conf', '// Moved away from Cassandra and datastax-java-driver.\nplay.http.port = 9000\n'],
 ])('%s does not start the server', (path, text) => {
   expect(isEvidenceOfClusterOrMesh({ path, text })).toBe(false)
 })

@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { CodeAction, Connection, Hover, RegistrationParams } from 'vscode-languageserver'
 import { createClientFileAccess } from '../../server/src/entry/client-files.ts'
+import { createRunningNodes, formatStatus } from '../saved-outputs.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 
 const sessions: LspSession[] = []
@@ -140,4 +141,20 @@ test('a workspace without a disk lists the same files as the command line', asyn
   const connection = { sendRequest: async () => names.map(name => `memfs:/repo/${name}`) }
   const uris = await createClientFileAccess(connection as unknown as Connection).listFiles('memfs:/repo')
   expect(uris).toEqual(names.filter(name => name !== 'logo.png').map(name => `memfs:/repo/${name}`))
+})
+
+test('saved output is registered for highlighting, and a Spring file for rename', async () => {
+  const lsp = await connect({
+    'cluster.yaml': resource,
+    incident: formatStatus(createRunningNodes(['UN', 'DN', 'UN'])),
+    'app/application.yml': 'spring.cassandra.local-datacenter: dc1\n',
+  })
+  const registrations = lsp.serverRequests
+    .filter(({ method }) => method === 'client/registerCapability')
+    .flatMap(({ params }) => (params as RegistrationParams).registrations)
+  const findSelector = (feature: string) =>
+    registrations.find(({ method }) => method === `textDocument/${feature}`)?.registerOptions.documentSelector
+  expect(findSelector('semanticTokens')).toEqual([{ scheme: 'file', pattern: '**/workspace/incident' }])
+  expect(findSelector('rename')).toEqual([{ scheme: 'file', pattern: '**/workspace/app/application.yml' }])
+  expect(lsp.published.get('incident')!.map(({ code }) => code)).toContain('live/nodes-down')
 })

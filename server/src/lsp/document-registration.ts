@@ -8,6 +8,7 @@
 import { type Registration, type ServerCapabilities, TextDocumentSyncKind } from 'vscode-languageserver'
 import { baseName, type SourceFile } from '../core/source/source-file.ts'
 import { matchesStarPattern } from '../core/strings/wildcards.ts'
+import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { documentNamePatterns } from './file-globs.ts'
 import { canonicalizeUri } from './uri-paths.ts'
@@ -17,27 +18,39 @@ export type DocumentRegistrar = (snapshot: Snapshot, toUri: (path: string) => st
 
 /** A file stays registered, so that it is still synchronized while an edit makes it unrecognizable. */
 export function createDocumentRegistrar(capabilities: ServerCapabilities): DocumentRegistrar {
+  const registrars = [
+    createFeatureRegistrar(() => true, {
+      didOpen: true,
+      didChange: { syncKind: TextDocumentSyncKind.Incremental },
+      didClose: true,
+      hover: capabilities.hoverProvider,
+      completion: capabilities.completionProvider,
+      codeLens: capabilities.codeLensProvider,
+      codeAction: capabilities.codeActionProvider,
+      definition: capabilities.definitionProvider,
+      references: capabilities.referencesProvider,
+      inlayHint: capabilities.inlayHintProvider,
+    }),
+    // Saved output is plain text, which no other extension highlights.
+    createFeatureRegistrar(kind => kind === 'saved-output', { semanticTokens: capabilities.semanticTokensProvider }),
+    createFeatureRegistrar(kind => kind === 'client-config', { rename: capabilities.renameProvider }),
+  ]
+  return (snapshot, toUri) => registrars.flatMap(register => register(snapshot, toUri))
+}
+
+function createFeatureRegistrar(
+  appliesTo: (kind: ParsedFile['kind']) => boolean,
+  optionsByMethod: Readonly<Record<string, unknown>>,
+): DocumentRegistrar {
   const registeredUris = new Set<string>()
-  const optionsByMethod = Object.entries({
-    didOpen: true,
-    didChange: { syncKind: TextDocumentSyncKind.Incremental },
-    didClose: true,
-    hover: capabilities.hoverProvider,
-    completion: capabilities.completionProvider,
-    codeLens: capabilities.codeLensProvider,
-    codeAction: capabilities.codeActionProvider,
-    definition: capabilities.definitionProvider,
-    references: capabilities.referencesProvider,
-    inlayHint: capabilities.inlayHintProvider,
-  })
   return ({ parsed }, toUri) => {
-    const documentSelector = [...parsed.values()].flatMap(({ file }) => {
-      const uri = toUri(file.path)
+    const documentSelector = [...parsed.values()].flatMap(({ kind, file }) => {
+      const uri = appliesTo(kind) ? toUri(file.path) : undefined
       if (uri === undefined || registeredUris.has(uri) || isSelectedByClient(file)) return []
       registeredUris.add(uri)
       return [toDocumentFilter(uri)]
     })
-    return (documentSelector.length === 0 ? [] : optionsByMethod).map(([method, options]) => ({
+    return (documentSelector.length === 0 ? [] : Object.entries(optionsByMethod)).map(([method, options]) => ({
       id: `foretell.${method}.${registeredUris.size}`,
       method: `textDocument/${method}`,
       registerOptions: { ...(typeof options === 'object' ? options : {}), documentSelector },

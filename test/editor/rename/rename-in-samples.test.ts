@@ -35,7 +35,10 @@ const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
 /** Samples whose folders are revisions of one cluster, which would never be in the same workspace. */
 const revisionSamples = new Set(['adding-a-datacenter', 'rolling-upgrade', 'upgrade'])
 
-test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sample)))(
+/** This sample has only saved output, which is never edited. */
+const savedOutputSample = 'running-cluster'
+
+test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sample) && sample !== savedOutputSample))(
   'samples/%s',
   sample => {
     const snapshot = analyzeFiles(readSample(sample))

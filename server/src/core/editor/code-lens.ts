@@ -13,8 +13,10 @@ import { type Fact, knownValue } from '../source/fact.ts'
 import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { getClientCodeLenses } from './clients/code-lens.ts'
 import { listNodeDeclarations, type NodeDeclaration } from './deployments/node-declarations.ts'
 import type { CodeLens, EditorCommand } from './editor-types.ts'
+import { getSavedOutputCodeLenses } from './saved-output/annotations.ts'
 import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 
 /** Returns the code lenses of a file, in source order. */
@@ -22,6 +24,8 @@ export function getCodeLenses(snapshot: Snapshot, path: string): readonly CodeLe
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
   if (parsed.kind === 'wireguard') return getWireGuardCodeLenses(snapshot, path)
+  if (parsed.kind === 'saved-output') return getSavedOutputCodeLenses(snapshot, parsed)
+  if (parsed.kind === 'client-config') return getClientCodeLenses(snapshot, path)
   const lenses: CodeLens[] = []
   for (const keyspace of snapshot.keyspaces)
     if (resolveOrigin(keyspace.nameSpan).file.path === path && !isDeploymentDefault(keyspace.nameSpan)) {

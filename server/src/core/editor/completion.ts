@@ -5,6 +5,7 @@ import { mapEditToSource } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlCompletions } from './cassandra-yaml/completion.ts'
+import { getClientCompletions } from './clients/completion.ts'
 import { getCqlCompletions } from './cql/completion.ts'
 import { completeHalfTypedLine } from './deployments/half-typed-line.ts'
 import { getContainerVariableCompletions } from './deployments/variable-completion.ts'
@@ -60,6 +61,8 @@ function completeInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number):
       return getWireGuardCompletions(snapshot, path, offset)
     case 'cassandra-yaml':
       return getCassandraYamlCompletions(snapshot, parsed, offset)
+    case 'client-config':
+      return getClientCompletions(snapshot, parsed, offset)
     case 'rackdc':
     case 'topology':
       return getSnitchPropertyCompletions(snapshot, parsed, offset)

@@ -120,7 +120,7 @@ export interface SignatureHelp {
   readonly activeParameter: number
 }
 
-/** Token types as named by LSP. */
+/** Token types as named by LSP. `downState` is our own, and the extension gives it the color of errors. */
 export type SemanticTokenKind =
   | 'keyword'
   | 'namespace'
@@ -131,6 +131,7 @@ export type SemanticTokenKind =
   | 'type'
   | 'string'
   | 'number'
+  | 'downState'
 
 export interface SemanticToken {
   readonly span: Span

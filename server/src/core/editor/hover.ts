@@ -10,6 +10,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlHover } from './cassandra-yaml/hover.ts'
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
+import { getClientLevelHover } from './clients/hover.ts'
 import { getCqlHover } from './cql/hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
@@ -20,6 +21,7 @@ import { renderEntityHover } from './occurrences/entity-hover.ts'
 import { findOccurrenceAtOffset, type NameOccurrence } from './occurrences/occurrences.ts'
 import { getSnitchPropertyHover } from './properties/snitch-properties.ts'
 import { queryRenderedFiles } from './rendered-file-query.ts'
+import { getSavedOutputHover } from './saved-output/hover.ts'
 import { getSuppressedRuleHover } from './suppression-comments.ts'
 import { getWireGuardHover } from './wireguard/hover.ts'
 
@@ -33,7 +35,10 @@ export function getHover(snapshot: Snapshot, path: string, offset: number): Hove
 
 function findHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
   const parsed = snapshot.parsed.get(path)
-  const declarationHover = getNodeDeclarationHover(snapshot, path, offset)
+  if (parsed?.kind === 'saved-output')
+    return getSuppressedRuleHover(parsed, offset) ?? getSavedOutputHover(snapshot, parsed.file, offset)
+  const declarationHover =
+    getNodeDeclarationHover(snapshot, path, offset) ?? getClientLevelHover(snapshot, path, offset)
   if (declarationHover) return declarationHover
   const directHover = parsed && (getSuppressedRuleHover(parsed, offset) ?? findHoverInFile(snapshot, parsed, offset))
   if (directHover) return directHover

@@ -12,6 +12,7 @@ import type { SemanticToken, SemanticTokenKind } from './editor-types.ts'
 import { resolveCqlSeries } from './formatting.ts'
 import type { NamedEntity } from './occurrences/named-entity.ts'
 import { getNameOccurrences } from './occurrences/occurrences.ts'
+import { getSavedOutputSemanticTokens } from './saved-output/annotations.ts'
 import { getWireGuardSemanticTokens } from './wireguard/annotations.ts'
 
 /** All token kinds, in the order of the LSP legend. */
@@ -25,6 +26,7 @@ export const semanticTokenKinds: readonly SemanticTokenKind[] = [
   'type',
   'string',
   'number',
+  'downState',
 ]
 
 /** Returns the semantic tokens of a file, in source order. */
@@ -32,6 +34,7 @@ export function getSemanticTokens(snapshot: Snapshot, path: string): readonly Se
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
   if (parsed.kind === 'wireguard') return getWireGuardSemanticTokens(parsed)
+  if (parsed.kind === 'saved-output') return getSavedOutputSemanticTokens(parsed)
   if (parsed.kind === 'cql') return getCqlSemanticTokens(parsed, resolveCqlSeries(snapshot, path))
   const names = getNameOccurrences(snapshot).filter(({ span }) => span.file === parsed.file)
   const tokens = [

@@ -70,6 +70,27 @@ function listRelevantLevels({ levels, joining }: KeyspaceSurvival): readonly Lev
   return levels.filter(({ clientDatacenter }) => clientDatacenter === null || !joining.has(clientDatacenter))
 }
 
+/** Renders the replication of a keyspace, and the rows of its level table for one level and some client datacenters. */
+export function renderClientLevelTable(
+  keyspace: Keyspace,
+  level: ConsistencyLevel,
+  clients: readonly string[],
+): string {
+  const result = computeSingleFailureTolerance(keyspace)
+  if (!result.ok) return `The failure tolerance is unknown, because ${renderMarkdownText(result.error)}.`
+  const { unknown } = result.value
+  const levels = listRelevantLevels(result.value).filter(
+    row => row.level === level && (row.clientDatacenter === null || clients.includes(row.clientDatacenter)),
+  )
+  return [
+    renderReplication(result.value),
+    levels.length > 0 && renderLevelRows(levels, new Set()),
+    unknown.length > 0 && `*Some results are unknown, because ${renderMarkdownText(formatList(unknown))}.*`,
+  ]
+    .filter(Boolean)
+    .join('\n\n')
+}
+
 /** Renders the table of the common consistency levels and those that the keyspace's declared workloads use. */
 function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
   const inUse = new Set(listConfiguredLevels(keyspace))
@@ -77,6 +98,10 @@ function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): strin
   const levels = listRelevantLevels(survival)
     .filter(({ level }) => inUse.has(level) || common.includes(level))
     .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
+  return renderLevelRows(levels, inUse)
+}
+
+function renderLevelRows(levels: readonly LevelSurvival[], inUse: ReadonlySet<ConsistencyLevel>): string {
   const withDatacenters = levels.some(row => row.datacenter !== undefined)
   // These columns appear only if the failure of one tunnel or gateway breaks a level.
   const withTunnels = levels.some(row => row.tunnel === 'fails' && row.node !== 'fails')

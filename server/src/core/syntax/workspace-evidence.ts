@@ -5,6 +5,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { mayDocumentAnsibleCommand } from './ansible-commands.ts'
+import { isSpringConfigName } from './client-config.ts'
 import { hasCqlTableOption, isSqlOrText, mentionsKeyspaceStatement } from './cql/schema-candidates.ts'
 import { detectFileKindByName, isContentCandidate, isSchemaCandidate, shouldReadFile } from './file-kind.ts'
 import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.ts'
@@ -21,6 +22,10 @@ const productPattern =
 const cqlStatementPattern =
   /^[ \t]{0,99}(?:create|alter|drop)\s{1,99}(?:keyspace|table|type|materialized)\b|\bwith password\b/im
 
+/** An application may only mention Cassandra, as in its name or in a class that it excludes. */
+const springSettingPattern = /(?:^[ \t]{1,99}|[{,] ?|^spring\.)(?:data\.)?cassandra(?::|\.(?!repositories))/im
+const driverSettingPattern = /^[ \t{]{0,99}"?datastax-java-driver["\s.{:=]/m
+
 /** Saved output of nodetool and wg, and the header of a system table in cqlsh. */
 const outputPatterns = [...outputMarkers.map(({ pattern }) => pattern), /\| (?:data_center|release_version)\b/]
 
@@ -29,6 +34,8 @@ export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
   if (!shouldReadFile(path) || incidentalPathPattern.test(path)) return false
   if (mayDocumentAnsibleCommand(path)) return false
   if (conclusiveNamePattern.test(baseName(path))) return true
+  if (isSpringConfigName(path)) return /^\W{0,2}spring\b/im.test(text) && springSettingPattern.test(text)
+  if (/^(?:application|reference)[\w.-]{0,99}\.conf$/.test(baseName(path))) return driverSettingPattern.test(text)
   if (isSavedOutputCandidate(path) && outputPatterns.some(pattern => text.search(pattern) >= 0)) return true
   if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text)
   if (!isContentCandidate(path)) return productPattern.test(text.replace(/^[ \t]{0,99}#.*/gm, ''))

@@ -29,7 +29,10 @@ const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {
 /** The maximum number of keyspaces that the hover of a consistency level lists. */
 const maxListedKeyspaces = 6
 
-export function renderConsistencyLevelHover({ keyspaces }: Snapshot, level: ConsistencyLevel): string {
+export function renderConsistencyLevelHover(
+  { keyspaces }: Pick<Snapshot, 'keyspaces'>,
+  level: ConsistencyLevel,
+): string {
   const userKeyspaces = keyspaces.filter(({ isSystem }) => !isSystem)
   const lines = userKeyspaces.slice(0, maxListedKeyspaces).flatMap(keyspace => {
     const details = describeLevelRequirements(keyspace, level)

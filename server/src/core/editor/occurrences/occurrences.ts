@@ -46,6 +46,7 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     occurrences.push({ entity, name, span, isDefinition })
   }
   for (const cluster of snapshot.clusters) addClusterOccurrences(cluster, add)
+  for (const cluster of snapshot.clusters) addClientOccurrences(cluster, add)
   const configOccurrences = snapshot.clusters.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
   const isMissing = ({ entity }: NameOccurrence) => entity.kind === 'missing'
   for (const { entity, name, span, isDefinition } of [
@@ -124,6 +125,8 @@ function isDefinedInConfig({ config }: Node, file: SourceFile): boolean {
 function addClusterOccurrences(cluster: Cluster, add: AddOccurrence): void {
   addDeployedNodeOccurrences(cluster, add)
   const clusterAddresses = new Set(cluster.nodes.flatMap(node => node.knownAddresses))
+  for (const keyspace of cluster.keyspaces)
+    if (keyspace.isObserved) add(keyspace, keyspace.name, keyspace.nameSpan, true)
   for (const node of [...cluster.nodes, ...cluster.templates]) {
     addLocationOccurrences(cluster, node, add)
     addSnitchFileOccurrences(cluster, node, add)
@@ -139,6 +142,27 @@ function addClusterOccurrences(cluster: Cluster, add: AddOccurrence): void {
     for (const { address, span } of listPeerAddresses(node))
       if (address !== undefined && clusterAddresses.has(address))
         add(addressEntity(cluster, address), address, span, false)
+  }
+}
+
+/** Adds the datacenters, keyspaces and node addresses that the clients of a cluster name. */
+function addClientOccurrences(cluster: Cluster, add: AddOccurrence): void {
+  const addresses = new Set(cluster.clients.length > 0 ? cluster.nodes.flatMap(node => node.knownAddresses) : [])
+  for (const { keyspace, profiles, contactPoints } of cluster.clients) {
+    const datacenters = profiles.flatMap(({ loadBalancing }) => [
+      loadBalancing.localDatacenter,
+      ...loadBalancing.preferredRemoteDcs,
+    ])
+    // In `${NAME:default}`, the value comes last.
+    for (const { value, span } of datacenters.filter(setting => setting.kind === 'known'))
+      add(datacenterEntity(cluster, value), value, findNameSpan(value, span, true), false)
+    if (keyspace.kind === 'known' && keyspace.span) {
+      const { value, span } = keyspace
+      const nameSpan = getSpanText(span).toLowerCase() === value ? span : findNameSpan(value, span, true)
+      add(keyspaceEntity(cluster, value), value, nameSpan, false)
+    }
+    for (const { host, span } of contactPoints)
+      if (addresses.has(host)) add(addressEntity(cluster, host), host, findNameSpan(host, span), false)
   }
 }
 

@@ -20,7 +20,7 @@ export function listFilesInSameClusters(snapshot: Snapshot, path: string): reado
 }
 
 const getClusterPaths: (cluster: Cluster) => ReadonlySet<string> = memoize(
-  ({ nodes, templates, config, keyspaces, mesh }) => {
+  ({ nodes, templates, config, keyspaces, mesh, clients }) => {
     const paths = new Set<string>(config.file ? [config.file.path] : [])
     for (const node of [...nodes, ...templates]) {
       for (const path of getNodeFilePaths(node)) paths.add(path)
@@ -28,6 +28,7 @@ const getClusterPaths: (cluster: Cluster) => ReadonlySet<string> = memoize(
     }
     for (const { statement } of keyspaces) for (const { path } of listOriginFiles(statement.file)) paths.add(path)
     for (const { file } of mesh?.interfaces ?? []) for (const { path } of listOriginFiles(file.file)) paths.add(path)
+    for (const { options } of clients) for (const { file } of options.values()) paths.add(file.path)
     return paths
   },
 )

@@ -4,8 +4,10 @@
  */
 
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { Client } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { RenameTarget } from './rename-target.ts'
@@ -35,9 +37,13 @@ export function findUnexpectedRenameChange(before: Snapshot, after: Snapshot, ta
 
 function fingerprintWorkspace({ clusters, keyspaces }: Snapshot, mapName: NameMapper): readonly EntityFingerprint[] {
   const nodeFingerprints = clusters.flatMap(cluster =>
-    cluster.nodes.map(node => fingerprintNode(cluster, node, mapName)),
+    cluster.nodes.filter(node => !isSnapshotNode(node)).map(node => fingerprintNode(cluster, node, mapName)),
   )
-  const keyspaceFingerprints = keyspaces.map(({ name, cluster, replication }): EntityFingerprint => {
+  const clientFingerprints = clusters.flatMap(cluster =>
+    cluster.clients.map(client => fingerprintClient(cluster, client, mapName)),
+  )
+  const declaredKeyspaces = keyspaces.filter(({ isObserved }) => !isObserved)
+  const keyspaceFingerprints = declaredKeyspaces.map(({ name, cluster, replication }): EntityFingerprint => {
     // If a schema belongs to no known cluster, its datacenter names cannot be resolved.
     const factors =
       replication.kind === 'network-topology' && cluster
@@ -49,7 +55,15 @@ function fingerprintWorkspace({ clusters, keyspaces }: Snapshot, mapName: NameMa
     const facts = [mapName('keyspace', name, cluster), replication.kind, factors]
     return { label: `keyspace ${name}`, fingerprint: JSON.stringify(facts) }
   })
-  return [...nodeFingerprints, ...keyspaceFingerprints]
+  return [...nodeFingerprints, ...keyspaceFingerprints, ...clientFingerprints]
+}
+
+function fingerprintClient(cluster: Cluster, { name, keyspace, profiles }: Client, mapName: NameMapper) {
+  const datacenters = profiles
+    .flatMap(({ loadBalancing }) => [loadBalancing.localDatacenter, ...loadBalancing.preferredRemoteDcs])
+    .map(setting => mapName('datacenter', knownValue(setting) ?? '', cluster))
+  const facts = [name, mapName('keyspace', knownValue(keyspace) ?? '', cluster), datacenters]
+  return { label: `client ${name}`, fingerprint: JSON.stringify(facts) }
 }
 
 function fingerprintNode(

@@ -10,6 +10,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
@@ -25,6 +26,7 @@ import {
 } from '../occurrences/occurrences.ts'
 import { findKeyspaceQualifiers } from './keyspace-qualifiers.ts'
 import { formatFileAndLine, type RenameTarget } from './rename-target.ts'
+import { isSavedRecord } from './saved-records.ts'
 
 /** Prepares the rename of the entity at an offset. Returns undefined if there is no such name. */
 export function prepareEntityRename(
@@ -75,6 +77,8 @@ function explainFixedName(entity: NamedEntity, name: string): string | undefined
   if (getEntityKind(entity) === 'keyspace' && findSystemKeyspace(name, latestSeries))
     return `Keyspace ${code(name)} is a system keyspace and cannot be renamed.`
   const nodes = listNodes(entity)
+  if (entity.kind === 'keyspace' ? entity.isObserved : nodes.length > 0 && nodes.every(isSnapshotNode))
+    return `Cannot rename ${entity.kind} ${name}, because only saved output defines it. Foretell never edits saved output.`
   const managedNode = nodes.find(({ deployment }) => deployment && kubernetesOperators.has(deployment.kind))
   if (managedNode)
     return joinSentences(
@@ -135,6 +139,7 @@ function renameEntity(
   if (hostError !== undefined) return err(hostError)
   const edits: TextEdit[] = []
   for (const span of findEntityReferences(snapshot, entity, name)) {
+    if (isSavedRecord(snapshot, span.file.path)) continue
     const other = getNameOccurrences(snapshot).find(
       candidate => candidate.entity !== entity && isSameSpan(candidate.span, span),
     )

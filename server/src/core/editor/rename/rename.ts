@@ -13,6 +13,7 @@ import { findUnexpectedRenameChange } from './consistency-check.ts'
 import { prepareEntityRename } from './entity.ts'
 import { preparePublicKeyRename } from './public-key.ts'
 import type { RenameTarget } from './rename-target.ts'
+import { isSavedRecord, removeSavedRecords } from './saved-records.ts'
 
 export interface RenameResult {
   readonly edits: readonly TextEdit[]
@@ -27,6 +28,10 @@ export interface RenameResult {
  * name.
  */
 export function prepareRename(snapshot: Snapshot, path: string, offset: number): Result<RenameTarget> | undefined {
+  if (isSavedRecord(snapshot, path))
+    return err(
+      'This file records a running cluster, so Foretell never edits it. Rename the name where it is configured.',
+    )
   return (
     preparePublicKeyRename(snapshot, path, offset) ??
     prepareAddressRename(snapshot, path, offset) ??
@@ -46,14 +51,15 @@ export function* computeRename(
   const renameTarget = target.value
   const renamed = renameTarget.rename(newName)
   if (!renamed.ok) return renamed
-  const edits = renamed.value
+  const edits = renamed.value.filter(({ span }) => !isSavedRecord(snapshot, span.file.path))
   const after = yield* snapshot.withEdits(edits)
   const changedEntity = findUnexpectedRenameChange(snapshot, after, renameTarget, newName)
   if (changedEntity !== undefined)
     return err(
       `Cannot rename ${renameTarget.name} safely. Replacing the name would also change ${changedEntity} in other ways.`,
     )
-  const newProblem = findNewProblem(snapshot.findings, after.findings)
+  // A rename always makes the files differ from the running cluster. The warning says what that means.
+  const newProblem = findNewProblem(removeSavedRecords(snapshot).findings, removeSavedRecords(after).findings)
   if (newProblem) return err(`The rename would cause a new problem. ${newProblem.message}`)
   return ok({
     edits,

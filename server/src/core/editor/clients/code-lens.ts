@@ -1,0 +1,40 @@
+/** Code lenses in the configuration of a client. */
+
+import type { Client } from '../../model/client/client.ts'
+import { listLocalDatacenters } from '../../model/client/client-routing.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { CodeLens } from '../editor-types.ts'
+
+export function getClientCodeLenses({ clusters }: Snapshot, path: string): readonly CodeLens[] {
+  const lenses = clusters.flatMap(cluster => {
+    const own = cluster.nodes.length < 2 ? [] : cluster.clients.flatMap(client => createLenses(cluster, client, path))
+    // Several containers and profiles often share a line.
+    return [...new Map(own.map(lens => [`${lens.span.start} ${lens.title}`, lens])).values()]
+  })
+  return lenses.sort((a, b) => a.span.start - b.span.start)
+}
+
+function createLenses(cluster: Cluster, client: Client, path: string): readonly CodeLens[] {
+  const [profile] = client.profiles
+  const span = [profile.loadBalancing.localDatacenter, client.keyspace, profile.consistency, client]
+    .map(setting => ('span' in setting ? setting.span : undefined))
+    .find(candidate => candidate?.file.path === path)
+  if (!span) return []
+  const keyspace = cluster.keyspaces.find(({ name }) => name === knownValue(client.keyspace))
+  const createLens = (title: string, lose: readonly string[]): CodeLens => ({
+    span,
+    title,
+    command: {
+      name: 'foretell.simulate',
+      arguments: [{ lose, cluster: cluster.name, ...(keyspace && { keyspace: keyspace.name }) }],
+    },
+  })
+  const [local, second] = listLocalDatacenters(cluster, client, profile)
+  const canLoseDatacenter = local !== undefined && second === undefined && cluster.datacenters.length > 1
+  return [
+    createLens('Simulate failure…', []),
+    ...(canLoseDatacenter ? [createLens(`Simulate outage of datacenter ${local}…`, [`dc:${local}`])] : []),
+  ]
+}

@@ -1,0 +1,72 @@
+/** The hover of a consistency level in the configuration of a client: the quorum table for that client. */
+
+import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
+import { formatBold, renderMarkdownText } from '../../format/escape.ts'
+import { capitalize } from '../../format/text-format.ts'
+import { type Client, describeClient, type ExecutionProfile } from '../../model/client/client.ts'
+import { canFailOver, listLocalDatacenters } from '../../model/client/client-routing.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { renderClientLevelTable } from '../../reports/keyspace-hover.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { renderConsistencyLevelHover } from '../cql/hover.ts'
+import type { Hover } from '../editor-types.ts'
+
+const maxListedClients = 4
+
+export function getClientLevelHover({ clients, clusters }: Snapshot, path: string, offset: number): Hover | undefined {
+  const uses = clients.flatMap(client =>
+    client.profiles.flatMap(profile =>
+      [profile.consistency, profile.serialConsistency].flatMap(setting => {
+        if (setting.kind !== 'known' || setting.span?.file.path !== path) return []
+        const { span, value: level } = setting
+        return span.start <= offset && offset <= span.end ? { client, profile, level, span } : []
+      }),
+    ),
+  )
+  const [first] = uses
+  if (!first) return undefined
+  // Execution profiles inherit the level, and usually the datacenter.
+  const distinct = new Map<string, string>()
+  for (const { client, profile, level } of uses) {
+    const cluster = clusters.find(candidate => candidate.clients.includes(client))
+    const details = cluster
+      ? renderDetails(cluster, client, profile, level)
+      : 'Its contact points lead to no cluster in this workspace.'
+    if (!distinct.has(details))
+      distinct.set(details, `${capitalize(renderMarkdownText(describeClient(client, profile)))}: ${details}`)
+  }
+  const sections = [...distinct.values()].slice(0, maxListedClients)
+  const omitted = distinct.size > maxListedClients ? [`Not shown: ${distinct.size - maxListedClients} more.`] : []
+  const description = renderConsistencyLevelHover({ keyspaces: [] }, first.level)
+  return { span: first.span, markdown: [description, ...sections, ...omitted].join('\n\n') }
+}
+
+function renderDetails(cluster: Cluster, client: Client, profile: ExecutionProfile, level: ConsistencyLevel): string {
+  const name = knownValue(client.keyspace)
+  const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
+  const datacenters = listLocalDatacenters(cluster, client, profile)
+  if (name === undefined) return 'The files do not show its keyspace.'
+  if (!keyspace) return `The files do not show the replication of keyspace ${formatBold(name)}.`
+  if (datacenters.length === 0)
+    return `Its local datacenter is unknown, or is not in cluster ${formatBold(cluster.name)}.`
+  return [
+    `Keyspace ${formatBold(name)}, from datacenter ${datacenters.map(formatBold).join(' or ')}`,
+    renderClientLevelTable(keyspace, level, datacenters),
+    !isSerialLevel(level) && describeFailover(cluster, profile, datacenters),
+    cluster.observed && '*This ignores the nodes that saved output shows as down.*',
+  ]
+    .filter(Boolean)
+    .join('\n\n')
+}
+
+function describeFailover(cluster: Cluster, profile: ExecutionProfile, local: readonly string[]): string | undefined {
+  const { policy, maxNodesPerRemoteDc, allowsLocalLevels } = profile.loadBalancing
+  const isUnknown =
+    policy === 'custom' || [maxNodesPerRemoteDc, allowsLocalLevels].some(({ kind }) => kind === 'unknown')
+  if (isUnknown || local.length > 1 || cluster.datacenters.length < 2) return undefined
+  const datacenter = `datacenter ${formatBold(local[0]!)}`
+  return canFailOver(profile)
+    ? `If ${datacenter} is down, the driver will send requests to another datacenter.`
+    : `If ${datacenter} is down, requests will fail, because these settings allow no failover.`
+}
