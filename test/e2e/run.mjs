@@ -58,6 +58,7 @@ const inWeb = {
 
 const { clusterView, emptyState, planWizard, writeDownNode } = await loadSources('test/e2e/scenarios/cluster-view.ts')
 const { headComparison } = await loadSources('test/e2e/scenarios/head-comparison.ts')
+const { clientFiles, nodetoolOutput } = await loadSources('test/e2e/scenarios/live-cluster.ts')
 const inLight = { 'workbench.colorTheme': 'Default Light Modern' }
 
 /** Each with a folder of its own. `write` makes it, and may answer with what is to be opened instead. */
@@ -97,6 +98,8 @@ const scenarios = {
     },
     run: twoFolders,
   },
+  'live-output': { write: copyOf('samples/running-cluster'), run: nodetoolOutput },
+  'live-clients': { write: copyOf('samples/failover'), run: clientFiles },
   numbers: { write: copyOf('samples/two-hours-apart'), run: stage => numbersOnPage(stage, tools.modules) },
   '3-nodes': {
     write: mesh(4, 3),

@@ -98,7 +98,10 @@ for (const path of [...otherPages, ...manualPages.map(name => `/docs/${name}`)])
     await step(`${path}, ${colorScheme}: no serious accessibility violations`, async () => {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
       await open(path)
-      if (path === '/playground') await page.locator('section li').first().waitFor()
+      if (path === '/playground') {
+        await page.getByRole('button', { name: 'Try an example' }).click()
+        await page.locator('section li').first().waitFor()
+      }
       await page.screenshot({
         path: join(pictures, `${path.replaceAll('/', '-').slice(1) || 'index'}-${colorScheme}.png`),
       })
@@ -142,6 +145,20 @@ await step('the playground simulates a failure and links each finding to its rul
   await page.screenshot({ path: join(pictures, 'playground-simulation.png') })
   const link = await page.locator('.playground section li a').first().getAttribute('href')
   if (!isLinkAlive(new URL(link, page.url()))) throw new Error(`dead link: ${link}`)
+})
+
+await step('the playground starts with a paste box, and simulates pasted output', async () => {
+  await open('/playground')
+  await page.locator('.playground section[data-sample="paste"]').waitFor()
+  const box = page.getByLabel('Output of nodetool')
+  await box.fill('a shopping list')
+  await page.locator('.playground section', { hasText: 'lists no Cassandra nodes' }).waitFor()
+  await page.screenshot({ path: join(pictures, 'playground-wrong-text.png') })
+  await box.fill(readFileSync(join(root, 'samples/running-cluster/cluster.txt'), 'utf8'))
+  await page.locator('.simulation h2', { hasText: '10.1.0.12 is down' }).waitFor()
+  await page.getByLabel('Simulate failure of').selectOption('node:10.1.0.13')
+  await page.locator('.simulation .FAIL').first().waitFor()
+  await page.screenshot({ path: join(pictures, 'playground-pasted.png') })
 })
 
 await step('foretell report works offline and has no serious accessibility violations', async () => {

@@ -1,4 +1,4 @@
-<!-- Runs Foretell in the browser on a sample or on the user's own files, which are never uploaded. -->
+<!-- Runs Foretell in the browser on pasted nodetool output, a sample or the user's own files, which are never uploaded. -->
 <script setup lang="ts">
 import { withBase } from 'vitepress'
 import { computed, nextTick, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
@@ -18,15 +18,29 @@ interface Finding {
 }
 interface Result {
   sample: string
-  check: { findings: Finding[]; summary: { files: number; nodes: number; clusters: number } }
+  check: {
+    findings: Finding[]
+    summary: { files: number; nodes: number; clusters: number }
+    coverage: { complete: boolean; notAnalyzed: { file: string; reason: string }[] }
+  }
   targets: string[]
-  simulations: { cluster: string; says: { status: string; says: string }[] }[]
+  simulations: Simulation[]
+}
+interface Simulation {
+  cluster: string
+  lost: { nodes: string[] }
+  says: { status: string; says: string }[]
 }
 
+const pasteChoice = 'paste'
+/** Foretell calls the file with this name "the pasted text". */
+const pastedPath = '<pasted>'
+
 const samples = shallowRef<{ name: string; files: File[] }[]>([])
-const sample = ref('two-datacenters')
-const files = ref<File[]>([])
-const openPath = ref('')
+const sample = ref(pasteChoice)
+const isPasting = computed(() => sample.value === pasteChoice)
+const files = ref<File[]>([{ path: pastedPath, text: '' }])
+const openPath = ref(pastedPath)
 const target = ref('')
 const result = shallowRef<Result>()
 const errorMessage = ref('')
@@ -42,6 +56,17 @@ const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 
 const formatTarget = (id: string) => id.replace(/^dc:/, 'datacenter:').replace(':', ' ')
 const getRuleLink = ({ docs }: Finding) => withBase(docs.slice(docs.lastIndexOf('docs/rules/')).replace(/^(.*)\.md/, '/$1'))
 let worker: Worker | undefined
+
+function describeOutage({ lost: { nodes } }: Simulation) {
+  if (nodes.length === 0) return 'no node is down'
+  const names = nodes.length > 4 ? pluralize(nodes.length, 'node') : nodes.join(', ')
+  return `${names} ${nodes.length === 1 ? 'is' : 'are'} down`
+}
+
+function pasteExample() {
+  const text = samples.value.find(({ name }) => name === 'running-cluster')?.files.find(({ path }) => path === 'cluster.txt')?.text
+  loadFiles([{ path: pastedPath, text: text ?? '' }])
+}
 
 function analyze() {
   const plainFiles = files.value.map(({ path, text }) => ({ path, text }))
@@ -107,6 +132,7 @@ async function choose(event: Event) {
 watch(sample, name => {
   const chosen = samples.value.find(each => each.name === name)
   if (chosen) loadFiles(chosen.files)
+  else if (name === pasteChoice) loadFiles([{ path: pastedPath, text: '' }])
 })
 watch(target, analyze)
 
@@ -114,22 +140,24 @@ onMounted(async () => {
   worker = new Worker(withBase('/worker.js'), { type: 'module' })
   worker.onmessage = ({ data }: MessageEvent<Result>) => {
     result.value = data
+    if (!data.targets.includes(target.value)) target.value = ''
   }
   worker.onerror = () => {
     errorMessage.value = 'The analysis failed, or this browser does not support module workers.'
   }
+  analyze()
   samples.value = await (await fetch(withBase('/samples.json'))).json()
-  loadFiles(samples.value.find(({ name }) => name === sample.value)?.files ?? [])
 })
 onUnmounted(() => worker?.terminate())
 </script>
 
 <template>
-  <div class="playground" :class="{ over: isDragging }" @dragover.prevent="isDragging = true" @dragleave="isDragging = false" @drop.prevent="drop">
+  <div class="playground" :class="{ over: isDragging, pasting: isPasting }" @dragover.prevent="isDragging = true" @dragleave="isDragging = false" @drop.prevent="drop">
     <header>
       <h1>Playground</h1>
-      <label>Sample
+      <label>Input or sample
         <select v-model="sample">
+          <option :value="pasteChoice">paste nodetool output</option>
           <option v-if="sample === ''" value="">Your files</option>
           <option v-for="{ name } in samples" :key="name" :value="name">{{ name.replaceAll('-', ' ') }}</option>
         </select>
@@ -143,10 +171,10 @@ onUnmounted(() => worker?.terminate())
           <option v-for="id in result?.targets" :key="id" :value="id">{{ formatTarget(id) }}</option>
         </select>
       </label>
-      <p>Your files stay in the browser and are not uploaded.</p>
+      <p>Your text and files stay in the browser and are not uploaded.</p>
     </header>
     <p v-if="errorMessage" role="alert">{{ errorMessage }}</p>
-    <nav aria-label="Files">
+    <nav v-if="!isPasting" aria-label="Files">
       <button v-for="{ path } in files" :key="path" type="button" :aria-current="path === openPath ? 'true' : undefined" @click="openPath = path">
         {{ path }}<span v-if="findingCounts.get(path)" class="count">{{ findingCounts.get(path) }}</span>
       </button>
@@ -155,18 +183,25 @@ onUnmounted(() => worker?.terminate())
       v-if="current"
       ref="editor"
       v-model="current.text"
-      :aria-label="current.path"
+      :aria-label="isPasting ? 'Output of nodetool' : current.path"
+      :placeholder="isPasting ? 'Paste the output of nodetool here' : undefined"
       spellcheck="false"
       wrap="off"
       @input="analyze"
     />
     <section aria-label="Findings" aria-live="polite" tabindex="0" :data-sample="result?.sample">
-      <template v-if="result">
-        <div v-for="{ cluster, says } in result.simulations" :key="cluster" class="simulation">
-          <h2>Cluster {{ cluster }}: {{ formatTarget(target) }} is down</h2>
-          <p v-for="line in says" :key="line.says" :class="line.status"><b>{{ line.status }}</b> {{ line.says }}</p>
+      <template v-if="isPasting && !result?.simulations.length">
+        <h2>{{ current?.text.trim() ? 'This text lists no Cassandra nodes' : 'What fails now, and what if one more node goes down?' }}</h2>
+        <p>Run this on any node, and paste the whole output:</p>
+        <p><code>nodetool status; nodetool describecluster; nodetool ring</code></p>
+        <button type="button" class="example" :disabled="samples.length === 0" @click="pasteExample">Try an example</button>
+      </template>
+      <template v-else-if="result">
+        <div v-for="simulation in result.simulations" :key="simulation.cluster" class="simulation">
+          <h2>Cluster {{ simulation.cluster }}: {{ describeOutage(simulation) }}</h2>
+          <p v-for="line in simulation.says" :key="line.says" :class="line.status"><b>{{ line.status }}</b> {{ line.says }}</p>
         </div>
-        <h2>{{ result.check.findings.length === 0 ? 'No problems found' : pluralize(result.check.findings.length, 'finding') }}</h2>
+        <h2>{{ result.check.findings.length === 0 && result.check.coverage.complete ? 'No problems found' : pluralize(result.check.findings.length, 'finding') }}</h2>
         <p class="quiet">{{ pluralize(result.check.summary.files, 'file') }}, {{ pluralize(result.check.summary.nodes, 'node') }}, {{ pluralize(result.check.summary.clusters, 'cluster') }}</p>
         <ol>
           <li v-for="finding in result.check.findings" :key="finding.id" :class="finding.severity">
@@ -179,6 +214,7 @@ onUnmounted(() => worker?.terminate())
         </ol>
       </template>
       <p v-else class="quiet">Checking the files…</p>
+      <p v-for="({ file, reason }, index) in result?.check.coverage.notAnalyzed" :key="index" class="quiet">Not analyzed in {{ file }}: {{ reason }}</p>
     </section>
   </div>
 </template>
@@ -191,6 +227,8 @@ onUnmounted(() => worker?.terminate())
   height: calc(100vh - var(--vp-nav-height));
   padding: 1rem;
 }
+.pasting { grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); }
+.example { margin-top: 0.75rem; border: 1px solid var(--vp-c-border); border-radius: 4px; padding: 0.15rem 0.6rem; }
 .over { outline: 3px dashed var(--vp-c-brand-1); outline-offset: -6px; }
 header { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 0.5rem 1.25rem; align-items: baseline; }
 h1 { font-size: 1.3rem; font-weight: 600; }
