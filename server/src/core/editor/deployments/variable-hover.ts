@@ -49,7 +49,8 @@ export function getDeploymentVariableHover(snapshot: Snapshot, file: SourceFile,
 
 /** Returns what a variable of a Cassandra image is for, where its value is unknown or reaches no rendered file. */
 export function getImageVariableHover(file: SourceFile, offset: number): Hover | undefined {
-  const start = offset - /\w{0,99}$/.exec(file.text.slice(Math.max(0, offset - 99), offset))![0].length
+  let start = offset
+  while (start > offset - 99 && /\w/.test(file.text.charAt(start - 1))) start--
   const name = /^\w*/.exec(file.text.slice(start, offset + 99))![0]
   const images = (['official', 'bitnami'] as const).flatMap(entryPoint => {
     const target = listImageVariables(entryPoint).find(variable => variable.name === name)?.target

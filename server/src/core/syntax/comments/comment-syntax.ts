@@ -121,7 +121,7 @@ function countHeaderLines(file: SourceFile): number {
 
 /** The key of a literal block that holds a file, as in a ConfigMap, or an inline patch or Helm values. */
 const embeddedFileKeyPattern =
-  /^[ -]{0,200}["']?(?<name>patch|values|[\w.-]{1,200}\.(?:ya?ml|properties|options|conf|cql|sh))["']?: {1,9}\|/
+  /^[ -]{0,200}["']?(?<name>patch|values|[\w.][\w.-]{0,200}\.(?:ya?ml|properties|options|conf|cql|sh))["']?: {1,9}\|/
 
 /** Finds the slot inside an embedded file, where a comment in that file's syntax covers only one of its lines. */
 function findSlotInEmbeddedFile(file: SourceFile, line: number): CommentSlot | undefined {

@@ -4,9 +4,9 @@ const commandPattern = /\b(?:nodetool|cqlsh|ccm|wg)\b|\| rc=\d/
 
 /** In order of precedence: a command that names its target runs somewhere else than its prompt says. */
 const hostPatterns: readonly RegExp[] = [
-  /\bnodetool\b.{0,200}? (?:-h|--host)[ =](?!localhost|127\.0\.0\.1|::1)([\w.:-]{1,255})/,
+  / (?:-h|--host)[ =](?!localhost|127\.0\.0\.1|::1)([\w:][\w.:-]{0,255})/,
   /\bcqlsh (?!localhost|127\.0\.0\.1)(\w[\w.:-]{0,255})/,
-  /\b(?:docker|podman|kubectl|compose)\b.{0,99}? exec(?: -(?:[itT]{1,2}|[ncu] \S{1,99})){0,5} (?:pod\/)?(\w[\w.-]{0,255})/,
+  / exec(?: -(?:[itT]{1,2}|[ncu] \S{1,99})){0,5} (?:pod\/)?(\w[\w.-]{0,255})/,
   /\bssh (?:-[tTqA]{1,3} ){0,3}(?:[\w.-]{1,64}@)?(\w[\w.:-]{0,255}) /,
   /\bccm (node\d{1,4}) /,
   /^([\w.-]{1,255}) \| [A-Z]{1,20} \| rc=\d/,

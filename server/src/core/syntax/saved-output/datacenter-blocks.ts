@@ -53,6 +53,6 @@ export function endsInHeading(reader: LineReader, earlier: readonly BlockHeading
   const name = sliceText(line, 'Datacenter:'.length).text
   return (
     !earlier.some(({ datacenter }) => datacenter?.value === name) &&
-    !reader.peek(8).some(({ text }) => /Address {1,200}(?:Load|Rack) .{1,200}(?:Rack|Token)$/.test(text))
+    !reader.peek(8).some(({ text }) => /Address {1,200}(?:Load|Rack) /.test(text) && /(?:Rack|Token)$/.test(text))
   )
 }
