@@ -41,6 +41,12 @@ test('a row has the hover of its node', () => {
   expect(hover('Status=')).toBeUndefined()
 })
 
+test('every row of a ring has the hover of its node', () => {
+  const ring = formatRing(nodes.map((node, i) => ({ ...node, tokens: [BigInt(i), BigInt(7000 + i)] })))
+  const snapshot = load(`#- ring.txt\n${ring}`)
+  expect(getHover(snapshot, 'ring.txt', findOffset(snapshot, 'ring.txt', '7001'))?.markdown).toContain('**Down**')
+})
+
 test('the lenses start from the down nodes, and none states the tolerance of a healthy cluster', () => {
   const text = `${withoutFiles}${formatDescribeCluster(nodes, { shop: 'dc1=3' })}`
   expect(

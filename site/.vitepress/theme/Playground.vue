@@ -1,4 +1,4 @@
-<!-- Runs Foretell in the browser on pasted nodetool output, a sample or the user's own files, which are never uploaded. -->
+<!-- Runs Foretell in the browser on pasted nodetool output, a sample or the user's files. Nothing is uploaded. -->
 <script setup lang="ts">
 import { withBase } from 'vitepress'
 import { computed, nextTick, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
@@ -64,7 +64,8 @@ function describeOutage({ lost: { nodes } }: Simulation) {
 }
 
 function pasteExample() {
-  const text = samples.value.find(({ name }) => name === 'running-cluster')?.files.find(({ path }) => path === 'cluster.txt')?.text
+  const example = samples.value.find(({ name }) => name === 'running-cluster')
+  const text = example?.files.find(({ path }) => path === 'cluster.txt')?.text
   loadFiles([{ path: pastedPath, text: text ?? '' }])
 }
 
@@ -191,17 +192,21 @@ onUnmounted(() => worker?.terminate())
     />
     <section aria-label="Findings" aria-live="polite" tabindex="0" :data-sample="result?.sample">
       <template v-if="isPasting && !result?.simulations.length">
-        <h2>{{ current?.text.trim() ? 'This text lists no Cassandra nodes' : 'What fails now, and what if one more node goes down?' }}</h2>
+        <h2 v-if="current?.text.trim()">This text lists no Cassandra nodes</h2>
+        <h2 v-else>What fails now, and what if one more node goes down?</h2>
         <p>Run this on any node, and paste the whole output:</p>
         <p><code>nodetool status; nodetool describecluster; nodetool ring</code></p>
-        <button type="button" class="example" :disabled="samples.length === 0" @click="pasteExample">Try an example</button>
+        <button type="button" class="example" :disabled="samples.length === 0" @click="pasteExample">
+          Try an example
+        </button>
       </template>
       <template v-else-if="result">
         <div v-for="simulation in result.simulations" :key="simulation.cluster" class="simulation">
           <h2>Cluster {{ simulation.cluster }}: {{ describeOutage(simulation) }}</h2>
           <p v-for="line in simulation.says" :key="line.says" :class="line.status"><b>{{ line.status }}</b> {{ line.says }}</p>
         </div>
-        <h2>{{ result.check.findings.length === 0 && result.check.coverage.complete ? 'No problems found' : pluralize(result.check.findings.length, 'finding') }}</h2>
+        <h2 v-if="result.check.findings.length === 0 && result.check.coverage.complete">No problems found</h2>
+        <h2 v-else>{{ pluralize(result.check.findings.length, 'finding') }}</h2>
         <p class="quiet">{{ pluralize(result.check.summary.files, 'file') }}, {{ pluralize(result.check.summary.nodes, 'node') }}, {{ pluralize(result.check.summary.clusters, 'cluster') }}</p>
         <ol>
           <li v-for="finding in result.check.findings" :key="finding.id" :class="finding.severity">
@@ -214,7 +219,9 @@ onUnmounted(() => worker?.terminate())
         </ol>
       </template>
       <p v-else class="quiet">Checking the files…</p>
-      <p v-for="({ file, reason }, index) in result?.check.coverage.notAnalyzed" :key="index" class="quiet">Not analyzed in {{ file }}: {{ reason }}</p>
+      <p v-for="({ file, reason }, index) in result?.check.coverage.notAnalyzed" :key="index" class="quiet">
+        Not analyzed in {{ file }}: {{ reason }}
+      </p>
     </section>
   </div>
 </template>

@@ -70,7 +70,7 @@ export function renderDatacenterHover({ name, cluster, nodes, racks }: Datacente
     .join('\n\n')
 }
 
-function formatNodeHeading(node: Node): string {
+export function formatNodeHeading(node: Node): string {
   return `Node ${formatBold(node.name)} (${escapeMarkdownText(describeNodeLocation(node))})`
 }
 

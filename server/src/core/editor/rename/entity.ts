@@ -78,7 +78,7 @@ function explainFixedName(entity: NamedEntity, name: string): string | undefined
     return `Keyspace ${code(name)} is a system keyspace and cannot be renamed.`
   const nodes = listNodes(entity)
   if (entity.kind === 'keyspace' ? entity.isObserved : nodes.length > 0 && nodes.every(isSnapshotNode))
-    return `Cannot rename ${entity.kind} ${name}, because only saved output defines it. Foretell never edits saved output.`
+    return `Cannot rename ${entity.kind} ${name}, because only saved output defines it.`
   const managedNode = nodes.find(({ deployment }) => deployment && kubernetesOperators.has(deployment.kind))
   if (managedNode)
     return joinSentences(

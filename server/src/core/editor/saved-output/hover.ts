@@ -8,13 +8,13 @@ import type { Node } from '../../model/node/node.ts'
 import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../../model/observed/observed.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { describeSnapshotSource, getSnapshotState } from '../../simulation/snapshot-state.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
+import { formatNodeHeading } from '../occurrences/entity-hover.ts'
 
 /** Describes the node whose address is at an offset, or whose row or block contains it. */
 export function getSavedOutputHover({ clusters }: Snapshot, file: SourceFile, offset: number): Hover | undefined {
@@ -23,11 +23,16 @@ export function getSavedOutputHover({ clusters }: Snapshot, file: SourceFile, of
   if (!declared) return undefined
   const cluster = getRunningCluster(declared)
   const { span, name } = findWordAtOffset(file, offset)
+  const findByName = (alias: string) => cluster.nodes.find(({ observed }) => observed?.aliases.includes(alias))
+  // A ring has a record only for the first row of each node, and every row starts with the address.
+  const rowName = findWordAtOffset(file, file.text.lastIndexOf('\n', offset - 1) + 1).name
   // Records come first, because masked addresses repeat.
   const node =
     cluster.nodes.find(({ observed }) =>
       observed?.views.some(({ record, output }) => output.kind !== 'describecluster' && containsOffset(record.span)),
-    ) ?? cluster.nodes.find(({ observed }) => observed?.aliases.includes(name))
+    ) ??
+    findByName(name) ??
+    findByName(rowName)
   return node && { span, markdown: renderNode(cluster, node, node.observed!) }
 }
 
@@ -44,16 +49,15 @@ function findWordAtOffset(file: SourceFile, offset: number): { readonly span: Sp
 
 function renderNode(cluster: Cluster, node: Node, observed: ObservedNode): string {
   const snapshot = getSnapshotState(cluster, false)!
-  const { address, tokenCount, version } = observed
+  const { tokenCount, version } = observed
   const facts = [
-    address === node.name ? undefined : address,
     tokenCount && pluralize(tokenCount.value, 'token'),
     version && `Cassandra ${version.value}`,
     isSnapshotNode(node) ? 'No files in this workspace' : `Declared in ${resolveOrigin(node.span).file.path}`,
   ].filter(fact => fact !== undefined)
   const othersDown = snapshot.down.filter(other => other !== node).map(({ name }) => name)
   return [
-    `Node ${formatBold(node.name)} (${escapeMarkdownText(describeNodeLocation(node))}) in cluster ${formatBold(cluster.name)}`,
+    `${formatNodeHeading(node)} in cluster ${formatBold(cluster.name)}`,
     describeState(observed, snapshot.down.includes(node)),
     facts.map(escapeMarkdownText).join(' · '),
     othersDown.length > 0 && `Other nodes that are down: ${escapeMarkdownText(formatTruncatedList(othersDown, 6))}`,
