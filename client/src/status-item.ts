@@ -40,7 +40,8 @@ function describeServerState(state: LanguageServerState): StatusItemContent {
     const { nodes, datacenters, errors, warnings, coverage } = state.status
     const skippedFiles = new Set(coverage.notAnalyzed.map(({ file }) => file)).size
     const gaps = coverage.complete ? '' : `, ${pluralize(skippedFiles, 'file')} not fully analyzed`
-    const text = nodes > 0 ? `${pluralize(nodes, 'node')} in ${pluralize(datacenters, 'datacenter')}` : 'Foretell'
+    const location = datacenters > 0 ? ` in ${pluralize(datacenters, 'datacenter')}` : ''
+    const text = nodes > 0 ? `${pluralize(nodes, 'node')}${location}` : 'Foretell'
     const label = `Foretell: ${pluralize(nodes, 'node')}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${gaps}`
     return { text: `$(telescope) ${text}${gaps}`, tooltip: buildTooltip(state.status), label }
   }

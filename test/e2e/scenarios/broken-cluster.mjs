@@ -97,6 +97,20 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await picture('simulate')
   })
 
+  await step('Simulate Failure… takes the typed name, or the highlighted row, when nothing is checked', async () => {
+    await runCommand('Foretell: Simulate Failure…')
+    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
+    await typeInPalette('ams3')
+    await page.keyboard.press('Enter')
+    await whatIf.locator('.sentence', { hasText: 'Down: node ams3' }).waitFor()
+    await runCommand('Foretell: Simulate Failure…')
+    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
+    await page.keyboard.press('ArrowDown')
+    await page.keyboard.press('Enter')
+    await whatIf.locator('.sentence', { hasText: 'Down: datacenter' }).waitFor()
+    await whatIf.locator('td.chosen.fails').waitFor()
+  })
+
   await step('the map by mouse: a press brings a node back and loses another, and the matrix follows', async () => {
     await whatIf.getByRole('button', { name: 'Reset failures' }).click()
     await whatIf.locator('.sentence.whole').waitFor()
