@@ -8,7 +8,15 @@ import { formatTruncatedList } from '../../server/src/core/format/text-format.ts
 import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
 import { enableArrowKeyNavigation } from './arrow-keys.ts'
 import { createElement } from './create-element.ts'
-import { type AvailabilityRowGroup, buildAvailabilityRows, getAvailabilityColumnLabel } from './matrix-rows.ts'
+import {
+  type AvailabilityCellPreference,
+  type AvailabilityRowGroup,
+  buildAvailabilityRows,
+  getAvailabilityCellKey,
+  getAvailabilityColumnLabel,
+  isPreexistingOutcome,
+  selectOutcome,
+} from './matrix-rows.ts'
 
 const verdictSymbols: { readonly [V in Outcome['verdict']]: string } = {
   survives: '✓',
@@ -29,37 +37,8 @@ export interface AvailabilityCell {
   readonly description: string
 }
 
-/** Returns whether the request has the same bad result with all nodes up, so that the failure is not its cause. */
-export const isPreexistingOutcome = ({ verdict, before }: Outcome): boolean =>
-  verdict !== 'survives' && before === verdict
-
-export const getAvailabilityCellKey = (outcome: Outcome): string =>
-  [outcome.keyspace, outcome.operation, getAvailabilityColumnLabel(outcome), outcome.clientDatacenter].join(' ')
-
 const getDisplayedVerdict = (outcome: Outcome): Outcome['verdict'] =>
   isLikelyPartlyUnavailable(outcome) ? 'partial' : outcome.verdict
-
-/** The cell that the user selected before, and the consistency levels to prefer if there is none. */
-export interface AvailabilityCellPreference {
-  readonly key: string | undefined
-  readonly levels: readonly string[]
-}
-
-/**
- * Returns the previously selected cell, or else a failing cell at a preferred level, or else any cell at such a level.
- */
-function selectCell(
-  cells: readonly AvailabilityCell[],
-  { key, levels }: AvailabilityCellPreference,
-): AvailabilityCell | undefined {
-  const preferred = cells.filter(({ outcome }) => levels.includes(outcome.level))
-  return (
-    cells.find(({ outcome }) => getAvailabilityCellKey(outcome) === key) ??
-    preferred.find(({ outcome }) => outcome.verdict !== 'survives' && !isPreexistingOutcome(outcome)) ??
-    preferred[0] ??
-    cells[0]
-  )
-}
 
 export function renderAvailabilityMatrix(
   outcomes: readonly Outcome[],
@@ -71,7 +50,12 @@ export function renderAvailabilityMatrix(
   for (const group of groups)
     for (const outcome of group.rows.flatMap(row => row.cells))
       if (outcome) cells.set(outcome, { outcome, description: describeCell(group, outcome) })
-  const selected = selectCell([...cells.values()], preference)
+  const selected = cells.get(
+    selectOutcome(
+      [...cells.values()].map(cell => cell.outcome),
+      preference,
+    ),
+  )
   const renderOutcome = (outcome: Outcome | undefined) => {
     const cell = cells.get(outcome)
     return cell ? renderCell(cell, cell === selected, onSelect) : createElement('td', { role: 'gridcell' })
@@ -125,6 +109,14 @@ export function renderAvailabilityMatrix(
   )
   enableArrowKeyNavigation(table, 'td[data-id]')
   return { table, selected }
+}
+
+/** Scrolls a matrix that is wider than its pane to the selected cell. The page itself does not move. */
+export function revealSelectedCell(container: HTMLElement): void {
+  const cell = container.querySelector('.chosen')
+  const scroller = cell?.closest('.scroll')
+  if (cell && scroller)
+    scroller.scrollLeft += Math.max(0, cell.getBoundingClientRect().right - scroller.getBoundingClientRect().right)
 }
 
 /**

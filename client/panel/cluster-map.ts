@@ -174,7 +174,8 @@ function renderRack(box: RackBox, site: ClusterMapDatacenter, cell: MapNodeSize)
 function renderNodes({ rack, columns }: RackBox, cell: MapNodeSize, noun: 'node' | 'host'): HTMLElement {
   const buttons = rack.nodes.map(({ name, address, isGateway }) => {
     const label = `${noun} ${name}${isGateway ? ', a gateway' : ''}${address ? `, ${address}` : ''}`
-    const button = renderTargetButton(`node:${name}`, `node${isGateway ? ' passes-on' : ''}`, name, label)
+    const kind = `node${isGateway ? ' passes-on' : ''}`
+    const button = renderTargetButton(`node:${name}`, kind, cell.labels.get(name) ?? name, label)
     button.dataset.search = `${name} ${address}`.toLowerCase()
     return button
   })

@@ -11,6 +11,7 @@ import type {
   ClusterMapRack,
 } from '../../server/src/core/reports/cluster-map.ts'
 import { clientRowHeight, countClientRows } from './map-clients.ts'
+import { abbreviateNodeNames } from './node-labels.ts'
 
 export interface LayoutBox {
   readonly x: number
@@ -50,13 +51,16 @@ export interface MapNodeSize {
   readonly name: 'card' | 'compact' | 'dot'
   readonly width: number
   readonly height: number
+  /** The label of each node name, short enough for the width. */
+  readonly labels: ReadonlyMap<string, string>
 }
 
-const cellSizes: readonly (MapNodeSize & { readonly maxNodes: number })[] = [
-  { name: 'card', width: 104, height: 34, maxNodes: 30 },
-  { name: 'compact', width: 56, height: 22, maxNodes: 200 },
-  { name: 'dot', width: 15, height: 15, maxNodes: Number.POSITIVE_INFINITY },
-]
+/** A box grows by `characterWidth` with its longest label, which has room for the mark of a down node before it. */
+const cellSizes = [
+  { name: 'card', minWidth: 104, height: 34, maxNodes: 30, maxLabelLength: 18, characterWidth: 8 },
+  { name: 'compact', minWidth: 56, height: 22, maxNodes: 200, maxLabelLength: 10, characterWidth: 6.6 },
+  { name: 'dot', minWidth: 15, height: 15, maxNodes: Number.POSITIVE_INFINITY, maxLabelLength: 5, characterWidth: 0 },
+] as const
 const gap = 4
 const padding = 10
 const siteHeaderHeight = 34
@@ -68,7 +72,10 @@ const bendPerSite = 34
 
 /** Returns the layout that can be drawn largest in a view. */
 export function chooseBestMapLayout(map: ClusterMap, view: Pick<LayoutBox, 'width' | 'height'>): ClusterMapLayout {
-  const layouts = map.sites.length > 1 ? [computeLayout(map, 2), computeLayout(map, 1)] : [computeLayout(map, 1)]
+  const cell = chooseNodeSize(map)
+  const layouts = (map.sites.length > 1 ? ([2, 1] as const) : ([1] as const)).map(columns =>
+    computeLayout(map, cell, columns),
+  )
   return layouts.reduce((best, layout) => (computeFitScale(layout, view) > computeFitScale(best, view) ? layout : best))
 }
 
@@ -80,12 +87,16 @@ export function computeFitScale(
   return Math.min(view.width / width, view.height / height)
 }
 
-function computeLayout({ sites, links }: ClusterMap, columns: 1 | 2): ClusterMapLayout {
-  const nodeCount = sites.reduce(
-    (sum, { racks }) => sum + racks.reduce((total, rack) => total + rack.nodes.length, 0),
-    0,
-  )
-  const cell = cellSizes.find(({ maxNodes }) => nodeCount <= maxNodes)!
+function chooseNodeSize({ sites }: ClusterMap): MapNodeSize {
+  const names = sites.map(({ racks }) => racks.flatMap(({ nodes }) => nodes.map(node => node.name)))
+  const nodeCount = names.flat().length
+  const { name, minWidth, height, maxLabelLength, characterWidth } = cellSizes.find(size => nodeCount <= size.maxNodes)!
+  const labels = abbreviateNodeNames(names, maxLabelLength)
+  const longest = [...labels.values()].reduce((max, { length }) => Math.max(max, length), 0)
+  return { name, width: Math.max(minWidth, Math.ceil((longest + 4) * characterWidth)), height, labels }
+}
+
+function computeLayout({ sites, links }: ClusterMap, cell: MapNodeSize, columns: 1 | 2): ClusterMapLayout {
   const sizes = sites.map(site => layOutRacks(site, cell))
   const getColumnWidth = (column: number) =>
     Math.max(0, ...sizes.flatMap(({ width }, i) => (i % columns === column ? width : [])))

@@ -61,3 +61,38 @@ function mergeClientRows(outcomes: readonly Outcome[], columns: readonly string[
 /** Returns the values that a cell displays. Outcomes with equal values can share a cell. */
 const getDisplayedValues = (outcome: Outcome | undefined) =>
   outcome && [outcome.verdict, outcome.before, outcome.onBase, outcome.dependsOnCoordinator, outcome.ring]
+
+/** Returns whether the request has the same bad result with all nodes up, so that the failure is not its cause. */
+export const isPreexistingOutcome = ({ verdict, before }: Outcome): boolean =>
+  verdict !== 'survives' && before === verdict
+
+export const getAvailabilityCellKey = (outcome: Outcome): string =>
+  [outcome.keyspace, outcome.operation, getAvailabilityColumnLabel(outcome), outcome.clientDatacenter].join(' ')
+
+export interface AvailabilityCellPreference {
+  /** The cell that the user selected last. */
+  readonly key: string | undefined
+  /** The user selected that cell during another failure. */
+  readonly isKeyStale: boolean
+  /** The consistency levels that clients use. */
+  readonly levels: readonly string[]
+}
+
+/**
+ * Chooses the outcome to explain. The user's selection stays, unless the failure has changed and the selection does not
+ * fail. Otherwise it is what the failure breaks, at a level that clients use or else at the weakest level.
+ */
+export function selectOutcome(
+  outcomes: readonly Outcome[],
+  { key, isKeyStale, levels }: AvailabilityCellPreference,
+): Outcome | undefined {
+  const isFailing = (outcome: Outcome) => outcome.verdict !== 'survives' || outcome.dependsOnCoordinator
+  const isPreferred = (outcome: Outcome) => levels.includes(outcome.level)
+  const previous = outcomes.find(outcome => getAvailabilityCellKey(outcome) === key)
+  if (previous && (!isKeyStale || isFailing(previous))) return previous
+  const broken = outcomes
+    .filter(outcome => isFailing(outcome) && !isPreexistingOutcome(outcome))
+    .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
+  const preferred = outcomes.filter(isPreferred)
+  return broken.find(isPreferred) ?? preferred.find(isFailing) ?? broken[0] ?? previous ?? preferred[0] ?? outcomes[0]
+}

@@ -6,14 +6,10 @@ import { listCommonLevels } from '../../server/src/core/analysis/requests/level-
 import { capitalize } from '../../server/src/core/format/text-format.ts'
 import type { ClusterFailureReport, ComparedOutcome } from '../../server/src/core/reports/failure-report.ts'
 import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
-import {
-  type AvailabilityCell,
-  getAvailabilityCellKey,
-  isPreexistingOutcome,
-  renderAvailabilityMatrix,
-} from './availability-matrix.ts'
+import { type AvailabilityCell, renderAvailabilityMatrix } from './availability-matrix.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import { renderEstimates } from './estimates-section.ts'
+import { getAvailabilityCellKey, isPreexistingOutcome } from './matrix-rows.ts'
 import type { WhatIfState } from './messages.ts'
 import { renderOutageTimeline } from './outage-timeline.ts'
 
@@ -27,9 +23,9 @@ const operations = ['read', 'write', 'lwt'] as const
 const tabLabels = { read: 'Reads', write: 'Writes', lwt: 'Lightweight transactions' }
 
 /** The user's selections, which are kept when the results change. */
-let operation: (typeof operations)[number] = 'read'
+let selectedOperation: (typeof operations)[number] | undefined
 let showsAllLevels = false
-let selectedCellKey: string | undefined
+let selectedCell: { readonly key: string; readonly failure: string } | undefined
 
 export function renderResultPane(state: WhatIfState, events: ResultPaneEvents): readonly HTMLElement[] {
   if (!state.answer) return []
@@ -38,7 +34,10 @@ export function renderResultPane(state: WhatIfState, events: ResultPaneEvents): 
     ({ keyspace }) => state.keyspace === undefined || keyspace === state.keyspace,
   )
   const tabs = operations.filter(name => outcomes.some(outcome => outcome.operation === name))
-  if (!tabs.includes(operation)) operation = tabs[0] ?? 'read'
+  const hasFailingWorkload = (name: string) =>
+    failure.workloads.some(({ operation, login, after }) => operation === name && !login && after !== 'survives')
+  const operation = tabs.find(name => name === selectedOperation) ?? tabs.find(hasFailingWorkload) ?? tabs[0]
+  const failureKey = String(state.answer.lose)
   const workloadLevels = failure.workloads.filter(({ login }) => !login).map(({ level }) => level)
   const levels = [
     ...listCommonLevels(new Set(outcomes.map(outcome => outcome.clientDatacenter)).size),
@@ -53,9 +52,13 @@ export function renderResultPane(state: WhatIfState, events: ResultPaneEvents): 
     explanation.replaceChildren(...renderExplanation(cell, state, events))
   const { table, selected } = renderAvailabilityMatrix(
     visibleOutcomes,
-    { key: selectedCellKey, levels: [...workloadLevels, 'LOCAL_QUORUM'] },
+    {
+      key: selectedCell?.key,
+      isKeyStale: selectedCell?.failure !== failureKey,
+      levels: [...workloadLevels, 'LOCAL_QUORUM'],
+    },
     cell => {
-      selectedCellKey = getAvailabilityCellKey(cell.outcome)
+      selectedCell = { key: getAvailabilityCellKey(cell.outcome), failure: failureKey }
       showExplanation(cell)
     },
   )
@@ -64,7 +67,7 @@ export function renderResultPane(state: WhatIfState, events: ResultPaneEvents): 
     createElement(
       'section',
       { 'aria-label': 'Availability' },
-      renderTabBar(tabs, events),
+      renderTabBar(tabs, operation, events),
       createElement('div', { class: 'scroll' }, table),
       compared ? createElement('p', { class: 'note compared' }, compared) : undefined,
       explanation,
@@ -75,10 +78,14 @@ export function renderResultPane(state: WhatIfState, events: ResultPaneEvents): 
   ]
 }
 
-function renderTabBar(tabs: readonly (typeof operations)[number][], { redraw }: ResultPaneEvents): HTMLElement {
+function renderTabBar(
+  tabs: readonly (typeof operations)[number][],
+  operation: string | undefined,
+  { redraw }: ResultPaneEvents,
+): HTMLElement {
   const buttons = tabs.map(name => {
     const onclick = () => {
-      operation = name
+      selectedOperation = name
       redraw()
     }
     const attributes = { type: 'button', class: 'tab', 'data-id': name, 'aria-pressed': String(name === operation) }

@@ -1,0 +1,53 @@
+/**
+ * Labels of the nodes on the map. Host names usually share a prefix or a domain, so a name that is too long for its box
+ * keeps the part that tells it from the others.
+ */
+
+/** Splits a name before each separator: `db-1.lon` gives `db`, `-1` and `.lon`. */
+const splitName = (name: string): readonly string[] => name.split(/(?=[-._/:])/)
+
+/**
+ * Returns a label of at most `maxLength` characters for each name. `sites` has the names of each datacenter. The part
+ * that all nodes share is dropped first, and then the part that the nodes of one datacenter share.
+ */
+export function abbreviateNodeNames(
+  sites: readonly (readonly string[])[],
+  maxLength: number,
+): ReadonlyMap<string, string> {
+  const fits = (labels: readonly string[]) => labels.every(label => label.length <= maxLength)
+  const names = sites.flat()
+  const labels =
+    [names, dropSharedParts(names)].find(fits) ??
+    sites.flatMap(siteNames => {
+      const siteLabels = fits(siteNames) ? siteNames : dropSharedParts(siteNames)
+      return siteLabels.map(label => cropAroundDifference(label, siteLabels, maxLength))
+    })
+  return new Map(names.map((name, index) => [name, labels[index]!]))
+}
+
+/** Drops the leading and trailing parts that all names have. An ellipsis stands for the leading ones. */
+function dropSharedParts(names: readonly string[]): readonly string[] {
+  if (names.length < 2) return names
+  const partLists = names.map(splitName)
+  const minLength = partLists.reduce((min, { length }) => Math.min(min, length), Number.POSITIVE_INFINITY)
+  const isShared = (index: number) => partLists.every(parts => parts.at(index) === partLists[0]!.at(index))
+  let [leading, trailing] = [0, 0]
+  while (leading < minLength - 1 && isShared(leading)) leading++
+  while (leading + trailing < minLength - 1 && isShared(-1 - trailing)) trailing++
+  return partLists.map(parts => {
+    const rest = parts.slice(leading, parts.length - trailing).join('')
+    return leading > 0 ? `…${rest.slice(1)}` : rest
+  })
+}
+
+/** Crops a label so that it ends with the part in which it differs from the most similar other label. */
+function cropAroundDifference(label: string, labels: readonly string[], maxLength: number): string {
+  if (label.length <= maxLength) return label
+  let difference = labels.length === 1 ? Math.max(0, label.search(/\.|.$/) - 1) : 0
+  for (const other of labels)
+    while (other !== label && difference < label.length && other.startsWith(label.slice(0, difference + 1)))
+      difference++
+  const partLength = splitName(label.slice(difference))[0]!.length
+  const end = difference + Math.min(partLength, maxLength - 1)
+  return end < maxLength ? `${label.slice(0, maxLength - 1)}…` : `…${label.slice(end - maxLength + 1, end)}`
+}
