@@ -82,7 +82,8 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
   ]
   lines.push(...wordWrap(replaceControlCharacters(finding.message), width - 2).map(line => `  ${line}`))
   const subject = { span: finding.span, isSyntaxError: /^syntax\/(?!cql-).*-unreadable$/.test(finding.rule) }
-  if (finding.span.file.text.trim() !== '') lines.push('', ...printSourceExcerpt(subject, width, paint, color))
+  if (!finding.span.isAnchor && finding.span.file.text.trim() !== '')
+    lines.push('', ...printSourceExcerpt(subject, width, paint, color))
   const notes = printNotes(finding, explain, report, layout)
   return notes.length === 0 ? lines : [...lines, '', ...notes]
 }

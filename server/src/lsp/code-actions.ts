@@ -6,7 +6,7 @@ import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnosti
 import { collectSafeFixEdits, getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
 import type { Span } from '../core/source/span.ts'
 import type { LspRequestContext } from './session-state.ts'
-import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
+import { getUnderlinedSpan, toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 
 /** Lists the code actions for a range. `canExplain` says whether the client has the command `foretell.explainRule`. */
 export function getCodeActions(
@@ -17,7 +17,9 @@ export function getCodeActions(
 ): CodeAction[] {
   const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
-  const findingsInRange = findings.filter(({ span }) => span.start <= range.end && span.end >= range.start)
+  const findingsInRange = findings.filter(
+    ({ span }) => span.start <= range.end && Math.max(span.end, getUnderlinedSpan(span).end) >= range.start,
+  )
   const actions: CodeAction[] = []
   const addAction = (action: CodeAction | undefined) => {
     if (action) actions.push(action)

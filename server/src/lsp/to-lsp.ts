@@ -67,7 +67,7 @@ const severities: { readonly [S in Severity]: DiagnosticSeverity } = {
 }
 
 /** The limit on other occurrences of the same problem that a diagnostic links to. */
-const maxRelatedOccurrences = 10
+const maxRelatedOccurrences = 5
 
 export function toDiagnostic(
   finding: FindingAtOccurrence,
@@ -81,7 +81,7 @@ export function toDiagnostic(
   const tags = getDiagnosticTags(finding)
   const href = getDocsUrl(finding.rule)
   return {
-    range: toLspRange(finding.span),
+    range: toLspRange(getUnderlinedSpan(finding.span)),
     severity: severities[finding.severity],
     source: 'foretell',
     code: finding.rule,
@@ -92,20 +92,30 @@ export function toDiagnostic(
   }
 }
 
+/** Returns the span to underline. For an anchor, that is the empty end of its line, which editors mark with a stub. */
+export function getUnderlinedSpan(span: Span): Span {
+  if (!span.isAnchor) return span
+  const { file, start } = span
+  const { line, column } = offsetToPosition(file, start)
+  const lineEnd = Math.max(start, start - column + getLineText(file, line).length)
+  return { file, start: lineEnd, end: lineEnd }
+}
+
 /**
- * Lists the other occurrences of a finding. Those in other files point to the start of the file. Otherwise every edit
- * there would move them, and each diagnostic that links to them would have to be resent.
+ * Lists the next few occurrences of a finding, wrapping around at the end. If every diagnostic linked to the same ones,
+ * an edit that moves one of those would resend the diagnostics of every node. This way it resends only a few.
  */
-function listOtherOccurrences({ span, occurrences }: FindingAtOccurrence): readonly RelatedLocation[] {
-  const others = occurrences
-    .slice(0, maxRelatedOccurrences + 1)
-    .filter(occurrence => occurrence.span !== span)
-    .slice(0, maxRelatedOccurrences)
-  return others.map(({ span: { file, start, end } }) =>
-    file === span.file
-      ? { span: { file, start, end }, message: 'Same problem here' }
-      : { span: { file, start: 0, end: 0 }, message: 'Same problem in this file' },
-  )
+function listOtherOccurrences({ span, occurrences, occurrenceIndex }: FindingAtOccurrence): readonly RelatedLocation[] {
+  const count = Math.min(occurrences.length - 1, maxRelatedOccurrences)
+  return Array.from({ length: count }, (_, index) => {
+    const other = occurrences[(occurrenceIndex + index + 1) % occurrences.length]!
+    const { path } = other.span.file
+    const node = other.findNodeName()
+    const elsewhere = node === undefined ? `in ${path}` : `on node ${node}`
+    const location = path === span.file.path ? 'here' : elsewhere
+    const hasMore = index === count - 1 && count < occurrences.length - 1
+    return { span: other.span, message: `Same problem ${location}${hasMore ? ', and in more locations' : ''}` }
+  })
 }
 
 /**

@@ -64,6 +64,10 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
   const withFixes = (finding: RawFinding): FindingOccurrence => ({
     ...finding,
     fixes: lazy(() => finding.fixes(resolver)),
+    findNodeName: () => {
+      const nodes = resolver.listFileNodes(finding.span.file.path).filter(node => node.counted)
+      return nodes.length === 1 ? sanitizeMessage(nodes[0]!.name) : undefined
+    },
   })
   return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
     const first = withFixes(primary)

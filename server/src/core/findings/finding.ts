@@ -33,6 +33,8 @@ export interface RawFinding {
 /** One occurrence of a problem, with its own span and message. */
 export interface FindingOccurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
+  /** Returns the name of the node that uses the file of the span, if there is exactly one. */
+  readonly findNodeName: () => string | undefined
 }
 
 export interface Finding extends FindingOccurrence {
@@ -54,9 +56,16 @@ export interface Finding extends FindingOccurrence {
 export interface FindingAtOccurrence extends Finding {
   /** The complete finding, whose fixes resolve all occurrences. */
   readonly parent: Finding
+  /** The position of this occurrence in `occurrences`. */
+  readonly occurrenceIndex: number
 }
 
 /** Expands a finding into one entry per occurrence. */
 export function expandOccurrences(finding: Finding): readonly FindingAtOccurrence[] {
-  return finding.occurrences.map(occurrence => ({ ...finding, ...occurrence, parent: finding }))
+  return finding.occurrences.map((occurrence, occurrenceIndex) => ({
+    ...finding,
+    ...occurrence,
+    parent: finding,
+    occurrenceIndex,
+  }))
 }

@@ -6,6 +6,8 @@ export interface Span {
   readonly file: SourceFile
   readonly start: number
   readonly end: number
+  /** Set if the text only stands in for something that has no text, such as an absent setting. See `toAnchorSpan`. */
+  readonly isAnchor?: true
 }
 
 /** A value with the span that it was read from. */
@@ -16,6 +18,14 @@ export interface Located<T> {
 
 export function createSpan(file: SourceFile, start: number, end: number): Span {
   return { file, start, end }
+}
+
+/**
+ * Marks a span as the place for findings about something that the file does not contain. Such a finding keeps the
+ * span's location, so that a comment above it can suppress it, but its text is neither underlined nor quoted.
+ */
+export function toAnchorSpan({ file, start, end }: Span): Span {
+  return { file, start, end, isAnchor: true }
 }
 
 export function located<T>(value: T, span: Span): Located<T> {

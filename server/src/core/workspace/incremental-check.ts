@@ -118,7 +118,7 @@ function reconcileFindings(
     // whether the suppression hides anything.
     const wasReported = previous.some(({ rule, span }) => rule === finding.rule && span.start === finding.span.start)
     const moved = moveFinding(finding, mapSpan)
-    return wasReported ? [{ ...moved, occurrences: [moved] as const }] : []
+    return wasReported ? [{ ...moved, occurrences: [moved] as const, occurrenceIndex: 0 }] : []
   })
 }
 
@@ -153,7 +153,7 @@ function restoreOccurrences(
   const match = previous.find(({ rule, message }) => rule === finding.rule && message === finding.message)
   if (!match || match.occurrences.length < 2) return finding
   const [first, ...rest] = match.occurrences.map(occurrence => (occurrence.span === match.span ? finding : occurrence))
-  return { ...finding, occurrences: [first!, ...rest] }
+  return { ...finding, occurrences: [first!, ...rest], occurrenceIndex: match.occurrenceIndex }
 }
 
 /** A file that belongs to more nodes is a shared base file, and a full pass is just as fast. */
@@ -251,7 +251,7 @@ function createFileSpanMapper({ text: oldText }: SourceFile, file: SourceFile): 
   // An insertion directly before a span shifts it. An insertion directly after it does not.
   const mapStart = (offset: number) => (offset >= oldChangeEnd ? offset + delta : Math.min(offset, start))
   const mapEnd = (offset: number) => (offset <= start ? offset : Math.max(offset, oldChangeEnd) + delta)
-  return span => ({ file, start: mapStart(span.start), end: Math.max(mapStart(span.start), mapEnd(span.end)) })
+  return span => ({ ...span, file, start: mapStart(span.start), end: Math.max(mapStart(span.start), mapEnd(span.end)) })
 }
 
 function moveFinding<F extends RawFinding>(finding: F, mapSpan: (span: Span) => Span): F {

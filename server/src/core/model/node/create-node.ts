@@ -8,7 +8,7 @@ import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { createSpan, type Span } from '../../source/span.ts'
+import { createSpan, type Span, toAnchorSpan } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { listInterfaceSources } from '../mesh/mesh-interfaces.ts'
@@ -123,10 +123,10 @@ function readNumber(settings: NodeSettings, name: string): Fact<number> {
 function getNodeSpan(draft: NodeDraft, files: readonly SourceFile[]): Span {
   if (draft.deployed) return draft.deployed.span
   const rackdc = draft.yamlIsShared ? draft.rackdc?.entries[0] : undefined
-  if (rackdc) return rackdc.span
+  if (rackdc) return toAnchorSpan(rackdc.span)
   const root = draft.yaml?.root
   const entry = findYamlEntry(root, 'cluster_name') ?? root?.entries[0]
-  if (entry) return entry.span
+  if (entry) return toAnchorSpan(entry.span)
   const file = files[0] ?? { path: draft.name, text: '' }
   return createSpan(file, 0, 0)
 }

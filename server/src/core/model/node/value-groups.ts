@@ -1,7 +1,7 @@
 /** Groups nodes by the value of a fact, so that rules can find outliers. */
 
 import type { Fact } from '../../source/fact.ts'
-import type { Span } from '../../source/span.ts'
+import { type Span, toAnchorSpan } from '../../source/span.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Node } from './node.ts'
 
@@ -82,5 +82,6 @@ export function findFactSpan(fact: Fact<unknown>): Span | undefined {
  * the node's span.
  */
 function getYamlStartSpan(node: Node): Span {
-  return (findYamlEntry(node.yaml?.root, 'cluster_name') ?? node.yaml?.root?.entries[0])?.span ?? node.span
+  const entry = findYamlEntry(node.yaml?.root, 'cluster_name') ?? node.yaml?.root?.entries[0]
+  return entry ? toAnchorSpan(entry.span) : node.span
 }

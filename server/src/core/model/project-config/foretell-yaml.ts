@@ -166,8 +166,10 @@ interface SchemaIssue {
 
 function createUnknownKeyProblem(path: YamlPath, key: string, spans: SpanIndex, fileSpan: Span): ProjectConfigProblem {
   const keyPath = [...path, key]
-  const suggestion = findClosestName(key, listAllowedKeys(path))
-  const hint = suggestion ? `. It should probably be \`${suggestion}\`` : ''
+  const allowedKeys = listAllowedKeys(path)
+  const suggestion = findClosestName(key, allowedKeys)
+  const validKeys = allowedKeys.length > 0 ? `. The valid keys are ${allowedKeys.join(', ')}` : ''
+  const hint = suggestion ? `. It should probably be \`${suggestion}\`` : validKeys
   return {
     kind: suggestion ? `unknown-key:${suggestion}` : 'unknown-key',
     detail: `Unknown key \`${key}\` in ${formatPath(path)}${hint}`,

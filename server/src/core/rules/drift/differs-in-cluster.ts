@@ -11,6 +11,7 @@ import {
 import type { Node } from '../../model/node/node.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
 import type { NodeValueGroup } from '../../model/node/value-groups.ts'
+import { toAnchorSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByDriftRootCause } from '../shared-supersessions.ts'
 
@@ -106,7 +107,7 @@ authenticator: PasswordAuthenticator
       const [outlier] = minority.nodes
       const file = outlier!.node.topology!
       yield {
-        span: file.entries[0]?.span ?? outlier!.node.span,
+        span: file.entries[0] ? toAnchorSpan(file.entries[0].span) : outlier!.node.span,
         message: joinSentences(
           msg`cassandra-topology.properties on [node|nodes] ${listNodes(minority)}`,
           msg`differs from the file on [node|nodes] ${listNodes(majority!)}.`,

@@ -9,7 +9,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { Span } from '../../source/span.ts'
+import { type Span, toAnchorSpan } from '../../source/span.ts'
 import { getDefaultSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { appendLines } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -86,7 +86,7 @@ seed_provider:
         const change = explicitSettings.has(setting)
           ? undefined
           : findDefaultChange(setting, node.version.series, target)
-        if (change) yield createViolation(node, anchor.key.span, setting, change)
+        if (change) yield createViolation(node, toAnchorSpan(anchor.key.span), setting, change)
       }
     }
   },

@@ -5,6 +5,7 @@ import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { toAnchorSpan } from '../../source/span.ts'
 import { findSettingLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
 import { defineRule } from '../rule.ts'
 
@@ -63,7 +64,7 @@ seed_provider:
     if (matchingSeries.length === 0) return
     const anchor = yaml.root.entries.find(entry => entry.key.text === 'cluster_name') ?? yaml.root.entries[0]!
     yield {
-      span: anchor.key.span,
+      span: toAnchorSpan(anchor.key.span),
       message: joinSentences(
         'This file seems to be written for another Cassandra version.',
         msg`It is checked as Cassandra ${version.series}.`,

@@ -27,7 +27,7 @@ import {
   listWorkloadUseRequirements,
 } from '../../simulation/workload-tolerance.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
-import { createSpan } from '../../source/span.ts'
+import { createSpan, toAnchorSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import {
   adviseOnNodeFailure,
@@ -203,7 +203,9 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
     ? 'logins depend on other datacenters'
     : 'some logins will fail while one node is down'
   return {
-    span: userKeyspace?.nameSpan ?? findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span,
+    span: userKeyspace
+      ? toAnchorSpan(userKeyspace.nameSpan)
+      : (findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span),
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
     message: joinSentences(

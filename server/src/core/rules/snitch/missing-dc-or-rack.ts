@@ -8,6 +8,7 @@ import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
+import { toAnchorSpan } from '../../source/span.ts'
 import {
   findPropertyEntry,
   type ParsedSnitchProperties,
@@ -103,7 +104,7 @@ function reportMissingKeys(
 ): Violation {
   const { file, entries } = rackdc
   return {
-    span: entries[0]?.span ?? { file, start: 0, end: 0 },
+    span: toAnchorSpan(entries[0]?.span ?? { file, start: 0, end: 0 }),
     message: joinSentences(
       msg`Node ${node} will not start because ${baseName(file.path)} lacks the [key|keys] ${missing.map(code)}.`,
       msg`Add ${missing.map(key => code(`${key}=…`))}.`,

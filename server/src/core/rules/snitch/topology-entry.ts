@@ -11,6 +11,7 @@ import { findTopologyEntry, locationSourceBySnitch, parseTopologyLocation } from
 import type { Node } from '../../model/node/node.ts'
 import { parseTopologyKey } from '../../model/node/topology-hosts.ts'
 import { knownValue } from '../../source/fact.ts'
+import { toAnchorSpan } from '../../source/span.ts'
 import type { ParsedSnitchProperties, PropertiesFileEntry } from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -80,7 +81,7 @@ endpoint_snitch: PropertyFileSnitch
       isMissing(node, findTopologyEntry(topology, ownAddress))
     )
       yield {
-        span: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
+        span: toAnchorSpan(topology.entries[0]?.span ?? { file, start: 0, end: 0 }),
         effect: 'refuses',
         message: joinSentences(
           msg`Node ${node} will not start because this file has no entry for its address ${ownAddress}`,

@@ -6,7 +6,7 @@
  */
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { type Fact, type Unknown, unknown } from '../../../source/fact.ts'
-import type { Span } from '../../../source/span.ts'
+import { type Span, toAnchorSpan } from '../../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import { findSettingLoadErrors, type SettingsLoaderFlags } from '../load/load-settings.ts'
 import type { LoadedSettingField, LoadedSettingValue } from '../load/loaded-value.ts'
@@ -156,5 +156,5 @@ export function getStartupSettingSpan(config: StartupConfig, ...names: readonly 
   }
   const { yaml } = config
   const anchor = yaml.root?.entries.find(({ key }) => key.text === 'cluster_name') ?? yaml.root?.entries[0]
-  return anchor?.key.span ?? { file: yaml.file, start: 0, end: 0 }
+  return toAnchorSpan(anchor?.key.span ?? { file: yaml.file, start: 0, end: 0 })
 }
