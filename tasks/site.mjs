@@ -66,7 +66,7 @@ if (!existsSync(join(root, 'dist/library.js'))) run(process.execPath, [join(root
 rmSync(staged, { recursive: true, force: true })
 cpSync(join(site, 'pages'), staged, { recursive: true })
 cpSync(join(root, 'docs/images'), join(staged, 'docs/images'), { recursive: true })
-cpSync(join(root, 'docs/images/icon.png'), join(staged, 'public/icon.png'))
+for (const name of ['icon.png', 'simulate.webp']) cpSync(join(root, 'docs/images', name), join(staged, 'public', name))
 stage(`public/${schemaPath}`, read(schemaPath))
 for (const page of pages) stage(page, rewriteLinks(page))
 stagePlayground()
