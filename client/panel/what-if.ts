@@ -7,14 +7,14 @@
  */
 
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import type {
-  PrecomputedSimulation,
-  PrecomputedSimulations,
-} from '../../server/src/core/reports/precomputed-simulations.ts'
+import type { PrecomputedSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
+import { revealSelectedCell } from './availability-matrix.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
+import { expandSimulation } from './expand-simulation.ts'
+import { enableFailureTable, markSelectedFailure } from './failure-table.ts'
 import { createClusterMapPane } from './map-pane.ts'
 import { renderMeshResultPane } from './mesh-result-pane.ts'
-import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfResult, WhatIfState } from './messages.ts'
+import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfState } from './messages.ts'
 import { createReplicationInputField } from './replication-field.ts'
 import { renderResultPane } from './result-pane.ts'
 import { renderSnapshotBanner } from './snapshot-banner.ts'
@@ -50,7 +50,9 @@ function updateSelection(change: {
 }): void {
   if (!state) return
   if (embeddedJson) {
-    showPrecomputedResult(change)
+    // Only single failures are available, so a click takes its target down and restores the previous one.
+    const clickedId = change.lose?.find(id => !state!.lose.includes(id))
+    showPrecomputedResult(change.cluster ?? state.cluster, clickedId)
     return
   }
   const { cluster, lose } = { cluster: state.cluster, lose: state.lose, ...change }
@@ -60,42 +62,30 @@ function updateSelection(change: {
   host.postMessage({ kind: 'lose', ...next })
 }
 
-/**
- * Shows a precomputed result in a standalone page. Only single failures are available, so a click takes its target down
- * and restores the previous one.
- */
-function showPrecomputedResult({
-  cluster = state!.cluster,
-  lose = [],
-}: {
-  cluster?: string
-  lose?: readonly string[]
-}): void {
+/** Shows the precomputed result for one failure target, or for none, in a standalone page. */
+function showPrecomputedResult(cluster: string, clickedId: string | undefined): void {
   if (!precomputed || !state) return
-  const clickedId = lose.find(id => !state!.lose.includes(id))
   const simulation = precomputed.answers.find(
     ({ lose: [targetId], failure }) => failure.cluster === cluster && targetId === clickedId,
   )
-  const { outcomes } = precomputed
   const meshAnswer = precomputed.meshAnswers.find(
     ({ lose: [targetId], failure }) => failure.mesh === cluster && targetId === clickedId,
   )
   const { problem: _, answer: __, meshAnswer: ___, ...rest } = state
   if (simulation)
-    state = { ...rest, cluster, lose: simulation.lose, phase: 'ready', answer: expandSimulation(simulation, outcomes) }
+    state = {
+      ...rest,
+      cluster,
+      lose: simulation.lose,
+      phase: 'ready',
+      answer: expandSimulation(simulation, precomputed),
+    }
   else if (meshAnswer) state = { ...rest, cluster, lose: meshAnswer.lose, phase: 'ready', meshAnswer }
   else {
     const problem = `This report has no result for ${clickedId}. Run \`foretell simulate --lose ${clickedId}\`.`
     state = { ...state, phase: 'failed', problem }
   }
   render()
-}
-
-function expandSimulation(
-  { lose, failure, advice }: PrecomputedSimulation,
-  outcomes: PrecomputedSimulations['outcomes'],
-): WhatIfResult {
-  return { lose, advice, failure: { ...failure, outcomes: failure.outcomes.map(index => outcomes[index]!) } }
 }
 
 function render(): void {
@@ -110,6 +100,7 @@ function render(): void {
   const isFocusInMap = mapView.pane.contains(document.activeElement)
   page.classList.toggle('asking', state.phase === 'asking')
   page.classList.toggle('saved', state.savedOn !== undefined)
+  markSelectedFailure(state.cluster, state.lose)
   page.ariaBusy = String(state.phase === 'asking')
   headerBar.replaceChildren(...renderHeader(state, clusterMap))
   if (clusterMap.snapshot) {
@@ -134,6 +125,7 @@ function render(): void {
       redraw: render,
     }),
   )
+  revealSelectedCell(resultContainer)
   const focusTarget =
     focusedId && (isFocusInMap ? mapView.pane : page).querySelector<HTMLElement>(`[data-id="${CSS.escape(focusedId)}"]`)
   if (focusTarget && focusTarget !== document.activeElement) focusTarget.focus({ preventScroll: true })
@@ -256,12 +248,17 @@ function handleHostMessage(message: MessageToWhatIfPage): void {
   clusters = message.clusters ?? clusters
   state = message.now ?? state
   precomputed = message.answers
-  if (precomputed) showPrecomputedResult({})
+  if (precomputed) showPrecomputedResult(state?.cluster ?? '', undefined)
   else render()
 }
 
-if (embeddedJson) handleHostMessage(JSON.parse(embeddedJson) as MessageToWhatIfPage)
-else {
+if (embeddedJson) {
+  handleHostMessage(JSON.parse(embeddedJson) as MessageToWhatIfPage)
+  enableFailureTable((cluster, id) => {
+    showPrecomputedResult(cluster, id)
+    page.scrollIntoView({ block: 'nearest' })
+  })
+} else {
   window.addEventListener('message', ({ data }: MessageEvent<MessageToWhatIfPage>) => handleHostMessage(data))
   host.postMessage({ kind: 'ready' })
 }

@@ -1,6 +1,15 @@
 /** Tests the HTML page of `foretell report`: it is self-contained, runs only its own script, and escapes names. */
+
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
+import { expandSimulation } from '../../client/panel/expand-simulation.ts'
+import { printFailureOverviews } from '../../server/src/cli/print-failure-overview.ts'
+import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
+import {
+  type PrecomputedSimulations,
+  precomputeSimulations,
+} from '../../server/src/core/reports/precomputed-simulations.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { findLeaks, plantSecrets } from '../secrets/planted-secrets.ts'
 import { runCommand } from './run-command.ts'
@@ -14,7 +23,7 @@ async function generatePage(files: Iterable<readonly [string, string]>): Promise
 const parseEmbeddedJson = (page: string, id: string) =>
   JSON.parse(page.split(`<script type="application/json" id="${id}">`)[1]!.split('</script>')[0]!)
 
-const { files: fixtureFiles } = parseFixture(`#- cluster: 2x3
+const fixture = parseFixture(`#- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
@@ -23,7 +32,7 @@ assertions:
   - shop QUORUM from dc1 survives any 1 datacenter
 `)
 
-const cluster = new Map(fixtureFiles.map(({ path, text }) => [path, text]))
+const cluster = new Map(fixture.files.map(({ path, text }) => [path, text]))
 
 test('embeds the result of every single failure, the findings and the assertions', async () => {
   const page = await generatePage(cluster)
@@ -31,11 +40,75 @@ test('embeds the result of every single failure, the findings and the assertions
   expect(clusters).toHaveLength(1)
   const simulatedFailures = answers.answers.map(({ lose }: { lose: string[] }) => lose.join())
   expect(simulatedFailures).toEqual(expect.arrayContaining(['', 'dc:dc1', 'rack:dc1/r1', 'node:db1']))
-  expect(answers.leftOut).toBe(0)
+  expect(page).not.toContain('Not simulated')
   const { check, promises } = parseEmbeddedJson(page, 'data')
   expect(check.summary.nodes).toBe(6)
   expect(promises.map(({ verdict }: { verdict: string }) => verdict)).toEqual(['kept', 'broken'])
   expect(page).toContain('<strong>failed</strong> <code>shop QUORUM from dc1 survives any 1 datacenter</code>')
+})
+
+const createKeyspace = (name: string, rf: number) =>
+  `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${rf}, 'dc2': ${rf}};\n`
+
+/** Returns the rows of the table of failures, each as its status, its targets and its text. */
+function listFailureRows(page: string) {
+  const table = page.slice(0, page.indexOf('<main'))
+  return [...table.matchAll(/<tr class="(\w+)">(.*?)<\/tr>/g)].map(([, status, row]) => ({
+    status,
+    targets: [...row!.matchAll(/data-target="([^"]+)"/g)].map(([, id]) => id).join(' '),
+    text: row!,
+  }))
+}
+
+test('opens with a table of failures, worst first, in which equal failures share a row', async () => {
+  const schema = createKeyspace('shop', 3) + createKeyspace('sessions', 3).replace("'dc2': 3", "'dc2': 2")
+  const rows = listFailureRows(await generatePage(new Map(cluster).set('schema.cql', schema)))
+  expect(rows.map(({ status, targets }) => `${status} ${targets}`)).toEqual([
+    'fail dc:dc1',
+    'fail dc:dc2',
+    'fail rack:dc2/r1 rack:dc2/r2 rack:dc2/r3',
+    'fail node:db4 node:db5 node:db6',
+    'ok rack:dc1/r1 rack:dc1/r2 rack:dc1/r3',
+    'ok node:db1 node:db2 node:db3',
+  ])
+  expect(rows[3]!.text).toContain('Keyspace sessions, clients in dc2: about 67 % of the data is unavailable')
+  expect(rows[5]!.text).toContain('LOCAL_QUORUM and QUORUM reads and writes succeed')
+})
+
+test('says which failures the table leaves out', () => {
+  const { overviews } = runToCompletion(precomputeSimulations(buildSnapshot(fixture), 10))
+  expect(printFailureOverviews(overviews)).toContain('Not simulated: 4 nodes.')
+})
+
+test('keeps the resilience rows of every keyspace while there are few', async () => {
+  const files = new Map(cluster).set('schema.cql', createKeyspace('shop', 3) + createKeyspace('carts', 3))
+  const [resilience] = parseEmbeddedJson(await generatePage(files), 'data').resilience.clusters
+  const { output } = await runCommand(['resilience', '--format', 'json', '.'], files)
+  expect(resilience).toEqual(JSON.parse(output).clusters[0])
+})
+
+test('grows with distinct replications, not with keyspaces', async () => {
+  const names = Array.from({ length: 200 }, (_, index) => `tenant_${index}`)
+  const schema = names.map(name => createKeyspace(name, 3)).join('') + createKeyspace('sessions', 2)
+  const workloads = names.map(name => `  - { keyspace: ${name}, read: LOCAL_QUORUM, write: QUORUM }\n`).join('')
+  const page = await generatePage(
+    new Map(cluster).set('schema.cql', schema).set('foretell.yaml', `workloads:\n${workloads}`),
+  )
+  expect(page.length).toBeLessThan(3_000_000)
+  const { check, resilience } = parseEmbeddedJson(page, 'data')
+  expect(check.summary.errors).toBe(0)
+  const [{ rows, sameReplicationAs }] = resilience.clusters
+  expect(new Set(rows.map(({ keyspace }: { keyspace: string }) => keyspace))).toEqual(new Set(['tenant_0', 'sessions']))
+  expect(sameReplicationAs).toEqual(Object.fromEntries(names.slice(1).map(name => [name, 'tenant_0'])))
+})
+
+test('the page restores the same outcomes as `simulate` for every keyspace', async () => {
+  const schema = createKeyspace('shop', 3) + createKeyspace('sessions', 2) + createKeyspace('carts', 3)
+  const files = new Map(cluster).set('schema.cql', schema)
+  const saved: PrecomputedSimulations = parseEmbeddedJson(await generatePage(files), 'saved').answers
+  const { failure } = expandSimulation(saved.answers.find(({ lose }) => lose[0] === 'node:db1')!, saved)
+  const { output } = await runCommand(['simulate', '--lose', 'node:db1', '--format', 'json', '.'], files)
+  expect(failure.outcomes).toEqual(JSON.parse(output).clusters[0].outcomes)
 })
 
 test('loads no external resources and allows only its own script', async () => {

@@ -18,6 +18,7 @@ export interface RunOptions {
   readonly standardInput?: string
   readonly columns?: number
   readonly today?: string
+  readonly showProgress?: (phase: string, step?: string) => void
 }
 
 export async function runCommand(
@@ -36,6 +37,7 @@ export async function runCommand(
     writeStderr: text => {
       errorOutput += text
     },
+    ...(options.showProgress && { showProgress: options.showProgress }),
     terminal: { colors: false, columns: options.columns ?? 80 },
     today: () => options.today ?? '2026-06-01',
     readStdin: async () => ({ text: options.standardInput ?? '' }),

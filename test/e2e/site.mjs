@@ -109,6 +109,14 @@ for (const path of [...otherPages, ...manualPages.map(name => `/docs/${name}`)])
       if (found.length > 0) throw new Error(found.join('\n'))
     })
 
+await step('the home page shows the product without scrolling', async () => {
+  await open('/')
+  const picture = page.getByRole('img', { name: /what-if panel/ })
+  await picture.evaluate(image => image.decode())
+  const { y, width, height } = await picture.boundingBox()
+  if (width < 600 || y + height > page.viewportSize().height) throw new Error(`${width} px wide, ends at ${y + height}`)
+})
+
 const samples = JSON.parse(readFileSync(join(folder, 'samples.json'), 'utf8'))
 const sizeOf = ({ files }) => files.reduce((sum, { text }) => sum + text.length, 0)
 const largest = samples.reduce((a, b) => (sizeOf(b) > sizeOf(a) ? b : a)).name
@@ -178,6 +186,9 @@ await step('foretell report works offline and has no serious accessibility viola
     .first()
     .click()
   await page.locator('.sentence', { hasText: 'Down: node db1' }).waitFor()
+  await page.locator('.failures tbody tr').first().getByRole('cell').click()
+  await page.locator('.sentence.fail', { hasText: 'Down: datacenter' }).waitFor()
+  await page.locator('.matrix td.chosen.fails').waitFor()
   await page.screenshot({ path: join(pictures, 'report.png'), fullPage: true })
   const found = await listViolations()
   if (found.length > 0) throw new Error(found.join('\n'))

@@ -1,6 +1,8 @@
 /** Tests `nodes`, `simulate`, `resilience`, the map and the tree for WireGuard meshes without Cassandra. */
+
 import { expect, test } from 'vitest'
 import type { Result } from '../../server/src/core/control-flow/result.ts'
+import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { buildClusterMaps } from '../../server/src/core/reports/cluster-map.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { selectMeshes } from '../../server/src/core/reports/mesh/select-meshes.ts'
@@ -167,7 +169,7 @@ test('the map, the tree and the saved page have the hosts', () => {
   expect(map!.links[0]).toEqual({ between: ['Hubs', 'Hosts'], count: 2, tunnels: ['hub/laptop', 'hub/nas'] })
   const [tree] = buildClusterTree(snapshot, path => `file:///${path}`).clusters
   expect(tree!.children[0]).toMatchObject({ kind: 'host', loseId: 'node:hub', children: [{ name: 'wg0.conf' }] })
-  expect(precomputeSimulations(snapshot, 1).meshAnswers).toMatchObject([
+  expect(runToCompletion(precomputeSimulations(snapshot, 1)).simulations.meshAnswers).toMatchObject([
     { lose: [], failure: { isolated: [] } },
     { lose: ['node:hub'], failure: { isolated: ['laptop', 'nas', 'phone'] } },
   ])

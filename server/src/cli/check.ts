@@ -22,6 +22,7 @@ import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-work
 import { stdinPath } from './piped-input.ts'
 import { printFixesAsUnifiedDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
+import { runWithProgress } from './progress.ts'
 import { listInputFileIds, requireSafeOutput, writeReport } from './write-report.ts'
 
 export async function runCheckCommand(argv: readonly string[], host: CliHost): Promise<number> {
@@ -34,6 +35,7 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
     host,
   )
   const isSelected = createFindingFilter(request, workspace)
+  runWithProgress(workspace.workspace.check(), 'Running rules', host)
   const fixResult: FixResult = request.fix
     ? applySafeFixes(workspace, isSelected, host, !request.diff)
     : { snapshot: workspace.snapshot, fixCount: 0, failedWrites: 0, changes: [] }

@@ -39,6 +39,11 @@ export interface CliHost {
   readonly version: string
   write(text: string): void
   writeStderr(text: string): void
+  /**
+   * Tells a waiting user what the command is doing. A host shows this only on a terminal, and removes it before any
+   * other output.
+   */
+  showProgress?(phase: string, step?: string): void
   /** The capabilities of standard output. */
   readonly terminal: { readonly colors: boolean; readonly columns: number }
   /** Returns the date in the user's time zone, as `YYYY-MM-DD`. */

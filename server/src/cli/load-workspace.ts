@@ -2,6 +2,7 @@
 
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { escapeControlCharacters, stringifyCiSafeJson } from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
 import {
@@ -75,11 +76,10 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
   const paths = readsOnlyGivenPaths ? request.paths : listPathsToRead(requestedPaths, request, host)
   const resolved = resolveConfig(request, [...paths, ...pipedPaths], host)
   const { root, config } = resolved
-  const readResult = host.readPaths(
-    root,
-    paths,
-    path => config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory),
-  )
+  const readResult = host.readPaths(root, paths, path => {
+    host.showProgress?.('Reading files', path)
+    return config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory)
+  })
   const scope = [...requestedPaths, ...pipedPaths].map(path => host.toRootRelativePath(root, path))
   const isInScope = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
   // The findings of a shared file are reported at the symbolic links to it.
@@ -100,6 +100,7 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
     ...(resolved.explicitFile ? { configFile: resolved.explicitFile } : {}),
     ...(readResult.explicitFiles.size > 0 ? { neverExcluded: readResult.explicitFiles } : {}),
   }
+  host.showProgress?.(`Analyzing ${pluralize(files.length, 'file')}`)
   const workspace = request.previous?.workspace ?? createWorkspace(options)
   workspace.apply({ ...computeChange(request.previous, files), options })
   const snapshot = workspace.snapshot()

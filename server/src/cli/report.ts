@@ -1,6 +1,6 @@
 /**
- * `foretell report`: writes a standalone HTML page that works offline. It contains the what-if map, findings,
- * assertions, the changes since a base, and the same data as JSON for programs.
+ * `foretell report`: writes a standalone HTML page that works offline. It contains a table of single failures, the
+ * what-if map, findings, assertions, the changes since a base, and the same data as JSON for programs.
  */
 
 import { createHash } from 'node:crypto'
@@ -12,7 +12,7 @@ import { type AssertionReportEntry, buildAssertionReport } from '../core/reports
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { formatAllClear, listNotAnalyzed, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
 import { precomputeSimulations } from '../core/reports/precomputed-simulations.ts'
-import { buildResilienceReport } from '../core/reports/resilience-report.ts'
+import { buildResilienceReportTask, limitResilienceRows } from '../core/reports/resilience-report.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -24,17 +24,22 @@ import { compareDirectoryWithBase } from './diff.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { changeReportToJson } from './print-changes-json.ts'
+import { printFailureOverviews } from './print-failure-overview.ts'
 import { buildCheckReport, type CheckReport } from './print-json.ts'
+import { runWithProgress } from './progress.ts'
 import { requireOk, UsageError } from './usage.ts'
 import { listInputFileIds, requireSafeOutput } from './write-report.ts'
 
 /** The number of failure targets per cluster for which the page has precomputed results. */
-const maxFailureTargets = 60
+const maxFailureTargets = 100
+/** The number of resilience rows per cluster up to which the data lists every keyspace. A row takes about 1 kB. */
+const maxResilienceRows = 1500
 
 export async function runReportCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('report', argv)
   const workspace = loadWorkspace({ paths: positionals, cassandra: values.cassandra, config: values.config }, host)
   const { snapshot, incomplete, root } = workspace
+  runWithProgress(workspace.workspace.check(), 'Running rules', host)
   const check = buildCheckReport(snapshot.findings, summarizeCheckScope(snapshot), host.version, path =>
     host.formatPath(root, path),
   )
@@ -45,14 +50,19 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
     () => [...listInputFileIds(workspace, host), ...(comparison?.listInputIds() ?? [])],
     host,
   )
+  host.showProgress?.('Checking assertions')
   const assertions = buildAssertionReport(snapshot)
-  const simulations = precomputeSimulations(snapshot, maxFailureTargets)
+  const simulationTask = precomputeSimulations(snapshot, maxFailureTargets)
+  const { simulations, overviews } = runWithProgress(simulationTask, 'Simulating failures', host)
+  const resilienceTask = buildResilienceReportTask(snapshot, {})
+  const resilience = requireOk(runWithProgress(resilienceTask, 'Finding the smallest failing sets', host))
   const maps = buildClusterMaps(snapshot)
   const savedOn = host.today()
   const state = { cluster: maps[0]?.cluster ?? '', lose: [], phase: 'ready', savedOn }
   const assets = host.readPageAssets()
   const page = renderReportPage(assets, {
     title: `Foretell: ${maps.map(({ cluster }) => cluster).join(', ') || 'no cluster'}`,
+    overview: printFailureOverviews(overviews),
     body: [
       comparison ? renderChangesSection(comparison) : '',
       renderAssertionsSection(assertions),
@@ -62,7 +72,7 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
     data: {
       check,
       promises: assertions,
-      resilience: requireOk(buildResilienceReport(snapshot, {})).report,
+      resilience: limitResilienceRows(resilience, maxResilienceRows),
       diff: comparison && changeReportToJson(comparison.report, comparison),
     },
   })
@@ -160,6 +170,8 @@ function renderAssertionsSection(assertions: readonly AssertionReportEntry[]): s
 
 interface ReportPage {
   readonly title: string
+  /** The HTML above and below the what-if part of the page. */
+  readonly overview: string
   readonly body: string
   /** The initial state of the what-if part of the page. */
   readonly initialState: unknown
@@ -173,7 +185,7 @@ interface ReportPage {
  */
 function renderReportPage(
   { style, script }: ReturnType<CliHost['readPageAssets']>,
-  { title, body, initialState, data }: ReportPage,
+  { title, overview, body, initialState, data }: ReportPage,
 ): string {
   const toEscapedJson = (value: unknown) => JSON.stringify(value).replaceAll('<', '\\u003c')
   const code = script.replaceAll('</script', '<\\/script')
@@ -188,7 +200,7 @@ function renderReportPage(
 <title>${escapeHtml(title)}</title>
 <style>${style}</style>
 </head>
-<body class="report"><main aria-label="Failure simulation"></main>${body}
+<body class="report">${overview}<main aria-label="Failure simulation"></main>${body}
 <script type="application/json" id="saved">${toEscapedJson(initialState)}</script>
 <script type="application/json" id="data">${toEscapedJson(data)}</script>
 <script>${code}</script>

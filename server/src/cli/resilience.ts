@@ -4,13 +4,14 @@ import { buildCoverageBlocks } from '../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildMeshResilienceBlocks } from '../core/reports/mesh/mesh-resilience-report.ts'
 import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
-import { buildResilienceReport } from '../core/reports/resilience-report.ts'
+import { buildResilienceReportTask } from '../core/reports/resilience-report.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { parseCliArguments, toScenarioRequest } from './arguments.ts'
 import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace, printReportJson } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
+import { runWithProgress } from './progress.ts'
 import { createTerminalLayout } from './terminal-text.ts'
 import { requireOk } from './usage.ts'
 
@@ -21,7 +22,8 @@ export async function runResilienceCommand(argv: readonly string[], host: CliHos
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const { report, pages } = requireOk(buildResilienceReport(snapshot, toScenarioRequest(values)))
+  const task = buildResilienceReportTask(snapshot, toScenarioRequest(values))
+  const { report, pages } = requireOk(runWithProgress(task, 'Finding the smallest failing sets', host))
   if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)
   else {
     const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))

@@ -4,6 +4,7 @@ import { realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { runCommandLine } from '../cli/main.ts'
+import { createProgressLine } from '../cli/progress.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { enableCompileCache } from './compile-cache.ts'
 import { decodeFileText, type FileText } from './file-text.ts'
@@ -31,6 +32,12 @@ async function readStdin(): Promise<FileText> {
 
 const output: string[] = []
 
+const progress = createProgressLine({
+  getElapsedMillis: () => process.uptime() * 1000,
+  getColumns: () => (getStderr().isTTY && process.env.TERM !== 'dumb' ? getStderr().columns || 80 : undefined),
+  write: text => void getStderr().write(text),
+})
+
 /** Loads a server from its own bundle. Servers write to the standard streams directly. */
 function loadServer(file: string): unknown {
   getStdout()
@@ -44,8 +51,10 @@ const host = createNodeJsCliHost(process.cwd(), {
     output.push(text)
   },
   writeStderr: text => {
+    progress.clear()
     getStderr().write(text)
   },
+  showProgress: progress.show,
   terminal: { colors: shouldUseColors(), columns: getTerminalWidth() },
   readStdin,
   startLanguageServer: async () => {
@@ -60,10 +69,12 @@ const host = createNodeJsCliHost(process.cwd(), {
 
 runCommandLine(process.argv.slice(2), host).then(
   status => {
+    progress.clear()
     process.exitCode = status
     if (output.length > 0) writeStdout(output.join(''))
   },
   (error: unknown) => {
+    progress.clear()
     process.exitCode = 2
     // The error message is omitted, because it may quote a file.
     const { name, stack = '' } = error instanceof Error ? error : { name: 'unknown' }

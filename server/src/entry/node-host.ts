@@ -24,7 +24,7 @@ import {
  */
 export type ProcessIo = Pick<
   CliHost,
-  'write' | 'writeStderr' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'
+  'write' | 'writeStderr' | 'showProgress' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'
 >
 
 export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHost {

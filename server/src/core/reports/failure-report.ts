@@ -65,6 +65,8 @@ export interface FailureRequest extends ScenarioRequest {
   readonly forSeconds?: number | undefined
   /** Adds `gate` to the report. */
   readonly failOnOutage?: boolean | undefined
+  /** Lists the outcomes of only one keyspace of each replication. */
+  readonly onlyRepresentatives?: boolean
 }
 
 export interface ClusterFailureReport {
@@ -204,7 +206,7 @@ export function* buildFailureReportTask(
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
-    const { failure, page } = yield* simulateCluster(candidate)
+    const { failure, page } = yield* simulateCluster(candidate, request.onlyRepresentatives)
     clusters.push(failure)
     pages.push(page)
   }
@@ -238,6 +240,7 @@ interface ClusterRequest
 
 function* simulateCluster(
   request: ClusterRequest,
+  onlyRepresentatives = false,
 ): Task<{ readonly failure: ClusterFailureReport; readonly page: FailureTextReportData }> {
   const { scenario, filter, namedFailure, forSeconds } = request
   const { cluster } = scenario
@@ -262,7 +265,7 @@ function* simulateCluster(
     return { ...outcome, ...(before ? { before } : {}), assuming: [...outcome.assuming, ...assuming] }
   })
   // The outcomes of every keyspace are expanded lazily, because only programs read them.
-  const getAllOutcomes = lazy(() => expandToAllKeyspaces(outcomes, representatives))
+  const getAllOutcomes = lazy(() => (onlyRepresentatives ? outcomes : expandToAllKeyspaces(outcomes, representatives)))
   const cost = estimateOutageImpact(cluster, failure, forSeconds)
   const workloads = listWorkloads(lines, scenario)
   const timeline = buildFailureTimeline(cluster, failure, filter.keyspaces, forSeconds)

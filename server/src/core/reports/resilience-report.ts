@@ -3,12 +3,13 @@
  * nodes that can be restarted together.
  */
 
-import { computeResilienceRows, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import { computeResilienceRowsTask, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { lazy } from '../cache/memoize.ts'
 import { ok, type Result } from '../control-flow/result.ts'
+import { runToCompletion, type Task } from '../control-flow/task.ts'
 import type { Estimate } from '../format/estimate.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -42,6 +43,8 @@ export interface ClusterResilience {
   /** Set if the results rest on saved output. The tolerated failures are in addition to its down nodes. */
   readonly snapshot?: ReportedSnapshot
   readonly rows: readonly ResilienceRowWithLatency[]
+  /** Only after `limitResilienceRows`. Maps each keyspace that has no rows to the keyspace whose rows apply to it. */
+  readonly sameReplicationAs?: Readonly<Record<string, string>>
   /** With authentication enabled, the read of `system_auth` behind a login, for each datacenter that has clients. */
   readonly workloads: readonly ResilienceRow[]
   /** Always for the keyspaces in the files, never for an assumed or requested replication. */
@@ -76,10 +79,19 @@ export interface ResilienceReportResult {
 }
 
 export function buildResilienceReport(snapshot: Snapshot, request: ResilienceRequest): Result<ResilienceReportResult> {
+  return runToCompletion(buildResilienceReportTask(snapshot, request))
+}
+
+/** Like `buildResilienceReport`, but yields regularly so that the caller can show progress. */
+export function* buildResilienceReportTask(
+  snapshot: Snapshot,
+  request: ResilienceRequest,
+): Task<Result<ResilienceReportResult>> {
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const { selected, filter } = selection.value
-  const pages = selected.map(scenario => analyzeCluster(scenario, filter, request.allUp))
+  const pages: ResilienceTextReportData[] = []
+  for (const scenario of selected) pages.push(yield* analyzeCluster(scenario, filter, request.allUp))
   const clusters = pages.map(
     ({ scenario, rows, representatives, workloads, restartPlan, assuming }): ClusterResilience => {
       // The rows of every keyspace are expanded lazily, because only programs read them.
@@ -101,18 +113,34 @@ export function buildResilienceReport(snapshot: Snapshot, request: ResilienceReq
   return ok({ report: { version: 1, clusters, meshes, coverage: snapshot.coverage }, pages })
 }
 
-function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter, allUp = false): ResilienceTextReportData {
+/** Returns the report. A cluster with more than `maxRows` rows keeps those of one keyspace of each replication. */
+export function limitResilienceRows({ report, pages }: ResilienceReportResult, maxRows: number): ResilienceReport {
+  const clusters = report.clusters.map((cluster, index) => {
+    const { rows, representatives } = pages[index]!
+    const represented = [...representatives].filter(([keyspace, representative]) => keyspace !== representative)
+    return represented.length === 0 || cluster.rows.length <= maxRows
+      ? cluster
+      : { ...cluster, rows, sameReplicationAs: Object.fromEntries(represented) }
+  })
+  return { ...report, clusters }
+}
+
+function* analyzeCluster(
+  selected: SelectedScenario,
+  filter: SimulationFilter,
+  allUp = false,
+): Task<ResilienceTextReportData> {
   const { original, scenario } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)
   const keyspaces = projection.keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
   const representatives = chooseRepresentativeKeyspaces(keyspaces)
   const representativeKeyspaces = keyspaces.filter(({ name }) => representatives.get(name) === name)
-  const rows = computeScenarioRows(scenario, representativeKeyspaces, filter)
+  const rows = (yield* computeScenarioRowsTask(scenario, representativeKeyspaces, filter))
     .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
     .map(row => addMinLatency(cluster, row))
   const workloads = logins
-    ? computeScenarioRows(scenario, [{ name: authKeyspaceName, replication: logins.replication }], {
+    ? yield* computeScenarioRowsTask(scenario, [{ name: authKeyspaceName, replication: logins.replication }], {
         operations: ['read'],
         levels: [logins.level],
         clientDatacenters: listLoginRequests(cluster, logins.level, filter).map(({ client }) => client),
@@ -137,14 +165,18 @@ function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter, al
 }
 
 /** Computes the failures that are tolerated in addition to the down nodes. A partial snapshot has no results. */
-export function computeScenarioRows(
+export function computeScenarioRows(...args: Parameters<typeof computeScenarioRowsTask>): readonly ResilienceRow[] {
+  return runToCompletion(computeScenarioRowsTask(...args))
+}
+
+function* computeScenarioRowsTask(
   scenario: Scenario,
   keyspaces: readonly SimulatedKeyspace[],
   filter: SimulationFilter,
-): readonly ResilienceRow[] {
+): Task<readonly ResilienceRow[]> {
   if (scenario.snapshot?.isPartial) return []
   const { simulated } = getClusterAnalysisInput(scenario.cluster)
-  return computeResilienceRows(simulated, keyspaces, filter, findDownNodeIndexes(scenario))
+  return yield* computeResilienceRowsTask(simulated, keyspaces, filter, findDownNodeIndexes(scenario))
 }
 
 function addMinLatency(cluster: Cluster, row: ResilienceRow): ResilienceRowWithLatency {

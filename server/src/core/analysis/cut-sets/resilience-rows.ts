@@ -6,6 +6,7 @@
  * the client's own datacenter is not a failure unit.
  */
 
+import { runToCompletion, type Task } from '../../control-flow/task.ts'
 import type { SimulationFilter } from '../failure/failure-simulation.ts'
 import { createRequestEvaluator } from '../failure/request-evaluator.ts'
 import {
@@ -54,12 +55,17 @@ export interface ResilienceRow {
  * Returns one row for each keyspace, client datacenter with nodes, operation and consistency level in the filter. The
  * failures are in addition to the nodes that are already `down`.
  */
-export function computeResilienceRows(
+export function computeResilienceRows(...args: Parameters<typeof computeResilienceRowsTask>): readonly ResilienceRow[] {
+  return runToCompletion(computeResilienceRowsTask(...args))
+}
+
+/** Like `computeResilienceRows`, but yields before each row. */
+export function* computeResilienceRowsTask(
   cluster: SimulatedCluster,
   keyspaces: readonly SimulatedKeyspace[],
   filter: SimulationFilter = {},
   down: ReadonlySet<number> = new Set(),
-): readonly ResilienceRow[] {
+): Task<readonly ResilienceRow[]> {
   const addDownNodes = createDownNodeAdjuster(cluster, down)
   const rows: ResilienceRow[] = []
   const cache: CutSetCache = { byRequest: new Map(), clientIndependent: new Map() }
@@ -71,6 +77,7 @@ export function computeResilienceRows(
       if (filter.clientDatacenters && !filter.clientDatacenters.includes(clientDatacenter)) continue
       for (const request of resolveRequestRequirements(cluster, replication, clientDatacenter, filter)) {
         const { operation, level, commitLevel, requirements, replication } = request
+        yield `keyspace ${name}, ${level} in ${clientDatacenter}`
         const query = { cluster, paths, replication, clientDatacenter, requirements, operation }
         const smallestFatal = addDownNodes(request, findRequestCutSets(request, query, cache))
         rows.push({

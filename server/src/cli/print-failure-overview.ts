@@ -1,0 +1,73 @@
+/**
+ * The table at the top of the HTML report: which single failure breaks what. The page's script selects a failure on the
+ * map when its row or button is clicked.
+ */
+import { groupBy } from '../core/collections/group-by.ts'
+import { escapeHtml, renderHtmlText } from '../core/format/escape.ts'
+import { capitalize, formatList, pluralize } from '../core/format/text-format.ts'
+import type { FailureOverview, FailureOverviewLine, FailureOverviewRow } from '../core/reports/failure-overview.ts'
+import type { FailureTarget } from '../core/reports/failure-target-list.ts'
+
+/** Further rows, and further targets of a row, are collapsed. */
+const [maxRows, maxTargets] = [12, 3]
+
+export function printFailureOverviews(overviews: readonly FailureOverview[]): string {
+  if (overviews.length === 0) return ''
+  return `<section class="failures" aria-labelledby="failures"><h1 id="failures">Which failure breaks what</h1><p class="quiet">One failure at a time, worst first. Click a row to see the failure on the map.</p>${overviews.map(printOverview).join('')}</section>`
+}
+
+function printOverview({ name, isMesh, baseline, rows, notSimulated }: FailureOverview): string {
+  const printTable = (tableRows: readonly FailureOverviewRow[]) =>
+    `<table data-cluster="${escapeHtml(name)}"><thead><tr><th scope="col">Down</th><th scope="col">What breaks</th></tr></thead><tbody>${tableRows.map(row => printRow(row, isMesh)).join('')}</tbody></table>`
+  const problems = baseline.filter(({ status }) => status !== 'NOTE')
+  const moreRows = rows.slice(maxRows)
+  const moreFailures = moreRows.filter(({ status }) => status === 'FAIL').length
+  const moreLabel = `${pluralize(moreRows.length, 'more row')}${moreFailures > 0 ? `, including ${pluralize(moreFailures, 'failure')}` : ''}`
+  const omitted = [...groupBy(notSimulated, target => getNoun(target, isMesh))].map(([noun, { length }]) =>
+    pluralize(length, noun),
+  )
+  return [
+    `<h2>${isMesh ? 'Mesh' : 'Cluster'} ${escapeHtml(name)}</h2>`,
+    ...baseline.filter(({ status }) => status === 'NOTE').map(printLine),
+    problems.length > 0
+      ? `<p>These problems exist already. Any failure below can make them worse.</p>${problems.map(printLine).join('')}`
+      : '',
+    printTable(rows.slice(0, maxRows)),
+    moreRows.length > 0 ? `<details><summary>${moreLabel}</summary>${printTable(moreRows)}</details>` : '',
+    omitted.length > 0
+      ? printLine({
+          status: 'NOTE',
+          says: `Not simulated: ${formatList(omitted, 5)}. Use \`foretell simulate --lose\` or \`foretell resilience\`.`,
+        })
+      : '',
+  ].join('')
+}
+
+function printRow({ targets, status, lines, numbersDiffer }: FailureOverviewRow, isMesh: boolean): string {
+  const first = targets[0]!
+  const noun = getNoun(first, isMesh)
+  const printButtons = (listed: readonly FailureTarget[]) =>
+    `<div class="chips">${listed.map(({ id, name }) => `<button type="button" class="chip" data-target="${escapeHtml(id)}" aria-pressed="false">${escapeHtml(name)}</button>`).join('')}</div>`
+  const moreTargets = targets.slice(maxTargets)
+  const heading = [
+    targets.length === 1 ? capitalize(noun) : `Any one of ${pluralize(targets.length, noun)}`,
+    printButtons(targets.slice(0, maxTargets)),
+    moreTargets.length > 0
+      ? `<details><summary>${moreTargets.length} more</summary>${printButtons(moreTargets)}</details>`
+      : '',
+  ]
+  const effects = [
+    ...lines.map(printLine),
+    lines.length === 0 ? '<p>The same problems as without this failure.</p>' : '',
+    numbersDiffer
+      ? `<p class="quiet">Shown for ${noun} ${escapeHtml(first.name)}. The details vary by ${noun}.</p>`
+      : '',
+  ]
+  return `<tr class="${status.toLowerCase()}"><th scope="row">${heading.join('')}</th><td>${effects.join('')}</td></tr>`
+}
+
+function printLine({ status, says }: Pick<FailureOverviewLine, 'status' | 'says'>): string {
+  return `<p class="${status.toLowerCase()}"><b class="status">${status}</b> <span>${renderHtmlText(says)}</span></p>`
+}
+
+const getNoun = ({ kind }: FailureTarget, isMesh: boolean): string => (isMesh && kind === 'node' ? 'host' : kind)
