@@ -19,5 +19,9 @@ export function expandSimulation(
   const outcomes = pairs.flatMap(([keyspace, representative]) =>
     (byKeyspace.get(representative) ?? []).map(outcome => ({ ...outcome, keyspace })),
   )
-  return { lose, advice, failure: { ...failure, outcomes } }
+  const workloads = failure.workloads.map(([workload, explanation]) => ({
+    ...shared.workloads[workload]!,
+    says: shared.explanations[explanation]!,
+  }))
+  return { lose, advice, failure: { ...failure, outcomes, workloads } }
 }

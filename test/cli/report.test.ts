@@ -102,13 +102,14 @@ test('grows with distinct replications, not with keyspaces', async () => {
   expect(sameReplicationAs).toEqual(Object.fromEntries(names.slice(1).map(name => [name, 'tenant_0'])))
 })
 
-test('the page restores the same outcomes as `simulate` for every keyspace', async () => {
+test('the page restores the same result as `simulate` for every keyspace', async () => {
   const schema = createKeyspace('shop', 3) + createKeyspace('sessions', 2) + createKeyspace('carts', 3)
-  const files = new Map(cluster).set('schema.cql', schema)
+  const workloads = 'workloads: [{ keyspace: sessions, read: LOCAL_QUORUM }, { keyspace: carts, write: ALL }]'
+  const files = new Map(cluster).set('schema.cql', schema).set('foretell.yaml', workloads)
   const saved: PrecomputedSimulations = parseEmbeddedJson(await generatePage(files), 'saved').answers
   const { failure } = expandSimulation(saved.answers.find(({ lose }) => lose[0] === 'node:db1')!, saved)
   const { output } = await runCommand(['simulate', '--lose', 'node:db1', '--format', 'json', '.'], files)
-  expect(failure.outcomes).toEqual(JSON.parse(output).clusters[0].outcomes)
+  expect(failure).toEqual(JSON.parse(output).clusters[0])
 })
 
 test('loads no external resources and allows only its own script', async () => {

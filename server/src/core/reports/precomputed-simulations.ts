@@ -2,13 +2,16 @@
  * Precomputed simulations for a standalone page, which has no server to query. They cover the state with all nodes up
  * and the failure of each single target, up to a limit.
  *
- * Their size grows with the number of distinct replications, not of keyspaces. Most outcomes and explanations are
- * identical, so the simulations share one list of each.
+ * Their size grows with the number of distinct replications, not of keyspaces. Most outcomes, workloads and
+ * explanations are identical, so the simulations share one list of each.
  */
+
 import type { Task } from '../control-flow/task.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStandaloneMeshes, type StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { resolveMeshFailure } from '../simulation/mesh-failure.ts'
+import { getSnapshotState } from '../simulation/snapshot-state.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import {
   buildFailureOverview,
@@ -16,7 +19,12 @@ import {
   type SingleFailure,
   summarizeClusterFailure,
 } from './failure-overview.ts'
-import { buildFailureReport, type ClusterFailureReport, type ComparedOutcome } from './failure-report.ts'
+import {
+  buildFailureReport,
+  type ClusterFailureReport,
+  type ComparedOutcome,
+  type WorkloadReport,
+} from './failure-report.ts'
 import { type FailureTarget, listClusterFailureTargets } from './failure-target-list.ts'
 import { buildMeshFailureReport, type MeshFailureSummary, summarizeMeshFailure } from './mesh/mesh-failure-report.ts'
 import { listMeshFailureTargets } from './mesh/mesh-map.ts'
@@ -24,6 +32,7 @@ import { listOutageAdvice, type OutageAdvice } from './outage-advice.ts'
 
 export interface PrecomputedSimulations {
   readonly outcomes: readonly Omit<ComparedOutcome, 'because'>[]
+  readonly workloads: readonly Omit<WorkloadReport, 'says'>[]
   readonly explanations: readonly string[]
   /** For each cluster, pairs of a keyspace and the keyspace whose outcomes it shares. */
   readonly representatives: readonly { readonly cluster: string; readonly pairs: readonly [string, string][] }[]
@@ -38,9 +47,10 @@ export interface MeshSimulation {
 
 export interface PrecomputedSimulation {
   readonly lose: readonly string[]
-  readonly failure: Omit<ClusterFailureReport, 'outcomes'> & {
+  readonly failure: Omit<ClusterFailureReport, 'outcomes' | 'workloads'> & {
     /** Indexes into the shared lists of outcomes and explanations, for one keyspace of each replication. */
     readonly outcomes: readonly (readonly [outcome: number, explanation: number])[]
+    readonly workloads: readonly (readonly [workload: number, explanation: number])[]
   }
   readonly advice: readonly OutageAdvice[]
 }
@@ -55,6 +65,7 @@ export interface PrecomputedReport {
 export function* precomputeSimulations(snapshot: Snapshot, maxTargets: number): Task<PrecomputedReport> {
   const store: SimulationStore = {
     outcomes: createInterner(),
+    workloads: createInterner(),
     explanations: createInterner(),
     representatives: [],
     answers: [],
@@ -62,7 +73,8 @@ export function* precomputeSimulations(snapshot: Snapshot, maxTargets: number): 
   }
   const overviews: FailureOverview[] = []
   for (const cluster of snapshot.clusters) {
-    const targets = listClusterFailureTargets(cluster)
+    const alreadyDown = getSnapshotState(getRunningCluster(cluster), false)?.down.map(({ name }) => `node:${name}`)
+    const targets = listClusterFailureTargets(cluster).filter(({ id }) => !alreadyDown?.includes(id))
     const simulate = (target?: FailureTarget) => simulateCluster(snapshot, cluster, target, store)
     overviews.push(yield* simulateTargets({ name: cluster.name, isMesh: false, targets }, maxTargets, simulate))
   }
@@ -71,12 +83,18 @@ export function* precomputeSimulations(snapshot: Snapshot, maxTargets: number): 
     const simulate = (target?: FailureTarget) => simulateMesh(snapshot, mesh, target, store)
     overviews.push(yield* simulateTargets({ name: mesh.name, isMesh: true, targets }, maxTargets, simulate))
   }
-  const simulations = { ...store, outcomes: store.outcomes.values, explanations: store.explanations.values }
+  const simulations = {
+    ...store,
+    outcomes: store.outcomes.values,
+    workloads: store.workloads.values,
+    explanations: store.explanations.values,
+  }
   return { simulations, overviews }
 }
 
 interface SimulationStore {
   readonly outcomes: Interner<PrecomputedSimulations['outcomes'][number]>
+  readonly workloads: Interner<PrecomputedSimulations['workloads'][number]>
   readonly explanations: Interner<string>
   readonly representatives: PrecomputedSimulations['representatives'][number][]
   readonly answers: PrecomputedSimulation[]
@@ -120,11 +138,12 @@ function simulateCluster(
   const outcomes = failure.outcomes.map(
     ({ because, ...outcome }) => [store.outcomes.add(outcome), store.explanations.add(because)] as const,
   )
-  // The page uses the workloads only to see what clients request, so one keyspace stands for all.
-  const workloads = new Map(failure.workloads.map(item => [JSON.stringify({ ...item, keyspace: '', says: '' }), item]))
+  const workloads = failure.workloads.map(
+    ({ says, ...workload }) => [store.workloads.add(workload), store.explanations.add(says)] as const,
+  )
   store.answers.push({
     lose,
-    failure: { ...failure, outcomes, workloads: [...workloads.values()] },
+    failure: { ...failure, outcomes, workloads },
     advice: listOutageAdvice(page),
   })
   return summarizeClusterFailure(target, page.lines, failure.says)
