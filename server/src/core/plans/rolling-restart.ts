@@ -46,10 +46,10 @@ export function groupNodesByDatacenter(
 /** A node's own `nodetool status` shows it as UN even while it is drained or the other nodes cannot reach it. */
 export function describeRestartCheck(batches: readonly (readonly string[])[]): string {
   return joinSentences(
+    batches.length > 1 &&
+      `Check the following before you go on to the next ${batches.some(batch => batch.length > 1) ? 'batch' : 'node'}.`,
     'On a node that you did not just restart, `nodetool status` must show every node as UN.',
     'On each restarted node, `nodetool statusbinary` must print "running".',
-    batches.length > 1 &&
-      `Do not go on to the next ${batches.some(batch => batch.length > 1) ? 'batch' : 'node'} until both checks pass.`,
   )
 }
 
