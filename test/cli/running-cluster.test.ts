@@ -1,5 +1,6 @@
 /** The commands on saved output: how it joins the files, and what is simulated from it. */
 import { describe, expect, test } from 'vitest'
+import type { CheckReport } from '../../server/src/cli/print-json.ts'
 import { buildFailureReport, type FailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { NodesReport } from '../../server/src/core/reports/nodes-report.ts'
 import { buildResilienceReport, type ResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
@@ -35,6 +36,9 @@ const save = (nodes: readonly RunningNode[], keyspaces: Files = { shop: 'dc1=3' 
 })
 const schema = (rf: number) =>
   `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${rf}};`
+
+const withOwnership = (nodes: readonly RunningNode[], share: string) =>
+  formatStatus(nodes).replace('Owns', 'Owns (effective)').replaceAll(' ? ', ` ${share} `)
 
 function declareNode(name: string, address: string, rack: string, folder = ''): Files {
   const yaml = `cluster_name: orders
@@ -119,6 +123,81 @@ describe('joining output to files', () => {
     expect(await listNodes({ ...declared, 'status.txt': status })).toHaveLength(3)
   })
 
+  describe('evidence', () => {
+    const declare = (hosts: readonly number[], name = 'orders', datacenter = 'dc1', folder = ''): Files =>
+      Object.fromEntries(
+        hosts
+          .flatMap(i => Object.entries(declareNode(`db${i}`, `10.1.0.${i}`, `r${i}`, folder)))
+          .map(([path, text]) => [path, text.replace('orders', name).replace('dc1', datacenter)]),
+      )
+    const [all, three] = [save(healthy), save(healthy.slice(0, 3))]
+    test.each<[string, Files, number]>([
+      ['another name', { ...declare([1], 'renamed'), ...all }, 1],
+      ['another datacenter', { ...declare([1, 2, 3], 'orders', 'east'), ...all }, 1],
+      ['both, on exactly the same nodes', { ...declare([1, 2, 3], 'dev', 'east'), ...three }, 1],
+      ['both, on some of the nodes', { ...declare([1, 2, 3], 'dev', 'east'), ...all }, 2],
+      ['another datacenter and most addresses', { ...declare([1, 21, 22], 'orders', 'east'), ...all }, 2],
+      [
+        'another name in two candidates',
+        { ...declare([1, 2], 'dev', 'dc1', 'dev/'), ...declare([1, 2, 3], 'qa', 'dc1', 'qa/'), ...all },
+        3,
+      ],
+      [
+        'two running clusters that fit equally well',
+        {
+          ...declare([1, 2]),
+          'a.txt': formatStatus(createRunningNodes(['UN', 'UN'], 3, 'a')),
+          'b.txt': formatStatus(createRunningNodes(['UN', 'UN'], 3, 'b')),
+        },
+        3,
+      ],
+    ])('%s', async (_, files, clusters) => expect(await listNodes(files)).toHaveLength(clusters))
+  })
+
+  test('numbered host IDs do not join two clusters', async () => {
+    const toStatus = (subnet: string) =>
+      formatStatus(healthy)
+        .replaceAll('a0000000-0000-4000-8000', '6d194555-f6eb-41d0-c000')
+        .replaceAll('10.1.0.', subnet)
+    expect(await listNodes({ 'a.txt': toStatus('10.1.0.'), 'b.txt': toStatus('10.2.0.') })).toHaveLength(2)
+  })
+
+  describe('containers without addresses', () => {
+    const service = (i: number) => `  db${i}:
+    image: cassandra:5.0
+    environment:
+      CASSANDRA_CLUSTER_NAME: orders
+      CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
+      CASSANDRA_DC: dc1
+      CASSANDRA_RACK: r${i}
+      CASSANDRA_SEEDS: db1
+`
+    const compose = { 'compose.yaml': `services:\n${[1, 2, 3].map(service).join('')}`, 'schema.cql': schema(3) }
+    const members = oneDown.slice(0, 3)
+    const files = { ...compose, ...save(members) }
+
+    test('count once, and cause no drift', async () => {
+      const { summary, findings } = await runJson<CheckReport>(files, 'check')
+      expect(summary).toMatchObject({ nodes: 3, clusters: 1 })
+      expect(findings.map(({ rule }) => rule).filter(rule => rule.startsWith('live/'))).toEqual(['live/nodes-down'])
+      expect((await run(files, 'nodes')).output).toContain('3 nodes in 1 datacenter')
+    })
+
+    test('are simulated as the members, and are not guessed', async () => {
+      expect((await simulateQuorum(files, '--lose 10.1.0.3')).verdict).toBe('fails')
+      expect((await run(files, 'simulate --lose db1')).errorOutput).toContain('Run nodetool with `-r`')
+      expect((await run(files, 'plan rolling-restart')).output).toContain('Not met: Node 10.1.0.2 is down')
+    })
+
+    test('need the same name, or else the same node counts', async () => {
+      const renamed = formatStatus(members) + formatDescribeCluster(members, {}, 'billing')
+      expect(await listNodes({ ...compose, 'status.txt': renamed })).toHaveLength(2)
+      expect(await listNodes({ ...compose, 'status.txt': formatStatus(healthy) })).toHaveLength(2)
+      expect(await listNodes({ ...compose, 'status.txt': formatStatus(members) })).toHaveLength(1)
+      expect(await listNodes({ ...compose, ...save(healthy) })).toHaveLength(1)
+    })
+  })
+
   test('a node is down if any view says so', async () => {
     const [nodes] = await listNodes({ 'a.txt': formatStatus(healthy), 'b.txt': formatStatus(oneDown) })
     expect(nodes!.filter(node => node.endsWith('down'))).toEqual(['10.1.0.2 snapshot down'])
@@ -192,6 +271,23 @@ describe('simulate', () => {
     const files = save(nodes, { shop: 'dc1=1' })
     expect((await simulateQuorum(files)).verdict).toBe('survives')
     expect((await simulateQuorum(files, '--lose 10.1.0.1')).verdict).toBe('fails')
+    const command = 'resilience --keyspace shop --level ONE --operation'
+    const findCutSets = async (options: string) =>
+      (await runJson<ResilienceReport>(files, `${command} ${options}`)).clusters[0]!.rows[0]!.smallestFatal
+    for (const options of ['read', 'read --all-up'])
+      expect(await findCutSets(options)).toMatchObject({
+        nodes: { sets: [['10.1.0.1']] },
+        racks: { sets: [['dc1/r1']] },
+      })
+    expect((await findCutSets('scan')).nodes.size).toBe(0)
+    expect((await run(files, 'check --select live')).output).not.toContain('fail now')
+  })
+
+  test('ownership that does not add up shows that a joining node replaces a dead one', async () => {
+    const status = withOwnership(withState(1, 'UJ'), '50.0%').replace(/(UJ.{1,40})50.0%/, '$1?')
+    const result = await simulateQuorum({ 'status.txt': status, 'schema.cql': schema(3) })
+    expect(result.lost.nodes).toEqual(['10.1.0.2'])
+    expect(result.assuming).toContain('10.1.0.2 is replacing a dead node')
   })
 
   test('a status that is cut off gives no certain result', async () => {
@@ -258,6 +354,39 @@ describe('--fail-on-outage', () => {
     ['unknown authentication', weakAuth, '10.1.0.1', '--no-auth'],
     ['disabled authentication', weakAuth, '10.1.0.1 --no-auth', undefined],
     ['enabled authentication', { ...weakAuth, 'settings.txt': authTable }, '10.1.0.1 --no-auth', 'Logins will fail'],
+    [
+      'a query for the authenticator alone',
+      { ...weakAuth, 'settings.txt': formatSettingsTable({ authenticator: 'AllowAllAuthenticator' }) },
+      '10.1.0.1',
+      undefined,
+    ],
+    [
+      'ownership that fits the files',
+      { 'status.txt': withOwnership(healthy, '50.0%'), 'schema.cql': schema(3) },
+      '10.1.0.1 --no-auth',
+      undefined,
+    ],
+    [
+      'ownership that contradicts the files',
+      { 'status.txt': withOwnership(healthy, '33.3%'), 'schema.cql': schema(3) },
+      '10.1.0.1 --no-auth',
+      '`Owns` column',
+    ],
+    ...Object.entries({
+      replication: save(healthy, { shop: 'dc1=2' }),
+      members: save(healthy.slice(0, 5)),
+      racks: save(healthy.map(node => ({ ...node, rack: 'r1' }))),
+      tokens: save(healthy.map(node => ({ ...node, tokens: [node.tokens[0]! + 1n] }))),
+    }).map(
+      ([subject, newer]) =>
+        [
+          `two snapshots with different ${subject}`,
+          { ...save(healthy), 'newer.txt': newer['cluster.txt'] },
+          '10.1.0.1',
+          'not analyzed',
+        ] as const,
+    ),
+    ['two equal snapshots', { ...save(healthy), 'b.txt': save(healthy)['cluster.txt'] }, '10.1.0.1', undefined],
     ['a leaving node', save(withState(1, 'UL')), '10.1.0.1', 'joining, leaving or moving'],
     [
       'a missing datacenter',
@@ -279,6 +408,12 @@ describe('--fail-on-outage', () => {
     if (reason === undefined) expect(gate!.reasons).toEqual([])
     else expect(gate!.reasons.join('\n')).toContain(reason)
     expect(status).toBe(reason === undefined ? 0 : 1)
+  })
+
+  test('says what a pass ignores, and how to leave out a keyspace', async () => {
+    const command = 'simulate --fail-on-outage --lose 10.1.0.3'
+    expect((await run(save(oneDown), `${command} --all-up`)).output).toContain('ignores that node 10.1.0.2 is down')
+    expect((await run(save(healthy, { shop: 'dc1=3', scratch: 'dc1=1' }), command)).output).toContain('`--keyspace`')
   })
 })
 
@@ -350,4 +485,15 @@ test('diff does not take a new snapshot for an edit', async () => {
   const files = { ...base, 'new/schema.cql': schema(3), 'new/cluster.txt': save(oneDown.slice(0, 5))['cluster.txt'] }
   expect((await run(files, 'diff new --base old')).errorOutput).toContain('No changes to cluster configuration')
   expect((await run({ ...files, 'new/schema.cql': schema(2) }, 'diff new --base old')).output).toContain('shop')
+})
+
+test.each(['pretty', 'markdown', 'json'])('check and diff name the snapshot in the format %s', async format => {
+  const files = {
+    'old/schema.cql': schema(3),
+    'new/schema.cql': schema(2),
+    'new/cluster.txt': save(healthy)['cluster.txt'],
+  }
+  const note = /saved output in \S{0,9}cluster.txt|"snapshot": \{/
+  expect((await run(files, `check new --format ${format}`)).output).toMatch(note)
+  expect((await run(files, `diff new --base old --format ${format}`)).output).toMatch(note)
 })

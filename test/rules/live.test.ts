@@ -1,7 +1,9 @@
 /** Tests the cases of the `live` rules that their examples do not show, above all those that must not be reported. */
+
 import { describe, expect, test } from 'vitest'
 import { getFindings } from '../check.ts'
 import { exampleKeys } from '../example-mesh.ts'
+import { createRunningNodes, formatDescribeCluster, formatStatus } from '../saved-outputs.ts'
 
 const getMessages = (rule: string, fixture: string) => getFindings(rule, fixture).map(({ message }) => message)
 
@@ -30,6 +32,45 @@ describe('live/drift-setting', () => {
     expect(check(file, toLog('1h') + toTable({ max_hint_window: '180m' }))).toEqual([])
   })
 
+  test('compares nested switches under the names of every version', () => {
+    const file = 'server_encryption_options:\n  internode_encryption: all'
+    for (const name of ['.internode_encryption', '_internode_encryption'])
+      expect(check(file, toTable({ max_hint_window: '3h', [`server_encryption_options${name}`]: 'none' }))).toEqual([
+        expect.stringContaining('internode_encryption: none'),
+      ])
+    const same = {
+      'server_encryption_options.internode_encryption': 'all',
+      'server_encryption_options.optional': 'true',
+    }
+    expect(check(file, toTable(same))).toEqual([])
+  })
+
+  test('compares seeds without their order and default port', () => {
+    const file =
+      'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n' +
+      '      - seeds: "10.20.1.11:7000, 10.20.1.12"'
+    const checkSeeds = (text: string) => check(file, toTable({ 'seed_provider.parameters': text }))
+    expect(checkSeeds('{seeds=10.20.1.12,10.20.1.11}')).toEqual([])
+    expect(checkSeeds('{"seeds":"10.20.1.11"}')).toEqual([expect.stringContaining('with the seeds `10.20.1.11`')])
+  })
+
+  test('reads the nodetool commands that print one setting', () => {
+    const output = `#- dc1/db1/live.txt
+Current max hint window: 600000 ms
+Current timeout for type read: 5000 ms
+Current compaction throughput: 8 MB/s
+Hinted handoff is not running
+Data center dc2 is disabled
+`
+    const messages = check('max_hint_window: 3h\nread_request_timeout: 5s', output)
+    expect(messages.map(message => /`(.{1,60}?)`/.exec(message)?.[1]).sort()).toEqual([
+      'compaction_throughput: 8MiB/s',
+      'hinted_handoff_disabled_datacenters: [dc2]',
+      'hinted_handoff_enabled: false',
+      'max_hint_window: 600000ms',
+    ])
+  })
+
   test('ignores computed values and rounded old names', () => {
     const table = toTable({
       disk_access_mode: 'standard',
@@ -52,7 +93,7 @@ const toStatus = (datacenter: string, ...rows: string[]) =>
 
 test('the default location of a down node is no drift', () => {
   const fixture = `#- cluster: 1x2\n#- status.txt\n${toStatus('DC1', 'DN  10.20.1.12  ?  16  0.0%  null  r1')}${toStatus('dc1', 'UN  10.20.1.11  1 GiB  16  100.0%  null  r1')}`
-  expect(getFindings('live', fixture).map(({ rule }) => rule)).toEqual(['live/false-datacenter'])
+  expect(getFindings('live', fixture).map(({ rule }) => rule)).toEqual(['live/false-datacenter', 'live/nodes-down'])
 })
 
 test.each([
@@ -102,4 +143,30 @@ describe('live/drift-tunnel', () => {
   ])('reports %s replaced with %s', (before, after, message) => {
     expect(check(toShow(toPeer(2), toPeer(3)).replace(before, after))).toEqual([expect.stringContaining(message)])
   })
+})
+
+describe('live/separate-rings', () => {
+  const toStatus = (path: string, ...addresses: readonly string[]) =>
+    `#- ${path}\nDatacenter: dc1\n--  Address  Load  Tokens  Owns (effective)  Host ID  Rack\n` +
+    addresses.map(address => `UN  ${address}  12 GiB  16  100.0%  ...  r1\n`).join('')
+
+  test('finds the rings of one declared cluster in several files, and does not advise deleting the files', () => {
+    const fixture = `#- cluster: 1x4\n${toStatus('a.txt', '10.20.1.11', '10.20.1.12')}${toStatus('b.txt', '10.20.1.13', '10.20.1.14')}`
+    expect(getMessages('live/separate-rings', fixture)).toEqual([expect.stringContaining('10.20.1.13 and 10.20.1.14')])
+    expect(getMessages('live/drift-node-not-in-ring', fixture)).toEqual([])
+  })
+
+  test('without files, needs a lone node in the same subnet', () => {
+    const find = (...addresses: readonly string[]) =>
+      getMessages('live/separate-rings', toStatus('a.txt', '10.1.0.1', '10.1.0.2') + toStatus('b.txt', ...addresses))
+    expect(find('10.1.0.3')).toHaveLength(1)
+    expect(find('127.0.0.1')).toEqual([])
+    expect(find('10.1.0.3', '10.1.0.4')).toEqual([])
+  })
+})
+
+test('a keyspace that exists is not said to be rejected', () => {
+  const nodes = createRunningNodes(['UN', 'UN', 'UN'])
+  const fixture = `#- cluster.txt\n${formatStatus(nodes)}${formatDescribeCluster(nodes, { shop: 'DC1=3' })}`
+  expect(getMessages('replication/unknown-datacenter', fixture)).toEqual([expect.stringContaining('no replicas there')])
 })

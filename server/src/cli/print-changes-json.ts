@@ -41,6 +41,7 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
     })),
     unknown: [...report.unknown, ...missing.map(({ path, reason }) => ({ fact: path, why: reason }))],
     coverage: mapCoveragePaths(report.coverage, formatPath),
+    ...(report.snapshots.length > 0 && { snapshot: { files: report.snapshots.map(formatPath) } }),
   }
 }
 

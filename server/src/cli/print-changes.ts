@@ -11,7 +11,7 @@ import type { ChangeReport } from '../core/change-review/change-report.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { listAllEditsCommand } from '../core/reports/coverage-text.ts'
+import { formatSnapshotNotes, listAllEditsCommand } from '../core/reports/coverage-text.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -33,6 +33,10 @@ export function printChanges(
     paint.bold(replaceControlCharacters(escapeControlCharacters(summarizeChangeReport(report)))),
     ...groupChanges(report).flatMap(group => ['', ...printGroup(group, formatLocation, layout)]),
     ...printFooter(report, layout),
+    ...formatSnapshotNotes(report.snapshots, path => escapeControlCharacters(formatPath(path))).flatMap(note => [
+      '',
+      ...wordWrap(note, layout.width),
+    ]),
   ]
   return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(report.coverage, formatPath), layout, listAllEditsCommand)}`
 }

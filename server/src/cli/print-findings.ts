@@ -3,7 +3,7 @@
 import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
-import { listConfigurationPaths } from '../core/workspace/snapshot.ts'
+import { listConfigurationPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
 import { selectClusters } from './load-workspace.ts'
@@ -74,5 +74,6 @@ function buildSummary({ snapshot, request, workspace }: CheckRun): CheckSummary 
     nodes: request.isolated ? 0 : clusters.reduce((sum, cluster) => sum + cluster.nodes.length, 0),
     clusters: request.isolated ? 0 : clusters.length,
     coverage: snapshot.coverage,
+    snapshots: listSnapshotPaths(clusters),
   }
 }

@@ -18,6 +18,8 @@ export interface CheckSummary {
   readonly nodes: number
   readonly clusters: number
   readonly coverage: Coverage
+  /** The files of saved output that the analysis used. */
+  readonly snapshots: readonly string[]
 }
 
 type PathFormatter = (path: string) => string
@@ -36,7 +38,7 @@ export type CheckReport = ReturnType<typeof buildCheckReport>
 /** Builds the object that `foretell check --format json` prints. */
 export function buildCheckReport(
   findings: readonly Finding[],
-  { files, nodes, clusters, coverage }: Omit<CheckSummary, 'requestedFiles'>,
+  { files, nodes, clusters, coverage, snapshots }: Omit<CheckSummary, 'requestedFiles'>,
   version: string,
   formatPath: PathFormatter,
 ) {
@@ -55,6 +57,7 @@ export function buildCheckReport(
     },
     findings: findings.map(finding => findingToJson(finding, formatPath)),
     coverage: mapCoveragePaths(coverage, formatPath),
+    ...(snapshots.length > 0 && { snapshot: { files: snapshots.map(formatPath) } }),
   }
 }
 

@@ -7,7 +7,7 @@ import { addToGroup } from '../core/collections/group-by.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
-import { formatAllClear } from '../core/reports/coverage-text.ts'
+import { formatAllClear, formatSnapshotNotes } from '../core/reports/coverage-text.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -156,6 +156,8 @@ function printSummary(report: PrettyReport, paint: TerminalPainter): string[] {
     lines.push(
       (coverage.complete ? paint.green : paint.yellow)(formatAllClear({ kind: 'no-findings', scope }, coverage)),
     )
+  for (const note of formatSnapshotNotes(report.snapshots, report.formatPath))
+    lines.push(...wordWrap(replaceControlCharacters(note), report.columns))
   const fixable = report.findings.filter(finding => finding.fixes().some(fix => fix.safe)).length
   if (report.fixCount !== undefined) lines.push(...summarizeFixes(report.fixCount, report.findings))
   else if (fixable > 0)

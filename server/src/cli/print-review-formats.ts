@@ -9,7 +9,12 @@ import {
 } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatRuleReference } from '../core/help/documentation-url.ts'
-import { formatAllClear, notAnalyzedHeading, renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
+import {
+  formatAllClear,
+  formatSnapshotNotes,
+  notAnalyzedHeading,
+  renderCoverageMarkdown,
+} from '../core/reports/coverage-text.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -57,7 +62,8 @@ export function printMarkdownFindings(
 ): string {
   const { coverage, requestedFiles } = summary
   const scope = describeCheckScope(summary)
-  const coverageSection = renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath))
+  const notes = formatSnapshotNotes(summary.snapshots, formatPath).map(note => `\n${renderMarkdownText(note)}\n`)
+  const coverageSection = notes.join('') + renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath))
   if (findings.length === 0) {
     const result =
       requestedFiles === 0 ? describeEmptyCheck(coverage) : formatAllClear({ kind: 'no-findings', scope }, coverage)

@@ -13,7 +13,7 @@ import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/cluster-projection.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { listSnapshotPaths, type Snapshot } from '../workspace/snapshot.ts'
 import { computeEditCoverage } from './coverage/edit-coverage.ts'
 import { reviewRevisions } from './review-revisions.ts'
 
@@ -27,6 +27,8 @@ export interface ChangeReport {
   readonly procedures: readonly RecognizedProcedure[]
   readonly unknown: readonly MissingFact[]
   readonly coverage: Coverage
+  /** The files of saved output that both revisions were analyzed with. */
+  readonly snapshots: readonly string[]
 }
 
 /** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
@@ -46,5 +48,6 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
     procedures,
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
     coverage: computeEditCoverage(review, before, after),
+    snapshots: listSnapshotPaths(after.clusters),
   }
 }

@@ -50,6 +50,7 @@ import { isTestResource } from './node/node-role.ts'
 import { findNonNodeConfigRoles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
+import { splitUnpairedMembers } from './observed/cluster-membership.ts'
 import { joinOutputs } from './observed/join-outputs.ts'
 import { createSnapshotDrafts } from './observed/observed-nodes.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
@@ -313,7 +314,8 @@ function buildPartModel(
       ),
     )
   })
-  const nodes = finalGroups.flat()
+  const members = finalGroups.map(splitUnpairedMembers)
+  const nodes = members.flatMap(group => group.nodes)
   const templates = provisional.filter(node => !node.counted)
   const clusterTemplates = templates.filter(({ role }) => role === 'template' || role === 'alternative')
   const configFolder = dirName(config.file?.path ?? '')
@@ -339,7 +341,16 @@ function buildPartModel(
     const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, meshes, config, finalGroups.length]
     const isOnlyCluster = finalGroups.length === 1
     return caches.clusters.getOrCompute(name, [...inputs, ...clients], () =>
-      assembleCluster({ name, nodes: group, templates: ownTemplates, schemas, clients, meshes, config, isOnlyCluster }),
+      assembleCluster({
+        name,
+        ...members[i]!,
+        templates: ownTemplates,
+        schemas,
+        clients,
+        meshes,
+        config,
+        isOnlyCluster,
+      }),
     )
   })
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion

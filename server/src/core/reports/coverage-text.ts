@@ -43,6 +43,12 @@ export function formatCoverageWarning(coverage: Coverage): string | undefined {
   return msg`These results may be wrong, because ${countFiles(coverage)} [file was|files were] not fully analyzed.`
 }
 
+/** Says that saved output affects a result, because a file that someone committed does so for everyone. */
+export function formatSnapshotNotes(paths: readonly string[], formatPath: (path: string) => string): readonly string[] {
+  if (paths.length === 0) return []
+  return [`This result also uses the saved output in ${formatList(paths.map(formatPath))}, which may be out of date.`]
+}
+
 export const notAnalyzedHeading = 'Not analyzed'
 
 export function formatNotAnalyzedLocation({ file, line }: NotAnalyzed): string {

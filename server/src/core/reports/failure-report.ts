@@ -12,7 +12,6 @@ import { lazy } from '../cache/memoize.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { msg } from '../format/message-template.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import {
   type ClusterAnalysisInput,
@@ -38,7 +37,7 @@ import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulatio
 import type { LoginScenario, Scenario } from '../simulation/scenario.ts'
 import type { ExplainedOutcome } from '../simulation/simulate-failure.ts'
 import { simulateScenario } from '../simulation/simulate-scenario.ts'
-import { listOutageAssumptions } from '../simulation/snapshot-state.ts'
+import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/snapshot-state.ts'
 import { type SimulationSummaryLine, summarizeWorkloads, summaryLineStatuses } from '../simulation/summary-lines.ts'
 import {
   computeHealthyVerdicts,
@@ -181,9 +180,8 @@ export function* buildFailureReportTask(
     selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
   )
   const targets: string[] = []
-  const nonMember = findNonMemberTarget(snapshot, lose)
-  if (nonMember)
-    return err(`Node ${nonMember} has files, but the snapshot does not list it as a member of the cluster.`)
+  const nonMemberError = describeNonMemberTarget(snapshot, lose)
+  if (nonMemberError) return err(nonMemberError)
   const selectedClusters = selected.map(({ scenario }) => scenario.cluster)
   for (const text of lose) {
     const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:'), selectedClusters)
@@ -220,16 +218,21 @@ export function* buildFailureReportTask(
   return ok({ report: { version: 1, clusters, meshes, coverage, ...gate }, pages })
 }
 
-/** Finds a target that names a node which is declared, but is not part of any running cluster. */
-function findNonMemberTarget({ clusters }: Snapshot, lose: readonly string[]): string | undefined {
-  const hasNode = ({ nodes }: Cluster, name: string) => nodes.some(node => node.name === name)
-  return lose
+/** Explains a target that names a node which is declared, but is not part of any running cluster. */
+function describeNonMemberTarget({ clusters }: Snapshot, lose: readonly string[]): string | undefined {
+  const running = clusters.map(getRunningCluster)
+  const isNamed = (name: string) => (node: { readonly name: string }) => node.name === name
+  const name = lose
     .map(text => text.replace(/^node:/, ''))
     .find(
-      name =>
-        clusters.some(cluster => hasNode(cluster, name)) &&
-        !clusters.some(cluster => hasNode(getRunningCluster(cluster), name)),
+      target =>
+        clusters.some(({ nodes }) => nodes.some(isNamed(target))) &&
+        !running.some(({ nodes }) => nodes.some(isNamed(target))),
     )
+  if (name === undefined) return undefined
+  return running.some(({ unpairedNodes }) => unpairedNodes?.some(isNamed(name)))
+    ? `${describeUnpairedNodes([name])} Or give \`--lose\` the address that the node has now.`
+    : `Node ${name} has files, but the snapshot does not list it as a member of the cluster.`
 }
 
 interface ClusterRequest

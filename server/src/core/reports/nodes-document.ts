@@ -6,7 +6,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { OmittedFile } from '../model/omitted-files.ts'
-import { describeSnapshotSource } from '../simulation/snapshot-state.ts'
+import { describeSnapshotSource, describeUnpairedNodes } from '../simulation/snapshot-state.ts'
 import { dirName } from '../source/source-file.ts'
 import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
@@ -57,8 +57,9 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
     typeof datacenter === 'string' ? datacenters.indexOf(datacenter) : datacenters.length
   const nodes = cluster.nodes.toSorted((a, b) => getSortIndex(a) - getSortIndex(b))
   const seeds = new Set(nodes.flatMap(({ seedNodes }) => (Array.isArray(seedNodes) ? seedNodes : [])))
+  const unpaired = cluster.snapshot?.unpaired ?? []
   const size =
-    pluralize(nodes.length, 'node') +
+    pluralize(nodes.length - unpaired.length, 'node') +
     (datacenters.length > 0 ? ` in ${pluralize(datacenters.length, 'datacenter')}` : '')
   const rows = nodes.flatMap(node => {
     const roles = [seeds.has(node.name) && 'seed', node.state, ...describeObservedState(node, cluster)]
@@ -89,6 +90,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
       notes: [
         ...explainUnknownLocations(nodes),
         ...(cluster.snapshot ? [describeSnapshotSource(cluster.snapshot)] : []),
+        ...(unpaired.length > 0 ? [describeUnpairedNodes(unpaired)] : []),
       ],
     },
     ...settings,
@@ -107,7 +109,11 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
   ]
 }
 
-function describeObservedState({ observed }: ReportedNode, { nodes }: ReportedCluster): readonly string[] {
+function describeObservedState(
+  { name, observed }: ReportedNode,
+  { nodes, snapshot }: ReportedCluster,
+): readonly string[] {
+  if (snapshot?.unpaired?.includes(name)) return ['not matched']
   if (!observed) return nodes.some(node => node.observed?.state === 'up') ? ['not in the snapshot'] : []
   return [observed.state, observed.mode].filter(word => word !== 'unknown' && word !== 'normal')
 }

@@ -8,7 +8,7 @@ import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
-import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { isSnapshotNode, listUnpairedDeclarations } from '../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../model/observed/observed.ts'
 import { findPrintedSetting } from '../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
@@ -71,8 +71,11 @@ export interface ReportedNode {
 
 export interface ReportedCluster {
   readonly cluster: string
-  /** The saved outputs that belong to the cluster. */
-  readonly snapshot?: { readonly files: readonly string[] }
+  /**
+   * The saved outputs that belong to the cluster. `unpaired` names the nodes from files that `nodes` lists a second time
+   * in the form `snapshot`, because it is unknown which member each of them is.
+   */
+  readonly snapshot?: { readonly files: readonly string[]; readonly unpaired?: readonly string[] }
   readonly release: { readonly line: string; readonly stated: boolean }
   readonly datacenters: readonly string[]
   readonly nodes: readonly ReportedNode[]
@@ -119,20 +122,21 @@ export function prepareNodesReportForOutput(report: NodesReport, formatPath: (pa
 }
 
 function toReportedCluster(cluster: Cluster, settings: readonly string[]): ReportedCluster {
-  const { name, version, nodes } = cluster
+  const { name, version, nodes, unpairedNodes = [] } = cluster
   const running = getRunningCluster(cluster)
   const runningNodes = new Map(running.nodes.map(node => [node.declared, node]))
   const datacenters = new Set([...running.datacenters, ...cluster.datacenters].map(datacenter => datacenter.name))
   const keyspaces = cluster.keyspaces.map(
     keyspace => running.keyspaces.find(other => other.name === keyspace.name) ?? keyspace,
   )
+  const unpaired = listUnpairedDeclarations(cluster).map(node => node.name)
   const state = getSnapshotState(cluster, false)
   return {
     cluster: name,
-    ...(state && { snapshot: { files: state.files } }),
+    ...(state && { snapshot: { files: state.files, ...(unpaired.length > 0 && { unpaired }) } }),
     release: { line: version.series, stated: version.stated },
     datacenters: [...datacenters],
-    nodes: nodes.map(node => toReportedNode(runningNodes.get(node) ?? node, cluster, settings)),
+    nodes: [...nodes, ...unpairedNodes].map(node => toReportedNode(runningNodes.get(node) ?? node, cluster, settings)),
     keyspaces: keyspaces.map(toReportedKeyspace),
   }
 }

@@ -31,6 +31,8 @@ export interface OutageGate {
   readonly reasons: readonly string[]
   /** The keyspaces whose requests were checked. */
   readonly keyspaces: readonly string[]
+  /** What a pass takes from the command line, or how to narrow a check that failed. */
+  readonly notes: readonly string[]
 }
 
 export function evaluateOutageGate(
@@ -51,19 +53,47 @@ export function evaluateOutageGate(
         .filter(reason => reason !== false)
         .map(reason => prefix + reason)
     }),
-    ...(coverage.complete ? [] : ['Some input was not analyzed.']),
+    ...(coverage.complete
+      ? []
+      : ['Some input was not analyzed. Correct or remove the files that are listed as not analyzed.']),
   ]
   const keyspaces = [...new Set(pages.flatMap(selectResults).map(({ keyspace }) => keyspace))]
-  return { passed: reasons.length === 0, reasons, keyspaces }
+  const passed = reasons.length === 0
+  const notes = pages.flatMap(page => (passed ? listStatedFacts(page, request) : listHints(page)))
+  return { passed, reasons, keyspaces, notes: [...new Set(notes.filter(note => note !== false))] }
 }
 
-export function buildOutageGateBlocks({ passed, reasons, keyspaces }: OutageGate): readonly ReportBlock[] {
-  if (!passed) return [{ kind: 'list', heading: 'Outage check failed (--fail-on-outage)', items: reasons }]
-  const items = [`${describeKeyspaces(keyspaces)}: all checked requests succeed.`]
+export function buildOutageGateBlocks({ passed, reasons, keyspaces, notes }: OutageGate): readonly ReportBlock[] {
+  if (!passed)
+    return [{ kind: 'list', heading: 'Outage check failed (--fail-on-outage)', items: [...reasons, ...notes] }]
+  const items = [`${describeKeyspaces(keyspaces)}: all checked requests succeed.`, ...notes]
   return [{ kind: 'list', heading: 'Outage check passed (--fail-on-outage)', items }]
 }
 
 type Reasons = readonly (string | false)[]
+
+function listStatedFacts({ scenario: { snapshot } }: GateInput, { allUp }: ScenarioRequest): Reasons {
+  const ignored = snapshot?.ignored ?? []
+  if (ignored.length === 0) return [allUp === true && 'This holds only if all other nodes are up (`--all-up`).']
+  return [msg`This does not hold now, because \`--all-up\` ignores that [node|nodes] ${ignored} [is|are] down.`]
+}
+
+function listHints(page: GateInput): Reasons {
+  const results = selectResults(page)
+  const failing = results.filter(result => !isCertainSuccess(result))
+  const lacksTokens = page.scenario.cluster.nodes.some(({ tokens }) => tokens.kind !== 'known')
+  return [
+    lacksTokens &&
+      failing.some(({ outcome }) => outcome.verdict === 'unknown') &&
+      'For an exact result, add the output of `nodetool ring`.',
+    failing.length < results.length &&
+      failing.some(({ isDeclared }) => !isDeclared) &&
+      joinSentences(
+        'If no client makes these requests, declare the real `workloads` in foretell.yaml,',
+        'or use `--keyspace`, `--level` or `--client-dc`.',
+      ),
+  ]
+}
 
 /** Selects the known workloads or, without any, LOCAL_QUORUM or the level that the user asked for. */
 function selectResults({ lines, filter }: GateInput): readonly WorkloadResult[] {
@@ -87,9 +117,10 @@ function describeEffect({ outcome: { verdict } }: WorkloadResult): string {
 function checkRequests(page: GateInput): Reasons {
   const results = selectResults(page)
   if (results.length === 0) return ['There is no request to check.']
+  const hasOneDatacenter = page.scenario.cluster.datacenters.length === 1
   const failing = groupBy(
     results.filter(result => !isCertainSuccess(result)),
-    result => `${result.level} requests ${describeEffect(result)}`,
+    result => `${result.level} requests${hasOneDatacenter ? '' : ` from ${result.client}`} ${describeEffect(result)}`,
   )
   return [...failing].map(([effect, group]) => {
     const keyspaces = [...new Set(group.map(({ keyspace }) => keyspace))]
@@ -136,12 +167,51 @@ function checkKeyspaces(page: GateInput, request: ScenarioRequest): Reasons {
       getWorkloads(keyspace).some(workload => hasUncheckedUse(workload, results, filter)),
   )
   return [
-    (assumedKeyspaces.size > 0 || request.replication !== undefined) &&
-      'The replication is assumed. Add the output of `nodetool describecluster` or `DESCRIBE SCHEMA`.',
+    request.replication === undefined
+      ? assumedKeyspaces.size > 0 && describeAssumedReplication(cluster)
+      : 'The replication is assumed, because it comes from `--replication`.',
+    assumedKeyspaces.size === 0 &&
+      contradictsOwnership(cluster) &&
+      joinSentences(
+        'The `Owns` column of nodetool fits no keyspace in the files, so their replication may be out of date.',
+        'Add the output of `nodetool describecluster` or `SELECT * FROM system_schema.keyspaces`.',
+      ),
     skipped.length > 0 && `${describeKeyspaces([...new Set(skipped)])} cannot be simulated.`,
     unchecked.length > 0 &&
       msg`A workload of [keyspace|keyspaces] ${unchecked} cannot be checked. List its \`clients\` in foretell.yaml.`,
   ]
+}
+
+function describeAssumedReplication({ observed }: Cluster): string {
+  if (observed?.hasAllKeyspaces) return 'The cluster has no user keyspace that can be checked.'
+  const hasOldOutput = observed?.outputs.some(({ kind, isIncomplete }) => kind === 'describecluster' && !isIncomplete)
+  return joinSentences(
+    'The replication is assumed.',
+    hasOldOutput
+      ? 'This `nodetool describecluster` lists no keyspaces, so add the output of `cqlsh -e "DESCRIBE FULL SCHEMA"`.'
+      : 'Add the output of `nodetool describecluster` or `DESCRIBE SCHEMA`.',
+  )
+}
+
+/** Effective ownership adds up to the number of replicas of some keyspace, which the output does not name. */
+function contradictsOwnership({ keyspaces, datacenters, nodes }: Cluster): boolean {
+  const output = nodes[0]!.observed?.views.find(view => view.output.isOwnershipEffective)?.output
+  if (!output || output.isIncomplete || keyspaces.every(({ isSystem, isObserved }) => isSystem || isObserved))
+    return false
+  if (!output.nodes.every(({ ownership }) => ownership)) return false
+  const total = output.nodes.reduce((sum, { ownership }) => sum + ownership!.value, 0)
+  return !keyspaces.some(keyspace => {
+    const replication = getRingReplication(keyspace)
+    const replicas =
+      replication?.kind === 'simple'
+        ? Math.min(replication.rf.total, nodes.length)
+        : datacenters.reduce(
+            (sum, { name, nodes: { length } }) =>
+              sum + Math.min(replication?.rfByDatacenter.get(name)?.total ?? 0, length),
+            0,
+          )
+    return replicas === Math.round(total)
+  })
 }
 
 /** A local consistency level has no result if the workload does not say where its clients are. */
@@ -180,8 +250,13 @@ function checkNodes({ scenario: { cluster, snapshot }, failure }: GateInput, req
     !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && 'The cluster may have more nodes than are known.',
     missing.length > 0 &&
       `The snapshot may be cut off, because it has no node in ${formatList(missing)}. Add \`nodetool describecluster\`.`,
-    unlocated.length > 0 && msg`The datacenter or rack of [node|nodes] ${unlocated} is unknown.`,
-    unsettled.length > 0 && msg`Writes may fail while [node|nodes] ${unsettled} [is|are] joining, leaving or moving.`,
+    unlocated.length > 0 &&
+      msg`The datacenter or rack of [node|nodes] ${unlocated} is unknown. Add the output of \`nodetool status\`.`,
+    unsettled.length > 0 &&
+      joinSentences(
+        msg`Writes may fail while [node|nodes] ${unsettled} [is|are] joining, leaving or moving.`,
+        'Wait until that has finished.',
+      ),
   ]
 }
 

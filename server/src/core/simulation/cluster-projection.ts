@@ -98,6 +98,7 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
     simulated: {
       ...projectRing(topology, nodes),
       version: cluster.version.series,
+      ...(cluster.observed ? { ignoresNarrowRanges: true } : {}),
       ...(network ? { network } : {}),
       ...projectJoining(joining),
     },

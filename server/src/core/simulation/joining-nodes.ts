@@ -29,5 +29,5 @@ export function findJoiningNodes({ datacenters }: Cluster): JoiningNodes {
 /** A replacement is not new to the ring, because it has the tokens of the dead node. */
 function isNewNode({ config, observed }: Node): boolean {
   if (!observed?.isMember) return config.state !== undefined
-  return observed.mode === 'joining' && observed.replaces === undefined
+  return observed.mode === 'joining' && !observed.isReplacement
 }

@@ -3,6 +3,7 @@
  */
 
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import { getVerdictForKeys } from '../analysis/failure/outcome.ts'
 import { createCertainAvailability } from '../analysis/failure/request-evaluator.ts'
 import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import type { Failure } from '../analysis/network/reachability.ts'
@@ -47,15 +48,11 @@ export function* simulateScenario(
   }
 }
 
-/** Among a trillion partitions, one in a hundred clusters has a key in this share of the ring. */
-const negligibleShare = 1e-14
-
-/** Datacenters whose tokens are offset by 100 have ranges that no key falls into. Only a scan still reads them. */
 function ignoreNarrowRanges(outcome: ExplainedOutcome): ExplainedOutcome {
-  const { verdict, ring, operation, required } = outcome
-  if (verdict !== 'partial' || ring.basis !== 'exact' || operation === 'scan') return outcome
-  if (ring.upper < negligibleShare) return { ...outcome, verdict: 'fails', ring: createCertainAvailability(0, 'exact') }
-  if (ring.lower < 1 - negligibleShare) return outcome
+  const { operation, required } = outcome
+  const verdict = getVerdictForKeys(outcome, operation)
+  if (verdict === outcome.verdict) return outcome
+  if (verdict === 'fails') return { ...outcome, verdict, ring: createCertainAvailability(0, 'exact') }
   return {
     ...outcome,
     verdict: 'survives',

@@ -30,11 +30,16 @@ export interface SnapshotState {
 function isOutOfService({ observed }: Node): boolean {
   if (!observed) return false
   const isGossipOff = observed.views.some(({ record }) => record.isGossipActive?.value === false)
-  return observed.state === 'down' || observed.replaces !== undefined || isGossipOff
+  return observed.state === 'down' || observed.isReplacement || isGossipOff
+}
+
+/** Names the node that a joining node replaces. */
+export function describeDeadNode({ observed }: Node): string {
+  return observed?.replaces === undefined ? 'a dead node' : `the dead node ${observed.replaces}`
 }
 
 function mayBeReplacement({ observed }: Node): boolean {
-  if (observed?.mode !== 'joining' || observed.replaces !== undefined) return false
+  if (observed?.mode !== 'joining' || observed.isReplacement) return false
   return !observed.views.some(({ output: { kind } }) => kind === 'gossipinfo' || kind === 'describecluster')
 }
 
@@ -62,6 +67,13 @@ export function describeSnapshotSource({ files }: Pick<SnapshotState, 'files'>):
   return `These results are based on the snapshot in ${formatList(sources)}, which may be out of date.`
 }
 
+export function describeUnpairedNodes(names: readonly string[]): string {
+  return joinSentences(
+    msg`[Node|Nodes] ${names} [has|have] no fixed address, so [it|they] cannot be matched to the rows of the snapshot.`,
+    'Run nodetool with `-r` to match nodes by name.',
+  )
+}
+
 /** Returns the sentences to show above the results. */
 export function listSnapshotNotices(state: SnapshotState): readonly string[] {
   const { down, ignored, assumedUp, possibleReplacements, isPartial } = state
@@ -78,11 +90,9 @@ export function listSnapshotNotices(state: SnapshotState): readonly string[] {
         assumedUp.some(({ observed }) => !observed?.views.some(({ output }) => output.kind === 'status')) &&
           'Add the output of `nodetool status`.',
       ),
-    ...down.flatMap(({ name, observed }) =>
-      observed?.replaces === undefined
-        ? []
-        : `Node ${name} is replacing the dead node ${observed.replaces}. It counts as down until it has joined.`,
-    ),
+    ...down
+      .filter(({ observed }) => observed?.isReplacement)
+      .map(node => `Node ${node.name} is replacing ${describeDeadNode(node)}. It counts as down until it has joined.`),
     possibleReplacements.length > 0 &&
       joinSentences(
         msg`The joining [node|nodes] ${possibleReplacements} [is|are] assumed to be new.`,

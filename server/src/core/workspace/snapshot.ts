@@ -38,7 +38,13 @@ export function summarizeCheckScope(snapshot: Pick<Snapshot, 'parsed' | 'deploym
     nodes: clusters.reduce((sum, cluster) => sum + cluster.nodes.length, 0),
     clusters: clusters.length,
     coverage,
+    snapshots: listSnapshotPaths(clusters),
   }
+}
+
+/** Lists the files of saved output that are part of these clusters. */
+export function listSnapshotPaths(clusters: readonly Cluster[]): readonly string[] {
+  return [...new Set(clusters.flatMap(({ observed }) => observed?.outputs.map(({ span }) => span.file.path) ?? []))]
 }
 
 export interface Snapshot {

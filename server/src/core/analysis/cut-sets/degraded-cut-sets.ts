@@ -6,7 +6,7 @@
  */
 
 import { getLiveCoordinators } from '../failure/live-coordinators.ts'
-import type { AvailabilityVerdict } from '../failure/outcome.ts'
+import { type AvailabilityVerdict, getVerdictForKeys } from '../failure/outcome.ts'
 import { findCertainOutcome, type RequestEvaluator } from '../failure/request-evaluator.ts'
 import type { ResolvedRequest } from '../failure/resolved-request.ts'
 import type { SimulatedCluster } from '../failure/simulated-cluster.ts'
@@ -45,7 +45,9 @@ export function findDegradedVerdict(
 ): AvailabilityVerdict {
   const groups = getLiveCoordinators(cluster, { ...noFailure, hosts: new Set([...down, ...more]) }, request.datacenter)
   if (groups.length === 0) return 'fails'
-  return findCertainOutcome(cluster, evaluate, groups, request)?.verdict ?? 'unknown'
+  const outcome = findCertainOutcome(cluster, evaluate, groups, request)
+  if (!outcome) return 'unknown'
+  return cluster.ignoresNarrowRanges ? getVerdictForKeys(outcome, request.operation) : outcome.verdict
 }
 
 /** Checks whether a node can hold a replica that counts for the request, or coordinate it. */
@@ -123,11 +125,19 @@ interface DegradedRanges {
 /** Returns undefined if the tokens are unknown, or if a node's failure can also cut other nodes off. */
 function listDegradedRanges(
   { cluster, down }: DegradedCluster,
-  { replication, requirements, datacenter }: ResolvedRequest,
+  { replication, requirements, datacenter, operation }: ResolvedRequest,
 ): readonly DegradedRanges[] | undefined {
   const { topology, ring } = cluster
   if (!ring || dependsOnPaths(cluster)) return undefined
-  const query = { topology, ring, replication, kind: 'nodes', clientDatacenter: datacenter } as const
+  const ignoresNarrowRanges = cluster.ignoresNarrowRanges && operation !== 'scan'
+  const query = {
+    topology,
+    ring,
+    replication,
+    kind: 'nodes',
+    clientDatacenter: datacenter,
+    ignoresNarrowRanges,
+  } as const
   const conditions = [
     ...listReplicaThresholds(requirements).map(threshold => buildCutCondition(query, threshold)),
     buildNonReplicaCutCondition(query, requirements) ?? [],

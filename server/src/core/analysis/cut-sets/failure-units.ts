@@ -9,6 +9,7 @@ import { getPlacementParts, type ReplicaPlacementPart } from '../replicas/replic
 import type { RequestRequirement } from '../requests/request-requirements.ts'
 import { countNeededReplicas } from '../requests/request-result.ts'
 import { type ClusterTopology, compareCodeUnits, type RingReplication } from '../ring/cluster-topology.ts'
+import { findWidePositions } from '../ring/narrow-ranges.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 import { findNodeCutSets } from './node-cut-sets.ts'
 import type { CutCondition, ReplicaMatrix, UnitCutSets } from './replica-matrix.ts'
@@ -68,6 +69,7 @@ export interface FailureUnitQuery {
 /** A `FailureUnitQuery` for a cluster whose tokens are all known. */
 export interface RingFailureUnitQuery extends FailureUnitQuery {
   readonly ring: TokenRing
+  readonly ignoresNarrowRanges?: boolean | undefined
 }
 
 /**
@@ -174,19 +176,21 @@ export function buildNonReplicaCutCondition(
 }
 
 export function buildCutCondition(
-  { topology, ring, replication, kind, clientDatacenter }: RingFailureUnitQuery,
+  { topology, ring, replication, kind, clientDatacenter, ignoresNarrowRanges }: RingFailureUnitQuery,
   threshold: ReplicaThreshold,
 ): CutCondition {
   const units = getFailureUnits(topology, kind, clientDatacenter)
   const scope = threshold.datacenter === null ? undefined : topology.datacenters.indexOf(threshold.datacenter)
-  const allParts = getPlacementParts(ring, replication)
+  const positions = ignoresNarrowRanges ? findWidePositions(ring) : undefined
+  const ringParts = getPlacementParts(ring, replication)
+  const allParts = positions ? selectPositions(ringParts, positions) : ringParts
   const parts =
     scope === undefined && threshold.emptyDatacenters.length === 0
       ? allParts
       : getCountedParts(topology, allParts, threshold)
   const needsNodeFilter = scope !== undefined && parts.some(part => part.datacenter === undefined)
   const matrix: ReplicaMatrix = {
-    ...buildRows({ ring, parts, kind, units }, threshold.fullOnly),
+    ...buildRows({ rangeCount: (positions ?? ring.owners).length, parts, kind, units }, threshold.fullOnly),
     unitByNode: units.unitByNode,
     unitCount: units.names.length,
     ...(needsNodeFilter ? { inScope: (node: number) => topology.datacenterByNode[node] === scope } : {}),
@@ -194,6 +198,22 @@ export function buildCutCondition(
   const needed = threshold.fullOnly ? undefined : threshold.needed
   return { matrix, needed: placed => (needed === undefined ? 1 : countNeededReplicas(needed, placed)) }
 }
+
+/** Returns the placement of a ring that has only the ranges at these positions, with one row for each. */
+const selectPositions = memoizeWithKey(
+  (parts: readonly ReplicaPlacementPart[], positions: Int32Array): readonly ReplicaPlacementPart[] => {
+    const rows = Int32Array.from(positions.keys())
+    return parts.map(part => {
+      const width = part.replicaCount
+      const select = (values: Int32Array) =>
+        new Int32Array(rows.length * width).map(
+          (_, i) => values[part.indexOf[positions[Math.floor(i / width)]!]! * width + (i % width)]!,
+        )
+      return { ...part, at: rows, indexOf: rows, replicas: select(part.replicas), foundAt: select(part.foundAt) }
+    })
+  },
+  parts => [parts, ''],
+)
 
 /** Returns the placement parts that count toward the threshold. Repeated calls return the same array. */
 const getCountedParts = memoizeWithKey(
@@ -209,7 +229,7 @@ const getCountedParts = memoizeWithKey(
 )
 
 interface UnitPlacement {
-  readonly ring: TokenRing
+  readonly rangeCount: number
   readonly parts: readonly ReplicaPlacementPart[]
   readonly kind: NodeFailureUnitKind
   readonly units: NumberedFailureUnits
@@ -217,7 +237,7 @@ interface UnitPlacement {
 
 /** Builds the matrix rows of the placement parts. For racks and datacenters, duplicate rows are removed. */
 function buildRows(
-  { ring, parts, kind, units }: UnitPlacement,
+  { rangeCount, parts, kind, units }: UnitPlacement,
   fullOnly: boolean,
 ): Pick<ReplicaMatrix, 'rowCount' | 'blocks'> {
   const toBlock = (part: ReplicaPlacementPart, rowIndex?: Int32Array) => ({
@@ -229,14 +249,14 @@ function buildRows(
   })
   if (kind === 'nodes') {
     if (parts.length === 1) return { rowCount: parts[0]!.at.length, blocks: [toBlock(parts[0]!)] }
-    return { rowCount: ring.owners.length, blocks: parts.map(part => toBlock(part, part.indexOf)) }
+    return { rowCount: rangeCount, blocks: parts.map(part => toBlock(part, part.indexOf)) }
   }
   if (parts.length === 0) return { rowCount: 0, blocks: [] }
   // With NetworkTopologyStrategy, all ranges have the same number of replicas in a datacenter, so one row is enough.
   if (kind === 'datacenters' && parts.every(part => part.datacenter !== undefined)) {
-    return { rowCount: Math.min(1, ring.owners.length), blocks: parts.map(part => toBlock(part, new Int32Array(1))) }
+    return { rowCount: Math.min(1, rangeCount), blocks: parts.map(part => toBlock(part, new Int32Array(1))) }
   }
-  const positions = findDistinctPositions(ring, parts, kind, units)
+  const positions = findDistinctPositions(rangeCount, parts, kind, units)
   return {
     rowCount: positions.length,
     blocks: parts.map(part =>
@@ -251,7 +271,7 @@ function buildRows(
 /** Returns one ring position for each distinct row of racks or datacenters. */
 const findDistinctPositions = memoizeWithKey(
   (
-    ring: TokenRing,
+    rangeCount: number,
     parts: readonly ReplicaPlacementPart[],
     kind: 'racks' | 'datacenters',
     units: NumberedFailureUnits,
@@ -259,11 +279,11 @@ const findDistinctPositions = memoizeWithKey(
     const rowCodes = parts.map(part => encodeRows(part, kind, units))
     if (parts.length === 1) return findFirstIndexes(rowCodes[0]!).map(row => parts[0]!.at[row]!)
     return findFirstCombinations(
-      ring.owners.length,
+      rangeCount,
       parts.map((part, p) => ({ indexOf: part.indexOf, ...rowCodes[p]! })),
     )
   },
-  (_ring, parts, kind, units) => [parts, getCacheKey(kind, units)],
+  (_rangeCount, parts, kind, units) => [parts, getCacheKey(kind, units)],
 )
 
 function getCacheKey(kind: 'racks' | 'datacenters', units: NumberedFailureUnits): string {

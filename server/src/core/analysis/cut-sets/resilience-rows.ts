@@ -208,10 +208,12 @@ function findCutSetsOfKind(query: PathCutSetQuery, kind: FailureUnitKind): Minim
 
 /** Finds the cut sets from replica failures alone, assuming full connectivity. */
 function findReplicaCutSets(
-  { cluster: { topology, ring }, replication, clientDatacenter, requirements }: PathCutSetQuery,
+  { cluster, replication, clientDatacenter, requirements, operation }: PathCutSetQuery,
   kind: NodeFailureUnitKind,
 ): MinimalCutSets {
-  const query = { topology, replication, kind, clientDatacenter }
+  const { topology, ring } = cluster
+  const ignoresNarrowRanges = cluster.ignoresNarrowRanges && operation !== 'scan'
+  const query = { topology, replication, kind, clientDatacenter, ignoresNarrowRanges }
   const thresholds = listReplicaThresholds(requirements)
   const nodeCondition = buildNonReplicaCutCondition(query, requirements)
   if (ring) return nameCutSets(query, findRingCutSets({ ...query, ring }, thresholds, nodeCondition))

@@ -2,9 +2,11 @@
  * The outcome of a failure for one keyspace, operation, consistency level and client datacenter. It holds data only,
  * and no text for users.
  */
+
 import type { ConsistencyLevel, RequestOperation } from '../requests/consistency-level.ts'
 import type { RequirementCount, TokenRangeEvaluation } from '../requests/range-evaluation.ts'
 import type { RequestRequirement } from '../requests/request-requirements.ts'
+import { negligibleShare } from '../ring/narrow-ranges.ts'
 
 /** Whether all (`survives`), some (`partial`) or no (`fails`) token ranges are available. */
 export type AvailabilityVerdict = 'survives' | 'partial' | 'fails' | 'unknown'
@@ -77,3 +79,13 @@ export type OutcomeReason =
       readonly kind: 'no coordinator'
       readonly elsewhere: readonly { readonly datacenter: string; readonly verdict: AvailabilityVerdict }[]
     }
+
+/** Returns the verdict without the ranges that are too narrow to hold a key. */
+export function getVerdictForKeys(
+  { verdict, ring }: { readonly verdict: AvailabilityVerdict; readonly ring: RingAvailability },
+  operation: RequestOperation,
+): AvailabilityVerdict {
+  if (verdict !== 'partial' || ring.basis !== 'exact' || operation === 'scan') return verdict
+  if (ring.upper < negligibleShare) return 'fails'
+  return ring.lower < 1 - negligibleShare ? verdict : 'survives'
+}

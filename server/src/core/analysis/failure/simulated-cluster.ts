@@ -10,6 +10,8 @@ export interface SimulatedCluster {
   readonly topology: ClusterTopology
   /** Missing if the tokens of some token owner are unknown. */
   readonly ring?: TokenRing
+  /** Ranges that are too narrow to hold a key do not count. Set for the ring of a running cluster. */
+  readonly ignoresNarrowRanges?: boolean
   readonly partitioner: Partitioner
   readonly network?: NetworkModel
   readonly version: VersionSeries

@@ -25,6 +25,7 @@ import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 export interface ClusterAssemblyInput {
   readonly name: string
   readonly nodes: readonly Node[]
+  readonly unpairedNodes?: readonly Node[] | undefined
   readonly templates: readonly Node[]
   readonly schemas: readonly ParsedCql[]
   readonly clients: readonly Client[]
@@ -36,6 +37,7 @@ export interface ClusterAssemblyInput {
 export function assembleCluster({
   name,
   nodes,
+  unpairedNodes,
   templates,
   schemas,
   clients,
@@ -64,6 +66,7 @@ export function assembleCluster({
     version: nodes.find(node => !node.config.release)?.version ?? nodes[0]!.version,
     config,
     observed: nodes[0]!.draft.observedCluster,
+    unpairedNodes,
   }
   for (const datacenter of buildDatacenters(cluster)) datacenters.push(datacenter)
   for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version)) keyspaces.push(keyspace)

@@ -41,6 +41,11 @@ export interface Cluster {
   readonly config: ProjectConfig
   /** What saved output says about the running cluster. Undefined if no output belongs to it. */
   readonly observed?: ObservedCluster | undefined
+  /**
+   * A second description of some of `nodes`, where it is unknown which is which, as for pods and their addresses. These
+   * are the members from saved output or, in the result of `getRunningCluster`, the nodes from files.
+   */
+  readonly unpairedNodes?: readonly Node[] | undefined
 }
 
 /** Checks whether every node of the cluster is known, so that node and rack counts are exact. */

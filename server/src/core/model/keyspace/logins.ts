@@ -34,7 +34,7 @@ export interface LoginWorkload {
 
 /** Returns the login workload of a cluster, or undefined unless some node is known to have authentication enabled. */
 export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined = memoize(cluster => {
-  const nodes = cluster.nodes.filter(node => hasSettings(node) && knownValue(getNodeKeyspaceSettings(node).authEnabled))
+  const nodes = listConfiguredNodes(cluster).filter(node => knownValue(getNodeKeyspaceSettings(node).authEnabled))
   if (nodes.length > 0) return createLoginWorkload(cluster, nodes)
   return listObservedAuthentication(cluster).includes(true) ? createLoginWorkload(cluster, cluster.nodes) : undefined
 })
@@ -42,12 +42,15 @@ export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined 
 /** Returns the login workload that a cluster would have, if neither its files nor its output name an authenticator. */
 export function findPossibleLoginWorkload(cluster: Cluster): LoginWorkload | undefined {
   if (findLoginWorkload(cluster) || listObservedAuthentication(cluster).length > 0) return undefined
-  const facts = cluster.nodes.filter(({ yaml }) => yaml?.root).map(node => getNodeKeyspaceSettings(node).authEnabled)
+  const facts = listConfiguredNodes(cluster)
+    .filter(({ yaml }) => yaml?.root)
+    .map(node => getNodeKeyspaceSettings(node).authEnabled)
   const isDisabled = facts.length > 0 && facts.every(({ kind }) => kind === 'known')
   return isDisabled ? undefined : createLoginWorkload(cluster, cluster.nodes)
 }
 
-const hasSettings = ({ yaml, runningSettings }: Node): boolean => Boolean(yaml?.root ?? runningSettings?.length)
+const listConfiguredNodes = ({ nodes, unpairedNodes = [] }: Cluster): readonly Node[] =>
+  [...nodes, ...unpairedNodes].filter(({ yaml, runningSettings }) => yaml?.root ?? runningSettings?.length)
 
 /** Lists whether authentication is enabled, for each saved output that shows it, even if its node is not identified. */
 function listObservedAuthentication({ observed }: Cluster): readonly boolean[] {

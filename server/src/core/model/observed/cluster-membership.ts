@@ -1,6 +1,9 @@
 /** Compares the nodes that files declare with the members of the running cluster. */
+import { groupBy } from '../../collections/group-by.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
+import type { ObservedNode } from './observed.ts'
 
 /** Checks whether only saved output knows the node. */
 export function isSnapshotNode({ observed, files, deployed }: Node): boolean {
@@ -13,16 +16,56 @@ export function listSnapshotNodes({ nodes }: Cluster): readonly Node[] {
 }
 
 /** Lists the nodes that files declare and that are certainly not members of the running cluster. */
-export function listNonMembers({ nodes, observed }: Cluster): readonly Node[] {
+export function listNonMembers(cluster: Cluster): readonly Node[] {
+  const { nodes, observed } = cluster
   if (!observed?.hasAllMembers) return []
   // A node can only be one of the members without files if its address, or theirs, is unknown.
   const hasAddress = ({ knownAddresses }: Node) => knownAddresses.length > 0
-  const withoutFiles = nodes.filter(isSnapshotNode)
+  const withoutFiles = listObservedNodes(cluster).filter(isSnapshotNode)
   const isComparable = (node: Node) => withoutFiles.length === 0 || (hasAddress(node) && withoutFiles.every(hasAddress))
   return nodes.filter(node => !node.observed?.isMember && isComparable(node))
 }
 
 /** Checks whether some nodes are known only from output that does not list all members. */
-export function isPartialSnapshot({ nodes, observed }: Cluster): boolean {
-  return observed !== undefined && !observed.hasMemberList && nodes.some(isSnapshotNode)
+export function isPartialSnapshot(cluster: Cluster): boolean {
+  return cluster.observed?.hasMemberList === false && listObservedNodes(cluster).some(isSnapshotNode)
+}
+
+/** Lists the nodes that saved output describes, including the members that cannot be paired with their files. */
+export function listObservedNodes({ nodes, unpairedNodes = [] }: Cluster): readonly Node[] {
+  return [...nodes, ...unpairedNodes].filter(({ observed }) => observed)
+}
+
+const isUnidentified = ({ observed, knownAddresses }: Node): boolean => !observed && knownAddresses.length === 0
+const getDatacenter = ({ location }: Node): string | undefined => knownValue(location.datacenter)
+
+/**
+ * Finds the datacenters in which nodes without an address stand for members without files. A deployment declares all of
+ * its nodes. Other files may be a sample, unless there is one for each member.
+ */
+export function findUnpairedDatacenters(
+  declared: readonly Node[],
+  withoutFiles: readonly ObservedNode[],
+): ReadonlySet<string | undefined> {
+  const members = groupBy(withoutFiles, ({ datacenter }) => datacenter?.value)
+  const datacenters = [...groupBy(declared.filter(isUnidentified), getDatacenter)].filter(([name, nodes]) => {
+    const count = name === undefined ? undefined : members.get(name)?.length
+    return count === nodes.length || (count !== undefined && nodes.every(({ deployed }) => deployed))
+  })
+  return new Set(datacenters.map(([name]) => name))
+}
+
+/** Separates the members that repeat some declared node, so that no node counts twice. */
+export function splitUnpairedMembers(all: readonly Node[]): Pick<Cluster, 'nodes' | 'unpairedNodes'> {
+  const members = all.filter(isSnapshotNode).map(({ observed }) => observed!)
+  const datacenters = members.length === 0 ? undefined : findUnpairedDatacenters(all, members)
+  if (!datacenters?.size) return { nodes: all }
+  const isUnpaired = (node: Node) => isSnapshotNode(node) && datacenters.has(getDatacenter(node))
+  return { nodes: all.filter(node => !isUnpaired(node)), unpairedNodes: all.filter(isUnpaired) }
+}
+
+/** Lists the declared nodes that are among the cluster's unpaired members, in an unknown order. */
+export function listUnpairedDeclarations({ nodes, unpairedNodes = [] }: Cluster): readonly Node[] {
+  const datacenters = new Set(unpairedNodes.map(getDatacenter))
+  return nodes.filter(node => isUnidentified(node) && datacenters.has(getDatacenter(node)))
 }

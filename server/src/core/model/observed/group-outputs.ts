@@ -61,8 +61,16 @@ const haveDifferentNames = (a: OutputGroup, b: OutputGroup): boolean =>
 function areDifferentClusters(a: OutputGroup, b: OutputGroup): boolean {
   if (haveDifferentNames(a, b)) return true
   if (!a.listedKinds.has('id') || !b.listedKinds.has('id')) return false
-  return ![...b.keys].some(key => getKeyKind(key) === 'id' && a.keys.has(key))
+  const shared = [...b.keys].filter(key => a.keys.has(key))
+  const sharedIds = shared.filter(key => getKeyKind(key) === 'id')
+  const haveOtherHosts =
+    shared.length === sharedIds.length &&
+    ['ip', 'name'].some(kind => a.listedKinds.has(kind) && b.listedKinds.has(kind))
+  return sharedIds.every(key => haveOtherHosts && key.startsWith(sequentialHostIdPrefix))
 }
+
+/** From Cassandra 6.0, host IDs are numbered, so every new cluster has the same ones. */
+const sequentialHostIdPrefix = 'id 6d194555-f6eb-41d0-c000-'
 
 function mergeBySharedNodes(groups: readonly OutputGroup[]): readonly OutputGroup[] {
   if (groups.length === 1) return groups

@@ -2,8 +2,8 @@
  * Joins saved output to the nodes that files declare, by address, by name, or by the host ID that a node's own
  * `nodetool info` gives. Output that shares no node with the files is a cluster of its own.
  */
+
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
-import { knownValue } from '../../source/fact.ts'
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { dirName } from '../../source/source-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -14,17 +14,12 @@ import { resolveRingTokenFilePath } from '../node/node-tokens.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { groupOutputs } from './group-outputs.ts'
 import { type CassandraOutput, findShortNameKey, getKeyKind, indexByUniqueKey, listNodeKeys } from './identity-keys.ts'
+import { isPlausibleJoin, type JoinEvidence, weighJoinEvidence } from './join-evidence.ts'
+import type { JoinedCluster } from './joined-cluster.ts'
 import { addKeysToOutputs, type KeyedOutput } from './keyed-outputs.ts'
 import { type MergedOutputs, mergeOutputs } from './merge-outputs.ts'
-import type { ObservedCluster, ObservedNode } from './observed.ts'
-
-/** The nodes of one cluster, from files and from saved output. */
-export interface JoinedCluster {
-  readonly declared: readonly Node[]
-  readonly observed: ObservedCluster | undefined
-  readonly matches: ReadonlyMap<Node, ObservedNode>
-  readonly withoutFiles: readonly ObservedNode[]
-}
+import type { ObservedNode } from './observed.ts'
+import { markSeparateRings } from './separate-rings.ts'
 
 interface ClusterDraft {
   declared: readonly Node[]
@@ -70,7 +65,7 @@ export function joinOutputs(
     )
     return [{ declared, observed: merged.cluster, matches, withoutFiles }]
   })
-  return { clusters, notAnalyzed }
+  return { clusters: markSeparateRings(clusters), notAnalyzed }
 }
 
 const unassignedReason =
@@ -123,7 +118,9 @@ interface OutputGroup {
 /** A way to join a group of outputs to a cluster from files. */
 interface Candidate extends OutputGroup {
   readonly draft: ClusterDraft
-  readonly matched: readonly ObservedNode[]
+  readonly evidence: JoinEvidence
+  /** The nodes from files that the outputs describe. */
+  readonly declared: readonly Node[]
   /** Compared from left to right. Higher is better. */
   readonly score: readonly number[]
 }
@@ -131,22 +128,39 @@ interface Candidate extends OutputGroup {
 const compareCandidates = (a: Candidate, b: Candidate): number =>
   b.score.map((value, i) => value - a.score[i]!).find(difference => difference !== 0) ?? 0
 
+const listsMembers = ({ merged }: OutputGroup): boolean => [...merged.nodes.keys()].some(({ isMember }) => isMember)
+
+/** Checks whether two clusters from files claim the same members, or two running clusters claim the same files. */
+function areRivals(a: Candidate, b: Candidate): boolean {
+  if (a === b) return false
+  if (a.group === b.group) return a.evidence.members.some(node => b.evidence.members.includes(node))
+  return a.draft === b.draft && [a, b].every(listsMembers) && a.declared.some(node => b.declared.includes(node))
+}
+
 /**
  * Adds each group of outputs to the cluster that it fits best, and returns the groups that fit none. Clusters from
  * files that turn out to be parts of one running cluster are merged. If two clusters fit equally well, as staging and
  * production with the same addresses may, the outputs join neither.
  */
 function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: readonly ClusterDraft[]) {
-  const candidates = outputGroups
-    .flatMap(outputGroup => drafts.flatMap(draft => createCandidate(outputGroup, draft) ?? []))
+  const possible = outputGroups.flatMap(outputGroup =>
+    drafts.flatMap(draft => createCandidate(outputGroup, draft) ?? []),
+  )
+  const candidates = possible
+    .filter(candidate =>
+      isPlausibleJoin(
+        candidate.evidence,
+        possible.some(other => areRivals(candidate, other)),
+      ),
+    )
     .sort(compareCandidates)
   const accepted: Candidate[] = []
-  const overlaps = (a: Candidate, b: Candidate) =>
-    a !== b && a.group === b.group && a.matched.some(node => b.matched.includes(node))
   for (const candidate of candidates) {
-    const { draft, group, merged } = candidate
-    const hasMembers = [...merged.nodes.keys()].some(({ isMember }) => isMember)
-    const isContested = candidates.some(other => compareCandidates(other, candidate) <= 0 && overlaps(other, candidate))
+    const { draft, group } = candidate
+    const hasMembers = listsMembers(candidate)
+    const isContested = candidates.some(
+      other => compareCandidates(other, candidate) <= 0 && areRivals(other, candidate),
+    )
     if (isContested || (hasMembers && draft.hasMembers) || draft.declared.length === 0) continue
     const earlier = accepted.find(other => other.group === group)
     accepted.push(candidate)
@@ -163,11 +177,12 @@ function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: 
 
 function createCandidate({ group, merged }: OutputGroup, draft: ClusterDraft): Candidate | undefined {
   const matches = matchNodes(draft.declared, merged)
-  if (matches.size === 0) return undefined
-  const name = merged.cluster.clusterName?.value
-  const hasSameName = name !== undefined && [...matches.keys()].some(node => knownValue(node.clusterName) === name)
-  const score = [Number(hasSameName), measureProximity(group, draft), matches.size]
-  return { group, merged, draft, matched: [...matches.values()], score }
+  const evidence = weighJoinEvidence(draft.declared, merged, matches)
+  if (!evidence) return undefined
+  const { hasSameName, disagreements } = evidence
+  const proximity = measureProximity(group, draft)
+  const score = [Number(hasSameName), proximity, -disagreements, disagreements === 0 ? matches.size : 0]
+  return { group, merged, draft, evidence, declared: matches.size > 0 ? [...matches.keys()] : draft.declared, score }
 }
 
 function measureProximity(group: readonly KeyedOutput[], { declared, outputs }: ClusterDraft): number {

@@ -1,5 +1,7 @@
 /** Collects the records that describe the same node, across the outputs of one cluster. */
+
 import { addToGroup } from '../../collections/group-by.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
 import type { SettingsOutput } from '../../syntax/saved-output/saved-output.ts'
 import {
   type CassandraOutput,
@@ -42,6 +44,7 @@ export function matchRecords(outputs: readonly KeyedOutput[]): readonly NodeReco
   const findOrAddNode = (output: CassandraOutput, keys: readonly IdentityKey[], matched: ReadonlySet<NodeRecords>) => {
     const hints = keys.length === 0 && isLocalOutput(output) ? listHostHints(output) : []
     const node = [...keys, ...hints].map(findByKey).find(candidate => candidate && !matched.has(candidate))
+    if (output.kind === 'nodetool-get' && keys.length === 0) return node ?? findNodeWithInfoBeside(output, nodes)
     if (node || !introducesNode(output, keys, nodes)) return node
     nodes.push({ keys: new Set(), views: [], settings: [] })
     return nodes.at(-1)
@@ -58,6 +61,16 @@ export function matchRecords(outputs: readonly KeyedOutput[]): readonly NodeReco
     }
   }
   return nodes
+}
+
+/** Finds the only node whose `nodetool info` is in the same file, or in the same `nodetool` folder of a collector. */
+function findNodeWithInfoBeside({ span }: CassandraOutput, nodes: readonly NodeRecords[]): NodeRecords | undefined {
+  const getScope = (path: string) => (baseName(dirName(path)) === 'nodetool' ? dirName(path) : path)
+  const scope = getScope(span.file.path)
+  const candidates = nodes.filter(({ views }) =>
+    views.some(({ output }) => output.kind === 'info' && getScope(output.span.file.path) === scope),
+  )
+  return candidates.length === 1 ? candidates[0] : undefined
 }
 
 /** A record without keys is a node of its own only if it cannot repeat another one. */

@@ -1,7 +1,15 @@
 /** Merges the outputs of one cluster into one set of facts, and decides which nodes are its members. */
+
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { located } from '../../source/span.ts'
-import type { ClusterOutput, KeyspaceRecord, NodeRecord } from '../../syntax/saved-output/saved-output.ts'
+import type {
+  ClusterOutput,
+  KeyspaceRecord,
+  NodeRecord,
+  SettingsOutput,
+} from '../../syntax/saved-output/saved-output.ts'
+import { lacksOwners } from '../../syntax/saved-output/status.ts'
+import { listConflictingOutputs } from './conflicting-outputs.ts'
 import {
   findOutputClusterName,
   findSettingsAddress,
@@ -13,7 +21,7 @@ import {
 } from './identity-keys.ts'
 import type { KeyedOutput } from './keyed-outputs.ts'
 import { matchRecords, type NodeRecords } from './match-records.ts'
-import type { ObservedCluster, ObservedNode } from './observed.ts'
+import type { NodeView, ObservedCluster, ObservedNode } from './observed.ts'
 import { findPrintedSetting } from './observed-settings.ts'
 
 export interface MergedOutputs {
@@ -63,8 +71,18 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
     'Its nodes cannot be matched to those of the other output, because their names differ. ' +
     'Run every nodetool command with -r, or none.'
   const firstUnmatched = new Set(unmatched.map(({ views }) => views[0]!.output))
-  return { cluster, nodes, notAnalyzed: [...firstUnmatched].map(({ span }) => notAnalyzedAt(span, reason)) }
+  const assigned = new Set(allRecords.flatMap(({ settings }) => settings))
+  const anonymous = outputs.filter(output => output.kind === 'nodetool-get' && !assigned.has(output))
+  const notAnalyzed = [
+    ...[...firstUnmatched].map(({ span }) => notAnalyzedAt(span, reason)),
+    ...anonymous.map(({ span }) => notAnalyzedAt(span, anonymousSettingReason)),
+    ...listConflictingOutputs(clusterOutputs, members),
+  ]
+  return { cluster, nodes, notAnalyzed }
 }
+
+const anonymousSettingReason =
+  'This output does not show which node printed it. Save it in one file with the `nodetool info` of that node.'
 
 function findFirst<T, K extends keyof T>(items: readonly T[], field: K): T[K] | undefined {
   return items.find(item => item[field] !== undefined)?.[field]
@@ -157,12 +175,30 @@ function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean,
     tokenCount: findFirst(records, 'tokenCount') ?? (tokens && located(tokens.value.length, tokens.span)),
     tokens,
     version: findFirst(records, 'version') ?? findFirst(settings, 'version'),
+    isReplacement: replaces !== undefined || views.some(hidesDeadNode),
     replaces,
     isMember,
     views,
     logSettings: settings.findLast(({ kind }) => kind === 'log-settings'),
-    tableSettings: settings.findLast(({ kind }) => kind === 'settings-table'),
+    tableSettings: mergeCurrentSettings(settings),
   }
+}
+
+/** The ownership of a dead node is missing from the column while the only joining node replaces it. */
+function hidesDeadNode({ record, output }: NodeView): boolean {
+  if (record.mode !== 'joining' || output.isIncomplete || !['status', 'ring'].includes(output.kind)) return false
+  const members = output.nodes.filter(({ mode }) => mode !== 'joining')
+  return members.length === output.nodes.length - 1 && lacksOwners(members)
+}
+
+/** Adds the values that nodetool printed to the settings table, which wins where both have one. */
+function mergeCurrentSettings(outputs: readonly SettingsOutput[]): SettingsOutput | undefined {
+  const table = outputs.findLast(({ kind }) => kind === 'settings-table')
+  const printed = outputs.filter(({ kind }) => kind === 'nodetool-get')
+  if (!printed[0]) return table
+  const settings = [...printed, ...(table ? [table] : [])].flatMap(output => output.settings)
+  const byName = new Map(settings.map(setting => [setting.name.value, setting]))
+  return { ...(table ?? printed[0]), settings: [...byName.values()] }
 }
 
 function selectMode(views: NodeRecords['views']): ObservedNode['mode'] {

@@ -9,7 +9,7 @@ import { createDraft } from '../node/gather-nodes.ts'
 import type { Node, NodeLocation } from '../node/node.ts'
 import type { NodeDraft } from '../node/node-draft.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
-import type { JoinedCluster } from './join-outputs.ts'
+import type { JoinedCluster } from './joined-cluster.ts'
 
 /** Creates drafts for the nodes that no file declares. Each is named after its address. */
 export function createSnapshotDrafts(

@@ -34,6 +34,21 @@ export function findPrintedSetting(
   return undefined
 }
 
+/** Finds the seeds in `CLASS{seeds=a,b}`, `{seeds=a,b}` or, from Cassandra 6.0, `{"seeds":"a,b"}`. */
+export function findPrintedSeeds(output: SettingsOutput): Located<readonly string[]> | undefined {
+  const settings = indexSettings(output)
+  const printed = (settings.get('seed_provider.parameters') ?? settings.get('seed_provider'))?.value
+  const list = printed && /\{"?seeds(?:=|":")([\w.:,[\] -]{1,5000})"?\}/.exec(printed.value)?.[1]
+  if (!printed || !list) return undefined
+  return located(
+    list
+      .split(',')
+      .map(seed => seed.trim())
+      .filter(Boolean),
+    printed.span,
+  )
+}
+
 /** The full table has several hundred rows. A shorter one is the result of a WHERE or LIMIT clause. */
 const minFullTableSize = 100
 

@@ -35,7 +35,9 @@ export interface ObservedNode {
   readonly tokenCount: Located<number> | undefined
   readonly tokens: Located<readonly bigint[]> | undefined
   readonly version: Located<string> | undefined
-  /** The address of the dead node that this joining node replaces. The dead node is not a node of the model. */
+  /** This joining node has the tokens of a dead node, which is not a node of the model. */
+  readonly isReplacement: boolean
+  /** The address of that dead node, if some output has it. */
   readonly replaces: string | undefined
   /** Some list of the cluster's members has the node. False if it is known only from its own log, settings or info. */
   readonly isMember: boolean
@@ -43,7 +45,7 @@ export interface ObservedNode {
   readonly views: readonly NodeView[]
   /** The settings at the node's last start. */
   readonly logSettings: SettingsOutput | undefined
-  /** The settings at the time of the snapshot. */
+  /** The settings at the time of the snapshot, from the table and from `nodetool get…` commands. */
   readonly tableSettings: SettingsOutput | undefined
 }
 
@@ -67,4 +69,6 @@ export interface ObservedCluster {
   readonly partitioner: Located<string> | undefined
   /** The version of the first node that reports one. */
   readonly version: Located<string> | undefined
+  /** Nodes that belong in this cluster, but whose own output shows them in another ring. */
+  readonly separatedNodes?: readonly ObservedNode[]
 }

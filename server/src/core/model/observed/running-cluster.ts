@@ -1,7 +1,9 @@
 /** The cluster as it runs, which is what simulations use. Rules see the cluster as the files declare it. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { buildDatacenters } from '../cluster/assemble-cluster.ts'
 import type { Cluster, Datacenter, Keyspace } from '../cluster/cluster.ts'
+import { listUnpairedDeclarations } from './cluster-membership.ts'
 import { listObservedKeyspaces } from './observed-keyspaces.ts'
 import { toRunningNode } from './observed-nodes.ts'
 
@@ -12,12 +14,16 @@ import { toRunningNode } from './observed-nodes.ts'
 export const getRunningCluster: (cluster: Cluster) => Cluster = memoize(cluster => {
   const { observed } = cluster
   if (!observed || cluster.nodes[0]!.declared) return cluster
-  const nodes = cluster.nodes.filter(node => !observed.hasAllMembers || node.observed?.isMember).map(toRunningNode)
+  const unpaired = new Set(listUnpairedDeclarations(cluster))
+  const nodes = [...cluster.nodes, ...(cluster.unpairedNodes ?? [])]
+    .filter(node => (observed.hasAllMembers ? node.observed?.isMember : !unpaired.has(node)))
+    .map(toRunningNode)
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
   const running: Cluster = {
     ...cluster,
     nodes,
+    unpairedNodes: [...unpaired],
     datacenters,
     nodesWithoutDatacenter: nodes.filter(node => node.location.datacenter.kind !== 'known'),
     templates: observed.hasAllMembers ? [] : cluster.templates,

@@ -25,7 +25,8 @@ export function createStandInFiles(cluster: Cluster, changedNode: string | undef
   const declaredSeeds = cluster.nodes.map(({ seeds }) => knownValue(seeds)).find(Boolean)
   const seeds = declaredSeeds?.map(({ value }) => value.text) ?? assumeSeeds(running, changedNode)
   const files = new Map<string, string>()
-  for (const node of running.nodes.filter(isSnapshotNode)) {
+  const unpaired = new Set<Node | undefined>(cluster.unpairedNodes)
+  for (const node of running.nodes.filter(member => isSnapshotNode(member) && !unpaired.has(member.declared))) {
     files.set(`${folder}/${node.name}/cassandra.yaml`, formatCassandraYaml(node, running, seeds))
     const [datacenter, rack] = [knownValue(node.location.datacenter), knownValue(node.location.rack)]
     if (datacenter !== undefined && rack !== undefined)

@@ -1,4 +1,5 @@
 /** Reports a setting whose value in cassandra.yaml differs from that of the running node. */
+
 import { getSettingActivation } from '../../catalog/setting-activation.ts'
 import { acceptsSetting, getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
@@ -14,17 +15,19 @@ import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { appendLines, replaceSpan } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { checkNestedSettings, checkSeeds } from './nested-setting-drift.ts'
 
 export default defineRule({
   id: 'live/drift-setting',
   scope: 'cluster',
-  effects: ['breaks-later'],
+  effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'setting that differs on the running node',
   description: joinSentences(
-    'Reports a top-level setting whose value in cassandra.yaml differs from the saved `system_views.settings` or',
-    '`Node configuration` log line of the node. Values that Cassandra computes at startup are not reported.',
+    'Reports a setting whose value in cassandra.yaml differs from the saved `system_views.settings` or',
+    '`Node configuration` log line of the node, or from a command such as `nodetool gettimeout`.',
+    'Values that Cassandra computes at startup are not reported, and other seeds are only an info.',
   ),
   rationale: joinSentences(
     'Either the setting was changed with nodetool or JMX, or the file was edited after the node started.',
@@ -44,6 +47,23 @@ max_hint_window: 3h
 
 (1 rows)
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11"
+#               ^^^^^^^^^^ 💡 info[live/drift-setting]: 10.20.1.12
+#- dc1/db1/settings.txt
+ name                     | value
+--------------------------+-------------------------------
+ seed_provider.parameters | {seeds=10.20.1.11,10.20.1.12}
+
+(1 rows)
+`,
+  ],
   valid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -62,6 +82,8 @@ max_hint_window: 3h
       const printedNames = outputs.flatMap(({ settings }) => settings.map(({ name }) => name.value))
       const names = printedNames.filter(name => !name.includes('.') && acceptsSetting(node.version.series, name))
       for (const name of new Set(names.map(getLatestSettingName))) yield* checkSetting(node, name)
+      yield* checkNestedSettings(node, hasReliableDefaults(node))
+      yield* checkSeeds(node, outputs)
     }
   },
 })
@@ -115,13 +137,14 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
   yield {
     span: configured.span ?? node.span,
     message: joinSentences(
-      output.kind === 'settings-table' ? msg`Node ${node} runs with` : msg`Node ${node} was started with`,
+      output.kind === 'log-settings' ? msg`Node ${node} was started with` : msg`Node ${node} runs with`,
       `${code(runningText === undefined ? `${printed.name}: ${printed.value.value}` : `${fileName}: ${runningText}`)},`,
       describeFileValue(configured, fileText),
       consequences[cause],
       'Put the running value in the file, or apply the file with',
       command?.startsWith('nodetool') ? `${code(substringBefore(command, ' ('))}.` : 'a restart.',
     ),
+    effect: 'breaks-later',
     related: [{ span: printed.value.span, message: 'the running value' }],
     entities: [nodeSettingEntity(node, name)],
     relatedEntities: [node],

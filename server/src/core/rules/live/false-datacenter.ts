@@ -1,7 +1,9 @@
 /** Reports down nodes that nodetool shows in a default datacenter, because it has no gossip about them. */
+
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import type { NodeRecord } from '../../syntax/saved-output/saved-output.ts'
 import { defineRule } from '../rule.ts'
 
@@ -43,7 +45,8 @@ Datacenter: london
 UN  10.20.1.11  12 GiB  16      100.0%            ...      rack1
 DN  10.20.1.12  ?       16      100.0%            ...      rack2
 `,
-  *check({ nodes }) {
+  *check(cluster) {
+    const nodes = listObservedNodes(cluster)
     const records = nodes.flatMap(node => node.observed?.views.map(({ record }) => record) ?? [])
     const realNames = new Set(records.flatMap(record => (lacksGossip(record) ? [] : (record.datacenter?.value ?? []))))
     const misplaced = nodes.flatMap(node => {

@@ -1,5 +1,7 @@
 /** Reports a running node without files whose hinted handoff is disabled. Other rules cover nodes that have files. */
+
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { findObservedSetting } from '../../model/observed/observed-settings.ts'
 import { defineRule } from '../rule.ts'
 
@@ -45,8 +47,8 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 
 (2 rows)
 `,
-  *check({ nodes }) {
-    for (const node of nodes) {
+  *check(cluster) {
+    for (const node of listObservedNodes(cluster)) {
       const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)
       const setting = node.yaml ? undefined : findObservedSetting(outputs, 'hinted_handoff_enabled')
       if (setting?.value !== false || !setting.span) continue

@@ -1,6 +1,8 @@
 /** Reports a running cluster whose nodes have different Cassandra versions. */
+
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -53,7 +55,7 @@ export default defineRule({
 (2 rows)
 `,
   *check(cluster) {
-    const members = cluster.nodes.flatMap(node =>
+    const members = listObservedNodes(cluster).flatMap(node =>
       node.observed?.version ? { node, version: node.observed.version } : [],
     )
     // Commands print the same prerelease as `6.0-alpha2` and as `6.0.0-alpha2`.

@@ -1,5 +1,7 @@
 /** Reports a running node whose gossip or native transport is disabled. */
+
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -47,8 +49,8 @@ Data Center            : dc1
 Rack                   : r1
 Exceptions             : 0
 `,
-  *check({ nodes }) {
-    for (const node of nodes) {
+  *check(cluster) {
+    for (const node of listObservedNodes(cluster)) {
       const info = node.observed?.views.findLast(({ output }) => output.kind === 'info')?.record
       if (info?.isGossipActive?.value === false)
         yield {

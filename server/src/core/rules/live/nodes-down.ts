@@ -1,9 +1,11 @@
 /** Reports the nodes that saved output shows as down, with the requests that fail and the nodes that must stay up. */
+
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { type DownNodeImpact, evaluateDownNodes } from '../../simulation/down-node-impact.ts'
 import { buildScenario, type Scenario } from '../../simulation/scenario.ts'
+import { describeDeadNode } from '../../simulation/snapshot-state.ts'
 import { listLoginRequests } from '../../simulation/summary-requests.ts'
 import { listKeyspaceRequests } from '../../simulation/workload-requests.ts'
 import { defineRule } from '../rule.ts'
@@ -100,20 +102,20 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     )
     const isHarmless = isKnown && failing.length + uncertain.length + atRisk.length === 0
     const state = first.observed!.views.find(({ record }) => record.state?.value === 'down')?.record.state
-    const { replaces } = first.observed!
+    const { isReplacement } = first.observed!
     yield {
       span: (state ?? first.observed!).span,
       effect: isFailureCertain ? 'never-works' : (isHarmless && 'informs') || 'breaks-later',
       message: joinSentences(
-        down.length === 1 && replaces !== undefined
-          ? `Node ${first.name} is still replacing the dead node ${replaces}, so it serves no reads.`
+        down.length === 1 && isReplacement
+          ? `Node ${first.name} is still replacing ${describeDeadNode(first)}, so it serves no reads.`
           : msg`[Node|Nodes] ${down} [is|are] down in this snapshot.`,
         failing.length > 0 && `For some or all data, ${describeRequests(failing)} fail now.`,
         uncertain.length > 0 && `Depending on the tokens, ${describeRequests(uncertain)} may fail now.`,
         critical.length > 0 &&
           `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} would then be at risk.`,
         !isKnown && 'Restarting another node may make data unavailable.',
-        replaces === undefined && msg`Start or replace the down ${down.length === 1 ? 'node' : 'nodes'}.`,
+        !isReplacement && msg`Start or replace the down ${down.length === 1 ? 'node' : 'nodes'}.`,
       ),
       entities: [first.declared!],
       relatedEntities: down.map(node => node.declared!),

@@ -1,6 +1,8 @@
 /** Reports reachable nodes of the same Cassandra version that have different schema versions. */
+
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -44,7 +46,7 @@ Cluster Information:
     // Gossip and system.peers keep the last schema version of a dead node, so only describecluster counts.
     const output = cluster.observed?.outputs.findLast(({ kind }) => kind === 'describecluster')
     if (!output) return
-    const members = cluster.nodes.flatMap(node => {
+    const members = listObservedNodes(cluster).flatMap(node => {
       const schema = node.observed?.views.find(view => view.output === output)?.record.schemaVersion
       return schema ? { node, schema, version: node.observed?.version?.value } : []
     })

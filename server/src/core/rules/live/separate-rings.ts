@@ -1,21 +1,18 @@
-/** Reports a node that lists only itself, in a file whose other `nodetool status` outputs do not list it. */
-import { groupBy } from '../../collections/group-by.ts'
+/** Reports nodes that belong in a cluster, but whose own output shows them in a separate ring. */
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import { settingEntity } from '../../model/entity.ts'
-import type { ClusterOutput } from '../../syntax/saved-output/saved-output.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
   id: 'live/separate-rings',
-  scope: 'file',
+  scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'node that forms a cluster of its own',
   description: joinSentences(
-    'Reports a `nodetool status` that lists a single node, if another one in the same file has the same datacenter',
-    'but lacks that node.',
+    'Reports saved outputs that have no member in common, although the files declare their nodes as one cluster.',
+    'Without files, it reports a node that lists only itself and has the datacenter and subnet of another ring.',
   ),
   rationale: joinSentences(
     'A node that is its own seed and reaches no other seed starts a new cluster without any error.',
@@ -50,28 +47,19 @@ Datacenter: dc1
 UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
-  *check({ parsed }) {
-    if (parsed.kind !== 'saved-output') return
-    const views = parsed.outputs.filter((output): output is ClusterOutput => output.kind === 'status')
-    const records = views.flatMap(({ nodes }) => nodes)
-    if (views.length < 2 || !records.every(({ address }) => normalizeIpAddress(address?.value ?? ''))) return
-    const byAddress = groupBy(records, ({ address }) => address?.value)
-    const byDatacenter = groupBy(records, ({ datacenter }) => datacenter?.value)
-    const addresses = views.flatMap(({ nodes: [node, ...others], isIncomplete }) => {
-      if (!node?.address || others.length > 0 || isIncomplete) return []
-      const isAlone = byAddress.get(node.address.value)!.length === 1
-      return isAlone && byDatacenter.get(node.datacenter?.value)!.length > 1 ? node.address : []
-    })
-    if (!addresses[0]) return
+  *check(cluster) {
+    const separated = cluster.observed?.separatedNodes ?? []
+    const [first] = separated
+    if (!first) return
+    const members = listObservedNodes(cluster).filter(({ observed }) => observed?.isMember)
     yield {
-      span: addresses[0].span,
+      span: first.views[0]?.record.address?.span ?? first.span,
       message: joinSentences(
-        msg`[Node|Nodes] ${addresses.map(({ value }) => value)} [sees|see] no other node,`,
-        `and no other node in this file sees ${addresses.length === 1 ? 'it' : 'them'}.`,
+        msg`[Node|Nodes] ${separated.map(({ address }) => address!)} [is|are] not in the same ring as ${members}.`,
         'If these nodes are meant to be one cluster, they have formed separate ones, each with its own data.',
-        'Check the seeds and the network between them.',
+        'Check their seeds and the network, but do not connect rings that have both accepted writes.',
       ),
-      entities: [settingEntity(parsed, 'rings')],
+      entities: [cluster],
     }
   },
 })

@@ -1,5 +1,8 @@
 /** Reports a node that is joining, leaving, moving or replacing another one. */
+
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
+import { describeDeadNode } from '../../simulation/snapshot-state.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -49,8 +52,8 @@ Datacenter: dc1
 UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
-  *check({ nodes }) {
-    for (const node of nodes) {
+  *check(cluster) {
+    for (const node of listObservedNodes(cluster)) {
       const { observed } = node
       const record = observed?.views.find(view => view.record.mode === observed.mode)?.record
       if (!observed || !record || observed.mode === 'normal') continue
@@ -64,12 +67,12 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
             'The unfinished change can block other topology changes. Start the node again, or abort the change.',
           ),
         }
-      else if (observed.replaces !== undefined)
+      else if (observed.isReplacement)
         yield {
           ...common,
           effect: 'breaks-later',
           message: joinSentences(
-            msg`Node ${node} is replacing the dead node ${observed.replaces},`,
+            msg`Node ${node} is replacing ${describeDeadNode(node)},`,
             'and serves no reads until it has finished.',
             'The cluster has one node down, even if `nodetool status` shows none.',
             'Do not restart other nodes until then.',

@@ -1,6 +1,9 @@
 /** Reports a node whose ownership in `nodetool status` is far above the average of its datacenter. */
+
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatPercent } from '../../format/percent.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
+import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
 /** Random tokens alone cause smaller differences in most clusters. */
@@ -48,7 +51,9 @@ UN  10.20.1.12  16 GiB  4       32.0%             ...      r1
 UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
 `,
   *check(datacenter) {
-    const { nodes } = datacenter
+    const nodes = listObservedNodes(datacenter.cluster).filter(
+      ({ location }) => knownValue(location.datacenter) === datacenter.name,
+    )
     const output = nodes[0]?.observed?.views.find(
       view => view.output.isOwnershipEffective && view.record.ownership,
     )?.output

@@ -1,5 +1,7 @@
 /** Reports a node that some nodes see as up and others as down. */
+
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 import { describeView } from './view-messages.ts'
 
@@ -42,8 +44,8 @@ Datacenter: dc1
 UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
-  *check({ nodes }) {
-    for (const node of nodes) {
+  *check(cluster) {
+    for (const node of listObservedNodes(cluster)) {
       const views =
         node.observed?.views.filter(({ output }) => output.kind === 'status' || output.kind === 'ring') ?? []
       const [down, up] = (['down', 'up'] as const).map(state =>

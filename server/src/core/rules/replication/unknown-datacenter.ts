@@ -60,7 +60,10 @@ CREATE KEYSPACE shop WITH replication =
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)
     const { replication, version } = keyspace
     if (!nodeCounts || nodeCounts.size === 0 || replication.kind !== 'network-topology') return
-    const isRejected = version.candidates.every(series => hasReplicationBehavior('refuses-unknown-datacenter', series))
+    // A keyspace from saved output already exists.
+    const isRejected =
+      !keyspace.isObserved &&
+      version.candidates.every(series => hasReplicationBehavior('refuses-unknown-datacenter', series))
     // Suggesting a datacenter that is already in the map would duplicate its key.
     const listedNames = new Set(replication.factors.map(({ datacenter }) => datacenter.value))
     const unlistedNames = [...nodeCounts.keys()].filter(name => !listedNames.has(name))
@@ -75,12 +78,9 @@ CREATE KEYSPACE shop WITH replication =
         effect: isRejected ? 'refuses' : 'never-works',
         message: joinSentences(
           `No node is in datacenter "${name}" (known datacenters: ${formatList([...nodeCounts.keys()], 6)}).`,
-          isRejected
-            ? 'Cassandra will reject this statement.'
-            : joinSentences(
-                'Cassandra 3.x will store no replicas for that datacenter.',
-                'Cassandra 4.0 and later will reject this statement.',
-              ),
+          keyspace.isObserved
+            ? `Keyspace \`${keyspace.name}\` has no replicas there, so requests that need them fail.`
+            : describeStatementEffect(isRejected),
           suggestion && `Did you mean "${suggestion}"?`,
         ),
         entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],
@@ -98,3 +98,9 @@ CREATE KEYSPACE shop WITH replication =
     }
   },
 })
+
+function describeStatementEffect(isRejected: boolean): string {
+  return isRejected
+    ? 'Cassandra will reject this statement.'
+    : 'Cassandra 3.x will store no replicas for that datacenter. Cassandra 4.0 and later will reject this statement.'
+}

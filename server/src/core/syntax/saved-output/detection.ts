@@ -52,8 +52,9 @@ export const outputMarkers: readonly OutputMarker[] = [
     reason: 'It is a token map of Medusa, which Foretell does not read. Save the output of `nodetool ring` instead.',
   },
   {
-    pattern: /Hinted handoff is not running/g,
-    reason: 'It says that a node stores no hints. Foretell does not read `nodetool statushandoff`, and ignores this.',
+    pattern:
+      /Hinted handoff is (?:not )?running|Current (?:max hint window:|timeout for type \w{1,30}:|list of seed node IPs|concurrent compactors|(?:compaction|stream|inter-datacenter stream) throughput:)/g,
+    reason: 'It has a setting from nodetool that Foretell does not read. Save `system_views.settings` instead.',
   },
   {
     pattern: /nodetool: Failed to connect to '/g,
@@ -68,7 +69,7 @@ function describeDamage(kind: SavedOutput['kind'], command: string) {
 
 /** Every output contains one of these. It is one pattern, so that an unrelated text is searched only once. */
 const keywordPattern =
-  /Status=Up\/Down|Datacenter: [^\n:]{1,99}\n {0,9}={5}|Address {1,200}Load |Status {1,9}State |[UD]N {1,9}\d{1,3}\.\d|Schema versions:|Replication class: |RELEASE_VERSION:\d|Gossip active|ReleaseVersion: \d|Cluster Metadata Service:|Node configuration:\[|allowed ips|listening port: |=\t(?:\(none\)|[\w+/]{43}=|\d)|= {1,12}[\w+/]{43}= |start_token:|"is_up"|nodetool: Failed|handoff is not running|\| (?:replication|data_center|host_id|release_version|value\s)|(?:data_center|cluster_name|peer|keyspace_name) {1,200}\||\[json\]|\} {1,2}AND durable_writes = /
+  /Status=Up\/Down|Datacenter: [^\n:]{1,99}\n {0,9}={5}|Address {1,200}Load |Status {1,9}State |[UD]N {1,9}\d{1,3}\.\d|Schema versions:|Replication class: |RELEASE_VERSION:\d|Gossip active|ReleaseVersion: \d|Cluster Metadata Service:|Node configuration:\[|allowed ips|listening port: |=\t(?:\(none\)|[\w+/]{43}=|\d)|= {1,12}[\w+/]{43}= |start_token:|"is_up"|nodetool: Failed|Hinted handoff is |Current (?:max hint|timeout for|list of seed|concurrent comp|compaction thr|stream thr|inter-datacenter)|\| (?:replication|data_center|host_id|release_version|value\s)|(?:data_center|cluster_name|peer|keyspace_name) {1,200}\||\[json\]|\} {1,2}AND durable_writes = /
 
 /** Returns whether a text is worth parsing. */
 export function mentionsSavedOutput(text: string): boolean {

@@ -2,6 +2,7 @@
  * Finds and parses the command outputs in a text, between prompts, prose and code fences. Text that looks like such
  * output and that no parser accepts is listed as skipped.
  */
+
 import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -12,6 +13,7 @@ import { outputMarkers } from './detection.ts'
 import { readGossipInfo } from './gossipinfo.ts'
 import { LineReader } from './line-reader.ts'
 import { readCmsDescribe, readInfo, readVersion } from './node-info.ts'
+import { readNodetoolSetting } from './nodetool-get.ts'
 import { readRing } from './ring.ts'
 import type { ParsedSavedOutput, SavedOutput, SkippedOutput } from './saved-output.ts'
 import { findSecrets } from './secrets.ts'
@@ -22,7 +24,7 @@ import { readWgDump, readWgShow } from './wg-show.ts'
 
 /** The first words of an output, or a landmark near them. */
 const landmarkPattern =
-  /Datacenter: |-- {1,20}Address |Address {1,200}Rack |Cluster Information:|generation:\d|ID {0,40}: |ReleaseVersion: |Cluster Metadata Service:|Node configuration:\[|interface: |CREATE KEYSPACE |---[-+]|=[\t ]{1,12}[\w+/]{43}=[\t ]/g
+  /Datacenter: |-- {1,20}Address |Address {1,200}Rack |Cluster Information:|generation:\d|ID {0,40}: |ReleaseVersion: |Cluster Metadata Service:|Node configuration:\[|Hinted handoff is |Current (?:compaction|max hint|timeout) |interface: |CREATE KEYSPACE |---[-+]|=[\t ]{1,12}[\w+/]{43}=[\t ]/g
 
 /** Each one consumes nothing unless its output starts at the reader's line. */
 const outputReaders: readonly ((reader: LineReader) => SavedOutput | undefined)[] = [
@@ -34,6 +36,7 @@ const outputReaders: readonly ((reader: LineReader) => SavedOutput | undefined)[
   readVersion,
   readCmsDescribe,
   readLogSettings,
+  readNodetoolSetting,
   readWgShow,
   readWgDump,
   readSystemTable,

@@ -91,9 +91,12 @@ export interface SettingRecord {
   readonly value: Located<string>
 }
 
-/** The settings of one node: at its last start (the `Node configuration` log line) or now (`system_views.settings`). */
+/**
+ * The settings of one node: at its last start (the `Node configuration` log line), or now (`system_views.settings` and
+ * nodetool commands such as `getmaxhintwindow`).
+ */
 export interface SettingsOutput extends OutputBase {
-  readonly kind: 'log-settings' | 'settings-table'
+  readonly kind: 'log-settings' | 'settings-table' | 'nodetool-get'
   /** Names as printed. Secrets, nulls and values that are only the identity of a Java object are left out. */
   readonly settings: readonly SettingRecord[]
   /** The Cassandra version that the log states after the settings. */

@@ -50,7 +50,7 @@ export function readStatus(reader: LineReader): ClusterOutput | undefined {
 }
 
 /** The ownership of all nodes adds up to 100% for each replica, apart from rounding. */
-function lacksOwners(nodes: readonly NodeRecord[]): boolean {
+export function lacksOwners(nodes: readonly NodeRecord[]): boolean {
   if (!nodes.every(({ ownership }) => ownership)) return false
   const total = nodes.reduce((sum, { ownership }) => sum + ownership!.value, 0)
   return Math.abs(total - Math.round(total)) > 0.001 * (nodes.length + 1)

@@ -58,7 +58,8 @@ function toSettings(reader: LineReader, table: CqlshTable): SettingsOutput | und
   const wholePairs = pairs.filter(([name, value]) => name && value)
   const known = wholePairs.filter(([{ text }]) => listSeriesWithSetting(text.split('.', 1)[0]!).length > 0)
   // Other databases print tables with the same column names.
-  if (known.length * 3 < pairs.length || !known.some(([{ text }]) => text.includes('_'))) return undefined
+  const isDistinctive = ([{ text }]: (typeof known)[number]) => text.includes('_') || text.startsWith('authenticator')
+  if (known.length * 3 < pairs.length || !known.some(isDistinctive)) return undefined
   if (!table.isWhole) reportCutOff(reader, table, 'system_views.settings')
   // A table that is cut off may end in the middle of a value.
   const endsInRow = !table.isWhole && reader.end === reader.file.text.length

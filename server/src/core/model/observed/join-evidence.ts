@@ -1,0 +1,87 @@
+/**
+ * Weighs the evidence that saved output and files describe the same cluster. Private addresses and default names repeat
+ * between clusters, so one agreement is not enough. One disagreement is drift, which must still be found.
+ */
+import { knownValue } from '../../source/fact.ts'
+import { isInFolder } from '../../source/source-file.ts'
+import { defaultClusterName } from '../cluster/cluster-name.ts'
+import type { Node } from '../node/node.ts'
+import { findUnpairedDatacenters } from './cluster-membership.ts'
+import type { MergedOutputs } from './merge-outputs.ts'
+import type { ObservedNode } from './observed.ts'
+
+export interface JoinEvidence {
+  /** The members that the files describe. */
+  readonly members: readonly ObservedNode[]
+  readonly hasSameName: boolean
+  /** How many of these differ: the cluster name, the datacenters, and most addresses. */
+  readonly disagreements: number
+  /** The files and the output have exactly the same nodes. */
+  readonly hasSameNodes: boolean
+  /** The output is in the folder of a node that it lists. */
+  readonly isInNodeFolder: boolean
+}
+
+/** Returns undefined if nothing connects the two. */
+export function weighJoinEvidence(
+  declared: readonly Node[],
+  { cluster, nodes }: MergedOutputs,
+  matches: ReadonlyMap<Node, ObservedNode>,
+): JoinEvidence | undefined {
+  const members = [...nodes.keys()].filter(({ isMember }) => isMember)
+  const name = cluster.clusterName?.value
+  const names = (matches.size > 0 ? [...matches.keys()] : declared).flatMap(node => knownValue(node.clusterName) ?? [])
+  const hasSameName = name !== undefined && names.includes(name)
+  const hasOtherName = name !== undefined && names.length > 0 && !hasSameName
+  if (matches.size === 0) {
+    const described = hasOtherName
+      ? []
+      : findDescribedMembers(declared, members, hasSameName && name !== defaultClusterName)
+    if (described.length === 0) return undefined
+    return { members: described, hasSameName, disagreements: 0, hasSameNodes: false, isInNodeFolder: false }
+  }
+  // A down node may be shown in a default datacenter.
+  const datacenterMatches = [...matches].flatMap(([{ location }, { datacenter, state }]) =>
+    location.datacenter.kind === 'known' && datacenter && state !== 'down'
+      ? location.datacenter.value === datacenter.value
+      : [],
+  )
+  const comparable = declared.filter(node => matches.has(node) || node.knownAddresses.length > 0)
+  const disagreements = [
+    hasOtherName,
+    datacenterMatches.length > 0 && !datacenterMatches.includes(true),
+    matches.size * 2 <= Math.min(comparable.length, members.length),
+  ]
+  const folders = [...matches.keys()].map(({ draft }) => draft.hostFolder).filter(folder => folder !== '')
+  return {
+    members: [...matches.values()],
+    hasSameName,
+    disagreements: disagreements.filter(Boolean).length,
+    hasSameNodes: matches.size === declared.length && matches.size === members.length,
+    isInNodeFolder: cluster.outputs.some(({ span }) => folders.some(folder => isInFolder(span.file.path, folder))),
+  }
+}
+
+/**
+ * Pods and containers have no addresses to match, but their datacenters can. Without a distinctive cluster name, the
+ * files must have every datacenter, with the same number of nodes.
+ */
+function findDescribedMembers(
+  declared: readonly Node[],
+  members: readonly ObservedNode[],
+  hasSameCustomName: boolean,
+): readonly ObservedNode[] {
+  const getDatacenter = ({ location }: Node): string | undefined => knownValue(location.datacenter)
+  const datacenters = findUnpairedDatacenters(declared, members)
+  if (declared.some(node => node.knownAddresses.length > 0 || !datacenters.has(getDatacenter(node)))) return []
+  const described = members.filter(({ datacenter }) => datacenters.has(datacenter?.value))
+  const sortNames = (names: readonly (string | undefined)[]) => names.toSorted().join('\n')
+  const hasSameLayout =
+    sortNames(declared.map(getDatacenter)) === sortNames(members.map(node => node.datacenter?.value))
+  return hasSameCustomName || hasSameLayout ? described : []
+}
+
+/** `hasRivals` means that the output also matches the files of another cluster. */
+export function isPlausibleJoin(evidence: JoinEvidence, hasRivals: boolean): boolean {
+  return evidence.disagreements < 2 || evidence.isInNodeFolder || (evidence.hasSameNodes && !hasRivals)
+}

@@ -1,0 +1,43 @@
+/** Finds nodes that were meant to be in one cluster, but whose outputs show rings without a common member. */
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { JoinedCluster } from './joined-cluster.ts'
+import type { ObservedNode } from './observed.ts'
+
+/** Sets `separatedNodes` on the cluster that has the files, or else the most members. */
+export function markSeparateRings(clusters: readonly JoinedCluster[]): readonly JoinedCluster[] {
+  const rings = clusters
+    .filter(cluster => cluster.observed?.hasMemberList && listMembers(cluster).every(hasIpAddress))
+    .sort((a, b) => b.declared.length - a.declared.length || b.withoutFiles.length - a.withoutFiles.length)
+  const marked = new Map<JoinedCluster, JoinedCluster>()
+  const separated = new Set<JoinedCluster>()
+  for (const [index, main] of rings.entries()) {
+    const others = separated.has(main) ? [] : rings.slice(index + 1).filter(other => isSplitFrom(other, main))
+    const separatedNodes = others.filter(other => !separated.has(other)).flatMap(listMembers)
+    for (const other of others) separated.add(other)
+    if (separatedNodes.length > 0) marked.set(main, { ...main, observed: { ...main.observed!, separatedNodes } })
+  }
+  return clusters.map(cluster => marked.get(cluster) ?? cluster)
+}
+
+const listMembers = ({ matches, withoutFiles }: JoinedCluster): readonly ObservedNode[] =>
+  [...matches.values(), ...withoutFiles].filter(({ isMember }) => isMember)
+
+const hasIpAddress = ({ address }: ObservedNode): boolean => normalizeIpAddress(address ?? '') !== undefined
+
+function isSplitFrom(other: JoinedCluster, main: JoinedCluster): boolean {
+  const [name, mainName] = [other, main].map(({ observed }) => observed?.clusterName?.value)
+  if (other.declared.length > 0 || (name !== undefined && mainName !== undefined && name !== mainName)) return false
+  const [members, mainMembers] = [listMembers(other), listMembers(main)]
+  const addresses = new Set(members.map(({ address }) => address))
+  if (mainMembers.some(({ address }) => addresses.has(address))) return false
+  const declaredAddresses = new Set<string | undefined>(main.declared.flatMap(node => node.knownAddresses))
+  if (members.every(({ address }) => declaredAddresses.has(address))) return true
+  // Without files, only a lone node next to the others is suspect. Larger rings may be separate on purpose.
+  return members.length === 1 && mainMembers.some(member => areNeighbors(member, members[0]!))
+}
+
+function areNeighbors(a: ObservedNode, b: ObservedNode): boolean {
+  const getSubnet = ({ address = '' }: ObservedNode) => address.replace(/[.:][\da-f]{1,4}$/, '')
+  const isNear = a.span.file === b.span.file || getSubnet(a) === getSubnet(b)
+  return isNear && a.datacenter !== undefined && a.datacenter.value === b.datacenter?.value
+}
