@@ -75,9 +75,9 @@ The exit status is 1 if the edit causes a new error, and \`--fail-on\` sets anot
 \`pretty\` and \`markdown\` formats print only a summary to standard error. See [CI](ci.md) for a job that posts the
 Markdown as a pull request comment, and [below](#example-pull-request-comments) for three examples.
 
-In VS Code, run **Foretell: Compare with Branch…** and choose a Git revision or another folder. The list of changes
-follows your typing until you run **Foretell: Clear Comparison**. A code lens on a rejected line restores the old
-value, and the failure matrix shows the results before and after the edit.
+VS Code [compares with HEAD](editors.md#comparison-with-head) as you type. Run **Foretell: Compare with Branch…** to
+choose another Git revision or a folder. A code lens on a rejected line restores the old value, and the failure
+matrix shows the results before and after the edit.
 
 ![A code lens warns that node db3 will not start, and offers to restore rack r3](images/comparison.webp)
 
