@@ -5,6 +5,7 @@
  * files.
  */
 
+import { memoize, memoizeByKey } from '../core/cache/memoize.ts'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { buildChangeLenses } from '../core/change-review/change-lenses.ts'
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
@@ -12,6 +13,7 @@ import { buildChangeReport } from '../core/change-review/change-report.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace } from '../core/workspace/workspace.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
@@ -102,11 +104,16 @@ async function readFolderCopy(
   return files.length > 0 ? ok(files) : err('That folder contains no Cassandra or WireGuard configuration.')
 }
 
+/** The editor asks again after each save and whenever its window gets the focus, usually for the same snapshots. */
+const getChangeReport = memoize((before: Snapshot) =>
+  memoizeByKey((after: Snapshot, today: string) => buildChangeReport(before, after, today)),
+)
+
 export function compareWithBaseRevision(session: LanguageServerSession): CompareResponse {
   const { host, base, main, options } = session
   if (!base) return emptyCompareResponse
   const snapshot = getCurrentSnapshot(session)
-  const report = buildChangeReport(base.workspace.snapshot(), snapshot, host.today())
+  const report = getChangeReport(base.workspace.snapshot())(snapshot, host.today())
   const groups = groupChanges(report)
   // A span in the base's text of a file does not match the current lines.
   const isInCurrentText = ({ file }: Span) => snapshot.parsed.get(file.path)?.file.text === file.text
