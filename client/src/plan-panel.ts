@@ -58,15 +58,14 @@ export function createPlanPanels(server: LanguageServerController, extensionUri:
 /** Shows the edits of a step in the refactor preview. Resolves to a message that says what happened. */
 async function previewStepEdits(server: LanguageServerController, plan: SavedPlan, step: number): Promise<string> {
   await server.whenAnalyzed()
-  // The edits must fit the files as they are now, so the rest of the plan is generated again.
-  const { next, page } = await requestPlan(server.client, plan.params)
   const titles = plan.page.steps.map(({ title }) => title)
+  const { next, page } = await requestPlan(server.client, { ...plan.params, step: titles[step - 1]! })
   if (!next || next.title !== titles[step - 1]) {
     const pending = page?.steps.find(({ lines }) => lines.some(({ label }) => label === 'Edit'))
     const pendingStep = titles.indexOf(pending?.title ?? '') + 1
     return pendingStep > 0 && pendingStep < step
       ? `Finish step ${pendingStep} first. The files do not have its edits yet.`
-      : 'The files have changed since this plan was made, and may already have these edits. To check, plan again.'
+      : 'The files have changed since this plan was made. If they do not have these edits yet, make them by hand.'
   }
   const edit = await server.client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
   requirePreview(edit, `Step ${step}: ${next.title}`, next.edit)

@@ -26,25 +26,31 @@ export async function runPlanChangeCommand(
   }
   // An input stays open and busy until the next one replaces it, so that the wizard does not flicker.
   let input: vscode.QuickInput | undefined
+  let isDismissed = false
+  const setInput = (next: vscode.QuickInput | undefined) => {
+    const previous = input
+    input = next
+    previous?.dispose()
+    // Escape also cancels while the server is working on an answer.
+    next?.onDidHide(() => {
+      isDismissed ||= input === next
+    })
+  }
   const host: WizardHost = {
     request: params => requestPlan(client, params),
-    ask: prompt =>
-      new Promise(resolve => {
-        const previous = input
-        input = showPrompt(prompt, resolve)
-        previous?.dispose()
-      }),
+    ask: async prompt => (isDismissed ? undefined : new Promise(resolve => setInput(showPrompt(prompt, resolve)))),
     async showProblem(problem, buttons) {
-      input?.hide()
+      if (isDismissed) return undefined
+      setInput(undefined)
       const detail = problem.replaceAll('`', '')
       return vscode.window.showWarningMessage('Cannot plan this change', { modal: true, detail }, ...buttons)
     },
   }
   const progress = { location: vscode.ProgressLocation.Window, title: 'Planning a change' }
   const result = await vscode.window.withProgress(progress, () =>
-    runPlanWizard(host, preset).finally(() => input?.dispose()),
+    runPlanWizard(host, preset).finally(() => setInput(undefined)),
   )
-  if (result) plans.show(result)
+  if (result && !isDismissed) plans.show(result)
 }
 
 type Answer = Awaited<ReturnType<WizardHost['ask']>>

@@ -143,6 +143,9 @@ test.each([
   ['internode-encryption', { to: 'all' }],
   ['client-encryption', { to: 'on' }],
   ['login', {}],
+  ['replace-node', { node: 'db11', to: '10.20.1.9' }],
+  ['remove-datacenter', { dc: 'dc2', dead: 'no', to: 'dc1' }],
+  ['change-address', { node: 'db11', to: '10.20.1.9' }],
   ['change-factor', { keyspace: 'shop', dc: 'dc1', to: '1' }],
   ['change-client-port', { to: '9142' }],
   ['change-seeds', { to: '10.20.1.3,10.20.2.3' }],
@@ -155,7 +158,7 @@ test.each([
   const { steps, editableSteps } = (await request({ name, answers })).page!
   expect(editableSteps).not.toEqual([])
   for (const number of editableSteps) {
-    const { next, problem } = await request({ name, answers })
+    const { next, problem } = await request({ name, answers, step: steps[number - 1]!.title })
     expect(next?.title ?? problem).toBe(steps[number - 1]!.title)
     const changes = next!.edit.documentChanges!.filter((change): change is TextDocumentEdit => 'edits' in change)
     for (const { textDocument, edits } of changes) {
@@ -163,9 +166,25 @@ test.each([
       const document = TextDocument.create(textDocument.uri, '', 0, lsp.disk.get(path) ?? '')
       lsp.disk.set(path, TextDocument.applyEdits(document, edits as TextEdit[]))
     }
-    const events = changes.map(({ textDocument: { uri } }) => ({ uri, type: 1 }))
+    const deleted = next!.edit.documentChanges!.flatMap(change =>
+      'kind' in change && change.kind === 'delete' ? change.uri : [],
+    )
+    for (const uri of deleted) lsp.disk.delete(uri.slice(lsp.uri('').length))
+    const events = [
+      ...changes.map(({ textDocument: { uri } }) => ({ uri, type: 1 })),
+      ...deleted.map(uri => ({ uri, type: 3 })),
+    ]
     await lsp.runAndWait(() => lsp.client.sendNotification('workspace/didChangeWatchedFiles', { changes: events }))
   }
+})
+
+test('offers the edits of a step only after those of the earlier steps', async () => {
+  lsp = await startLspSession(createTwoDcFiles())
+  const params = { name: 'remove-datacenter', answers: { dc: 'dc2', dead: 'no', to: 'dc1' } }
+  const { steps, editableSteps } = (await request(params)).page!
+  expect(editableSteps.length).toBeGreaterThan(1)
+  const { next } = await request({ ...params, step: steps[editableSteps.at(-1)! - 1]!.title })
+  expect(next?.number).toBe(editableSteps[0])
 })
 
 test('the checklist shows settings as a diff, attaches commands to tasks, and puts failures first', async () => {

@@ -127,7 +127,13 @@ UN  10.0.0.1  1.2 GiB  16      100.0%            11111111-1111-4111-8111-1111111
 DN  10.0.0.2  1.2 GiB  16      100.0%            22222222-2222-4222-8222-222222222222  r1
 
 `
-  const items = flattenTree(await requestTree({ 'status.txt': status }))
+  const items = flattenTree(
+    await requestTree({
+      'status.txt': status,
+      'schema.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};",
+    }),
+  )
+  expect(items.at(-1)!.detail).toMatch(/^once all nodes are up, LOCAL_QUORUM/)
   expect(items.filter(({ isDown }) => isDown)).toMatchObject([
     { name: '10.0.0.2', at: { range: { start: { line: 6 } } } },
   ])

@@ -87,7 +87,7 @@ function buildClusterItem(declared: Cluster, toUri: UriResolver): ClusterTreeNod
         (keyspace): ClusterTreeNode => ({
           kind: 'keyspace',
           name: keyspace.name,
-          detail: detail ?? summarizeKeyspaceTolerance(keyspace) ?? '',
+          detail: detail ?? describeTolerance(keyspace, context),
           cluster,
           ...toLocationField(keyspace.nameSpan, toUri),
           children: [],
@@ -113,6 +113,12 @@ function buildClusterItem(declared: Cluster, toUri: UriResolver): ClusterTreeNod
         .map(workload => buildWorkloadItem(workload, context)),
     ],
   }
+}
+
+/** The tolerance is computed for a healthy cluster, so it must not read as a margin that is left during an outage. */
+function describeTolerance(keyspace: Keyspace, { down }: ClusterContext): string {
+  const tolerance = summarizeKeyspaceTolerance(keyspace) ?? ''
+  return tolerance !== '' && down.size > 0 ? `once all nodes are up, ${tolerance}` : tolerance
 }
 
 function countDown(nodes: readonly Node[], { down }: ClusterContext): string {

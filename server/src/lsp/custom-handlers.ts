@@ -2,6 +2,7 @@
 
 import type { CancellationToken, Connection, ExecuteCommandParams } from 'vscode-languageserver'
 import { WorkspaceEdit } from 'vscode-languageserver'
+import { LruCache } from '../core/cache/lru-cache.ts'
 import { ok, type Result } from '../core/control-flow/result.ts'
 import { addPastedOutput } from '../core/editor/pasted-output.ts'
 import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
@@ -44,7 +45,7 @@ import {
 } from './from-lsp.ts'
 import { handleInitialConfig } from './initial-config-handler.ts'
 import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
-import { failedPlanResponse, handlePlanRequest } from './plan-handler.ts'
+import { failedPlanResponse, handlePlanRequest, type RecentPlans } from './plan-handler.ts'
 import type { LspRequestRunner } from './request-runner.ts'
 import { getCurrentSnapshot } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
@@ -84,17 +85,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     migrateToVersionRequest,
     (params: unknown): MigrateResponse => runMigrateRequest(runner, findJsonStringProperty(params, 'release') ?? ''),
   )
-  connection.onRequest(
-    planRequest,
-    (params: unknown): PlanResponse =>
-      withSession('plan', failedPlanResponse, session =>
-        handlePlanRequest(
-          getCurrentSnapshot(session),
-          parsePlanParams(params),
-          path => session.main.toUri(path) ?? pathToUri(session.roots, path),
-        ),
-      ),
-  )
+  registerPlanHandler(connection, runner)
   registerCompareHandler(connection, runner)
   registerInitialConfigHandler(connection, runner)
   connection.onExecuteCommand(params => runCommand(connection, runner, params))
@@ -143,6 +134,22 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
 function getRequestedSnapshot(session: LanguageServerSession, params: unknown): Result<Snapshot> {
   const output = findJsonStringProperty(params, 'output')
   return output === undefined ? ok(getCurrentSnapshot(session)) : addPastedOutput(getCurrentSnapshot(session), output)
+}
+
+function registerPlanHandler(connection: Connection, { withSession }: LspRequestRunner): void {
+  const recentPlans: RecentPlans = new LruCache(8)
+  connection.onRequest(
+    planRequest,
+    (params: unknown): PlanResponse =>
+      withSession('plan', failedPlanResponse, session =>
+        handlePlanRequest(
+          getCurrentSnapshot(session),
+          parsePlanParams(params),
+          path => session.main.toUri(path) ?? pathToUri(session.roots, path),
+          recentPlans,
+        ),
+      ),
+  )
 }
 
 function registerCompareHandler(connection: Connection, { withSession }: LspRequestRunner): void {

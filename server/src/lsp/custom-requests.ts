@@ -138,6 +138,11 @@ export interface PlanParams {
   readonly options?: string
   /** Replaces `options`: the answers so far, by question id. The response has a `question` until all are given. */
   readonly answers?: Readonly<Record<string, string>>
+  /**
+   * The title of a step in the plan that an earlier request with these answers returned. If the files are ready for
+   * that step, the response has only its edit, in `next`. Otherwise the plan is generated again from the current files.
+   */
+  readonly step?: string
   readonly cluster?: string
 }
 export interface ProcedureItem {

@@ -68,13 +68,16 @@ export function parseCompareParams(value: unknown): CompareParams {
 }
 
 export function parsePlanParams(value: unknown): PlanParams {
-  const [name, options, cluster] = ['name', 'options', 'cluster'].map(key => findJsonStringProperty(value, key))
+  const [name, options, cluster, step] = ['name', 'options', 'cluster', 'step'].map(key =>
+    findJsonStringProperty(value, key),
+  )
   const answers = isRecord(value) && isRecord(value.answers) ? Object.entries(value.answers) : undefined
   const textAnswers = answers?.filter((entry): entry is [string, string] => typeof entry[1] === 'string')
   return {
     ...(textAnswers ? { answers: Object.fromEntries(textAnswers) } : {}),
     ...(name === undefined ? {} : { name }),
     ...(options === undefined ? {} : { options }),
+    ...(step === undefined ? {} : { step }),
     ...(cluster === undefined ? {} : { cluster }),
   }
 }

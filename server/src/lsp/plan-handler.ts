@@ -1,11 +1,12 @@
 /** Handler for `foretell/plan`, which returns the plan of a procedure and the file edits of its next step. */
 
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
+import type { LruCache } from '../core/cache/lru-cache.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
-import type { Plan, PlannedFileChange } from '../core/plans/plan.ts'
+import type { Plan, PlannedFileChange, PlannedStep } from '../core/plans/plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
 import { findDataLossQuestion, findNextQuestion, rewordForQuestions } from '../core/plans/plan-questions.ts'
@@ -23,11 +24,38 @@ export const failedPlanResponse: PlanResponse = {
   markdown: '',
 }
 
+interface StepEdits extends Pick<PlannedStep, 'title' | 'files'> {
+  readonly isManual: boolean
+}
+
+/**
+ * The edits of the plans that the user may be working through, by request. A plan that is generated halfway can lack
+ * later steps: once a dead seed is out of the seed lists, nothing shows that its replacement should be a seed again.
+ */
+export type RecentPlans = LruCache<string, readonly StepEdits[]>
+
+/** Returns the edit of a step if its files are as the plan expects, and the edits of all earlier steps are made. */
+function findStepEdit(
+  steps: readonly StepEdits[],
+  title: string,
+  { parsed }: Snapshot,
+  toUri: UriResolver,
+): PlanResponse['next'] {
+  const index = steps.findIndex(step => step.title === title)
+  const step = steps[index]
+  const isPending = ({ path, before }: PlannedFileChange) => parsed.get(path)?.file.text === before?.text
+  if (!step || step.isManual || !step.files.every(isPending)) return undefined
+  if (steps.slice(0, index).some(({ files, isManual }) => isManual || files.some(isPending))) return undefined
+  const edit = toPlanEdit(step.files, toUri)
+  return edit && { number: index + 1, title, files: step.files.length, edit }
+}
+
 /** Generates a plan, and the edit of the first step that has one. Without a name, only lists the procedures. */
 export function handlePlanRequest(
   snapshot: Snapshot,
-  { name, options = '', answers, cluster: clusterName }: PlanParams,
+  { name, options = '', answers, step, cluster: clusterName }: PlanParams,
   toUri: UriResolver,
+  recentPlans: RecentPlans,
 ): PlanResponse {
   const cluster = snapshot.clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
   const listing = {
@@ -36,6 +64,9 @@ export function handlePlanRequest(
     markdown: '',
   }
   if (name === undefined) return listing
+  const key = JSON.stringify([name, clusterName, answers])
+  const next = step === undefined ? undefined : findStepEdit(recentPlans.get(key) ?? [], step, snapshot, toUri)
+  if (next) return { ...listing, next }
   const procedure = allProcedures.find(candidate => candidate.name === name)
   if (!procedure || !cluster)
     return { ...listing, problem: procedure ? 'No Cassandra cluster was found.' : `Unknown procedure "${name}".` }
@@ -48,6 +79,11 @@ export function handlePlanRequest(
   if (!state.ok) return { ...listing, problem: state.error }
   if ('question' in state.value) return { ...listing, question: state.value.question }
   const result = generatePlan(procedure, state.value.request, { snapshot, cluster })
+  if (result.ok && step === undefined)
+    recentPlans.set(
+      key,
+      result.value.steps.map(({ title, files, pendingEdits }) => ({ title, files, isManual: pendingEdits.length > 0 })),
+    )
   if (result.ok) return { ...listing, ...describePlan(result.value, snapshot, toUri) }
   const question = findDataLossQuestion(result.error)
   return { ...listing, problem: rewordForQuestions(result.error), ...(question ? { question } : {}) }
