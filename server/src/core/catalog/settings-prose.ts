@@ -92,7 +92,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The list must have as many tokens as num_tokens. Use it only if you plan the token ring yourself.',
   ],
   allocate_tokens_for_local_replication_factor: [
-    'Makes a new node choose tokens that balance the data in its datacenter for this replication factor (RF).',
+    'A new node chooses its tokens so that data is spread evenly for this replication factor (RF).',
     'Set it to the RF that most keyspaces have in this datacenter.',
     'The datacenter needs either exactly one rack or at least as many racks as the RF.',
   ],
@@ -390,7 +390,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   counter_write_request_timeout: ['How long a coordinator waits for the replicas to acknowledge a counter write.'],
   cas_contention_timeout: [
-    'How long a lightweight transaction keeps retrying when it competes with others for the same partition.',
+    'How long a lightweight transaction retries while others are updating the same partition.',
     'With paxos_variant `v2`, the prepare and propose phases must finish within this time.',
     'With paxos_variant `v1`, write_request_timeout limits the whole transaction.',
   ],
@@ -496,7 +496,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   memtable: ['The named memtable configurations that tables can choose from.'],
   key_cache_size: [
     'The memory for the key cache, or 0 to disable the cache.',
-    'The default is the smaller of 5 % of the heap and 100 MiB.',
+    'The default is 5 % of the heap, but at most 100 MiB.',
   ],
   key_cache_save_period: ['How often the key cache is saved to disk.'],
   row_cache_size: [
@@ -504,22 +504,19 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Use the row cache only for small tables that are read very often.',
   ],
   row_cache_save_period: ['How often the row cache is saved to disk.'],
-  counter_cache_size: [
-    'The memory for the counter cache.',
-    'The default is the smaller of 2.5 % of the heap and 50 MiB.',
-  ],
+  counter_cache_size: ['The memory for the counter cache.', 'The default is 2.5 % of the heap, but at most 50 MiB.'],
   counter_cache_save_period: ['How often the counter cache is saved to disk.'],
   file_cache_size: [
     'The memory for the chunk cache, which holds recently read parts of SSTables.',
-    'The default is the smaller of a quarter of the heap and 512 MiB.',
+    'The default is a quarter of the heap, but at most 512 MiB.',
   ],
   networking_cache_size: [
     'The memory for the pool of network buffers.',
-    'The default is the smaller of a sixteenth of the heap and 128 MiB.',
+    'The default is a sixteenth of the heap, but at most 128 MiB.',
   ],
   prepared_statements_cache_size: [
     'The memory for the cache of prepared statements.',
-    'The default is the larger of 1/256 of the heap and 10 MiB.',
+    'The default is 1/256 of the heap, but at least 10 MiB.',
     'A log warning about discarded statements usually means that clients use literal values instead of bind markers.',
   ],
   index_summary_capacity: ['The memory for the index summaries of all SSTables.', 'The default is 5 % of the heap.'],

@@ -15,9 +15,9 @@ export default defineRule({
   versions: 'all',
   title: 'failed assertion',
   description: joinSentences(
-    'Reports a failed assertion.',
-    'An assertion is a line in foretell.yaml that states what the cluster must survive.',
-    'The finding shows the smallest outage that breaks the assertion.',
+    'Reports an assertion in foretell.yaml that fails, such as `shop survives any 1 datacenter`.',
+    'An assertion states which outages the cluster must survive.',
+    'The finding shows the smallest outage that breaks it.',
   ),
   rationale: joinSentences(
     'An assertion states what the cluster must survive.',

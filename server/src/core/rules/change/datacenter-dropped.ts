@@ -19,7 +19,7 @@ export default defineRule({
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'datacenter removed from a keyspace while its nodes remain',
+  title: 'keyspace removed from a datacenter that still has nodes',
   description:
     'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
     'if clients there use a level such as LOCAL_QUORUM. Foretell takes the level from foretell.yaml or from the ' +

@@ -19,7 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'changed WireGuard listen port',
   description:
-    "Reports a WireGuard interface whose ListenPort changes. Applies only if a peer's Endpoint has the new port.",
+    'Reports a WireGuard interface whose ListenPort changes. Applies only if another host uses the new port in its ' +
+    'Endpoint for this host.',
   rationale:
     'Until both ends have loaded the new WireGuard configuration, peers send to a port on which nothing listens. ' +
     'If the host with the new port has PersistentKeepalive set, its peers learn the new port from its next ' +

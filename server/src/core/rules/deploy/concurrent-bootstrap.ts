@@ -27,8 +27,8 @@ export default defineRule({
   rationale: joinSentences(
     'A node that is not a seed bootstraps on its first start, and exits if it sees another node bootstrapping.',
     'Nodes that do not see each other in time may also choose the same tokens.',
-    'A plain `depends_on` only waits until the other container has been started.',
-    'A StatefulSet only waits for a pod if its policy is OrderedReady and the pod has a readiness probe.',
+    'A plain `depends_on` does not wait until Cassandra is ready.',
+    'A StatefulSet waits only with the OrderedReady policy and a readiness probe.',
   ),
   remedy: joinSentences(
     'In Compose, add a health check, and make each node depend on the previous one with `condition: service_healthy`.',

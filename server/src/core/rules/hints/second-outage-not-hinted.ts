@@ -28,8 +28,7 @@ export default defineRule({
   rationale: joinSentences(
     'With hint_window_persistent_enabled, a coordinator checks the age of its oldest hint for a node.',
     'While that hint is older than max_hint_window, the coordinator stores no new hints for the node.',
-    'If the node goes down again before its hints are delivered, it silently misses all writes during the second',
-    'outage.',
+    'If the node goes down again in that time, it misses all writes, and nothing reports this.',
   ),
   remedy: 'Raise hinted_handoff_throttle to deliver hints faster, and run a repair after a second outage.',
   sources: [

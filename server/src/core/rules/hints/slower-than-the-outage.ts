@@ -68,7 +68,7 @@ longestOutage: 2h
         `After datacenter ${worst.failedDatacenter} has been down for ${formatDuration(outage.value)},`,
         'its hints will take',
         `${formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver.`,
-        'The datacenter will be missing writes until then.',
+        'Until then, the datacenter will not have all writes.',
         `The delivery rate is limited to ${getNodeSettingName(node, 'hinted_handoff_throttle')}`,
         'divided by the number of other nodes.',
         'Raise that throttle before the datacenter comes back.',

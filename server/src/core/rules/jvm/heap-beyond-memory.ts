@@ -19,7 +19,7 @@ export default defineRule({
   title: 'heap larger than half of the memory',
   description: joinSentences(
     "Reports a heap that takes more than half of the node's memory.",
-    "Uses the memory limit of the node's container, or the node's `memory` in foretell.yaml.",
+    'The memory size comes from the container limit, or from `memory` in foretell.yaml.',
     'Also reports a container that has a memory limit but no heap size.',
   ),
   rationale: joinSentences(

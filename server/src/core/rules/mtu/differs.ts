@@ -102,8 +102,8 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      msg`If the path MTU between them is below ${String(pathMtu)},`,
-      'large packets from the host with the larger MTU will be dropped.',
+      'The host with the larger MTU sends larger packets.',
+      msg`They will be dropped if the path MTU is below ${String(pathMtu)}.`,
       msg`Set \`MTU = ${String(smaller)}\` on all hosts.`,
     ),
     related: remotes

@@ -46,9 +46,9 @@ export default defineRule({
   versions: 'all',
   title: 'invalid content in foretell.yaml',
   description: joinSentences(
-    'Reports invalid YAML, unknown keys and invalid values in foretell.yaml.',
-    'Also reports invalid assertions (statements for Foretell to check, such as `shop survives any 1 datacenter`).',
-    'If foretell.yaml refers to a file that cannot be read, the rule reports that too.',
+    'Reports mistakes in foretell.yaml: invalid YAML, unknown keys and invalid values.',
+    'Also reports an entry under `assertions` that Foretell cannot understand, and a path to a file that cannot be',
+    'read.',
   ),
   rationale: joinSentences(
     'Foretell ignores the parts of foretell.yaml that it cannot understand.',

@@ -25,8 +25,9 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'token allocation for more replicas than there are racks',
   description: joinSentences(
-    'Reports a datacenter that has at least two racks, but fewer racks than',
-    'allocate_tokens_for_local_replication_factor.',
+    'Reports a datacenter with too few racks for allocate_tokens_for_local_replication_factor, such as 2 racks for',
+    'a value of 3.',
+    'A datacenter with one rack is not affected.',
   ),
   rationale: joinSentences(
     'With allocate_tokens_for_local_replication_factor, Cassandra allocates tokens rack by rack.',

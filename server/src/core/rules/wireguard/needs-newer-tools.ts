@@ -111,7 +111,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           effect: 'breaks-later',
           message: joinSentences(
             'With wireguard-tools before 1.0.20260223, a private key that is set in PreUp is lost.',
-            'Depending on the version, PreUp runs before the interface exists, or loading the file clears the key.',
+            'Some versions run PreUp before the interface exists. Others clear the key when they load the file.',
             'Use PostUp instead.',
           ),
           entities: [settingEntity(parsed, 'PreUp')],
