@@ -15,7 +15,6 @@ export type {
   PlanParams,
   PlanQuestion,
   PlanResponse,
-  ProcedureItem,
   SimulateParams,
   WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
