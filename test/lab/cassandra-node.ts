@@ -189,6 +189,11 @@ export function launchNode(
   ]
   const child = spawn(argv[0]!, argv.slice(1), { cwd: folder, stdio: ['ignore', output, output] })
   closeSync(output)
+  return trackProcess(child)
+}
+
+/** Registers a process for `withNodes` to kill at the end. */
+export function trackProcess(child: ChildProcess): ChildProcess {
   startedProcesses.push(child)
   return child
 }

@@ -5,12 +5,14 @@
  *
  *     node test/lab/run.mjs 5.0.9 4.1.10
  *
+ * That part is `--failures`. On the first version, the same failures also test predictions from nodetool output
+ * (`--snapshot`, snapshot-lab.ts) and for the Java driver (`--driver`, driver-lab.ts). These options select parts.
+ *
  * Requires Java 11 or 17, Maven, the loopback addresses 127.0.0.11 to 127.0.0.16, and about 4 GB. It stops the nodes
- * that it started, even after an error, and times out after twelve minutes per version.
+ * that it started, even after an error.
  */
 
-import type { ChildProcess } from 'node:child_process'
-import { mkdirSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { getTokenReplicas, placeReplicas } from '../../server/src/core/analysis/replicas/replica-placement.ts'
 import {
@@ -27,45 +29,19 @@ import {
   evaluateRequirements,
   type RequestResult,
 } from '../../server/src/core/analysis/requests/request-result.ts'
-import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
-import { computePartitionKeyToken } from '../../server/src/core/analysis/ring/partition-key.ts'
-import { createSplitMix64 } from '../../server/src/core/analysis/ring/sampled-rings.ts'
+import type { RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
 import type { VersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
-import { connectWhenReady, killNode, type LabNode, startNode, withNodes } from './cassandra-node.ts'
-import { type Connection, executeCql, type Reply, type WireLevel } from './native-protocol.ts'
+import { withNodes } from './cassandra-node.ts'
+import { startDriverLab } from './driver-lab.ts'
+import { computeToken, keyspaces, nodes, startFailureCluster, topology } from './failure-cluster.ts'
+import type { Connection, Reply, WireLevel } from './native-protocol.ts'
+import type { Comparison } from './predictions.ts'
+import { checkSnapshotPrediction, predictFromSnapshot } from './snapshot-lab.ts'
 
-const locations = [
-  ['dc1', 'r1'],
-  ['dc1', 'r2'],
-  ['dc1', 'r3'],
-  ['dc2', 'r1'],
-  ['dc2', 'r1'],
-  ['dc2', 'r2'],
-] as const
-const nextToken = createSplitMix64(20261121n)
-const nodes: LabNode[] = locations.map(([datacenter, rack], i) => ({
-  name: `node${i + 1}`,
-  address: `127.0.0.${11 + i}`,
-  datacenter,
-  rack,
-  tokens: [nextToken(), nextToken(), nextToken(), nextToken()],
-}))
-const topology = createTopology(nodes.map(node => ({ ...node, tokenCount: 4 })))
 const ring = buildTokenRing(topology)
-const createNtsReplication = (factors: Record<string, number>): RingReplication => ({
-  kind: 'networkTopology',
-  rfByDatacenter: new Map(Object.entries(factors).map(([name, rf]) => [name, { total: rf, transient: 0 }])),
-})
-const keyspaces: { name: string; replication: RingReplication }[] = [
-  { name: 'nts33', replication: createNtsReplication({ dc1: 3, dc2: 3 }) },
-  { name: 'nts22', replication: createNtsReplication({ dc1: 2, dc2: 2 }) },
-  { name: 'only2', replication: createNtsReplication({ dc2: 2 }) },
-  { name: 'nts35', replication: createNtsReplication({ dc1: 3, dc2: 5 }) },
-  { name: 'simple3', replication: { kind: 'simple', rf: { total: 3, transient: 0 } } },
-]
-/** The nodes to kill in each step. Killed nodes stay down. */
-const failureSteps = [[], ['node3'], ['node2'], ['node6']]
+/** The node to kill in each step. Killed nodes stay down. */
+const failureSteps = [undefined, 'node3', 'node2', 'node6']
 /**
  * The number of keys to choose from. Each LWT needs an unused key, because it would first complete any unfinished Paxos
  * round. A batch needs two partitions.
@@ -73,30 +49,6 @@ const failureSteps = [[], ['node3'], ['node2'], ['node6']]
 const keyCount = 3000
 /** The number of replica sets that are queried per keyspace. */
 const maxReplicaSets = 6
-
-const checkDeadline = (start: number, minutes: number) => {
-  if (performance.now() - start > minutes * 60_000) throw new Error(`not done after ${minutes} minutes`)
-}
-
-function formatReplicationMap(replication: RingReplication): string {
-  if (replication.kind === 'simple') return `{'class': 'SimpleStrategy', 'replication_factor': ${replication.rf.total}}`
-  return `{'class': 'NetworkTopologyStrategy', ${[...replication.rfByDatacenter].map(([name, { total }]) => `'${name}': ${total}`).join(', ')}}`
-}
-
-/**
- * Waits until each surviving node sees exactly the survivors as up. When every node is a replica, a failed write at ALL
- * reports how many are alive.
- */
-async function waitForFailureDetection(survivors: readonly Connection[], alive: number, start: number): Promise<void> {
-  for (const connection of survivors) {
-    for (;;) {
-      checkDeadline(start, 12)
-      const reply = await connection.query('INSERT INTO nts33.t (id, v) VALUES (999, 1)', 'ALL')
-      if (alive === nodes.length ? reply.kind === 'ok' : reply.kind === 'error' && reply.alive === alive) break
-      await pause(1000)
-    }
-  }
-}
 
 function createCoordinatorView(
   replicas: readonly number[],
@@ -176,9 +128,7 @@ function groupKeysByReplicaSet(
   const placement = placeReplicas(ring, replication)
   const sets = new Map<string, { readonly replicas: readonly number[]; readonly unused: number[] }>()
   for (let key = 0; key < keyCount; key++) {
-    const token = computePartitionKeyToken([{ type: 'int', value: String(key) }])
-    if (token.kind === 'refused') throw new Error(token.reason)
-    const replicas = getTokenReplicas(placement, token.token)
+    const replicas = getTokenReplicas(placement, computeToken(key))
     const name = [...replicas].sort().join('+')
     const pool = sets.get(name)
     if (pool) pool.unused.push(key)
@@ -195,7 +145,7 @@ async function compareResponses(
   downNodes: ReadonlySet<number>,
   series: VersionSeries,
   pools: KeyPools,
-): Promise<{ total: number; mismatches: string[] }> {
+): Promise<Comparison> {
   const mismatches: string[] = []
   let total = 0
   for (const { name, replication } of keyspaces) {
@@ -245,70 +195,67 @@ async function compareResponses(
   return { total, mismatches }
 }
 
-async function runLab(version: string): Promise<number> {
+const allParts = ['--failures', '--snapshot', '--driver']
+
+async function runLab(version: string, parts: readonly string[]): Promise<number> {
   const series = /^\d+\.\d+/.exec(version)![0] as VersionSeries
   const home = `${process.cwd()}/.cache/lab/${version}`
-  mkdirSync(home, { recursive: true })
+  const workspaces = `${home}-workspaces`
+  rmSync(workspaces, { recursive: true, force: true })
   const start = performance.now()
-  const children = new Map<string, ChildProcess>()
+  const log = (text: string) => console.log(`${((performance.now() - start) / 1000).toFixed(0)} s ${version}: ${text}`)
   let mismatchCount = 0
   await withNodes(async () => {
-    const connections = new Map<string, Connection>()
-    for (const [i, node] of nodes.entries()) {
-      // Start the nodes one at a time. Nodes that start together may not see each other's tokens in time.
-      children.set(
-        node.name,
-        startNode(version, home, node, { seeds: ['127.0.0.11', '127.0.0.14'], jmxPort: 17190 + i }),
-      )
-      connections.set(node.name, await connectWhenReady(node.address, children.get(node.name)!))
+    const cluster = await startFailureCluster(version, home)
+    log('six nodes are up')
+    const report = (subject: string, { total, mismatches }: Comparison) => {
+      mismatchCount += mismatches.length
+      const down = cluster.killed.map(({ name }) => name).join(', ') || 'no node'
+      log(`${down} down, ${subject}: ${total - mismatches.length} of ${total} as predicted`)
+      for (const line of mismatches.slice(0, 20)) console.log(`  ${line}`)
     }
-    console.log(`${version}: six nodes after ${((performance.now() - start) / 1000).toFixed(0)} s`)
-    const firstConnection = connections.get('node1')!
-    for (const { name, replication } of keyspaces) {
-      await executeCql(
-        firstConnection,
-        `CREATE KEYSPACE ${name} WITH replication = ${formatReplicationMap(replication)}`,
-      )
-      await executeCql(firstConnection, `CREATE TABLE ${name}.t (id int PRIMARY KEY, v int)`)
-      await executeCql(firstConnection, `CREATE TABLE ${name}.l (id int PRIMARY KEY, v int)`)
-      await executeCql(firstConnection, `CREATE TABLE ${name}.c (id int PRIMARY KEY, n counter)`)
-    }
-    const downNodes = new Set<number>()
     const pools: KeyPools = new Map(
       keyspaces.map(({ name, replication }) => [name, groupKeysByReplicaSet(replication)]),
     )
-    for (const names of failureSteps) {
-      for (const name of names) {
-        downNodes.add(nodes.findIndex(node => node.name === name))
-        connections.get(name)!.close()
-        connections.delete(name)
-        await killNode(children.get(name)!)
-        children.delete(name)
+    const driver = parts.includes('--driver') ? await startDriverLab(cluster, `${workspaces}/clients`) : undefined
+    for (const name of failureSteps) {
+      const prediction =
+        name === failureSteps[2] && parts.includes('--snapshot')
+          ? await predictFromSnapshot(cluster, `${workspaces}/snapshot`, name!)
+          : undefined
+      if (name) await cluster.kill(name)
+      await cluster.waitForFailureDetection()
+      const downNodes = new Set(cluster.killed.map(node => nodes.indexOf(node)))
+      for (const datacenter of parts.includes('--failures') ? topology.datacenters : []) {
+        const connection = cluster.getCoordinator(datacenter)
+        report(`requests in ${datacenter}`, await compareResponses(connection, datacenter, downNodes, series, pools))
       }
-      await waitForFailureDetection([...connections.values()], nodes.length - downNodes.size, start)
-      for (const datacenter of topology.datacenters) {
-        const coordinator = nodes.find((node, i) => node.datacenter === datacenter && !downNodes.has(i))
-        if (!coordinator) continue
-        const result = await compareResponses(connections.get(coordinator.name)!, datacenter, downNodes, series, pools)
-        mismatchCount += result.mismatches.length
-        const title =
-          downNodes.size === 0 ? 'nothing lost' : `lost ${[...downNodes].map(i => nodes[i]!.name).join(', ')}`
-        console.log(
-          `${version}: ${title}, asked from ${datacenter}: ${result.total - result.mismatches.length} of ${result.total} answers as foretold`,
-        )
-        for (const line of result.mismatches.slice(0, 20)) console.log(`  ${line}`)
+      if (prediction) {
+        const { outcomes, gates } = await checkSnapshotPrediction(cluster, prediction)
+        report('outcomes from the snapshot', outcomes)
+        report('--fail-on-outage on the snapshot', gates)
+        if (parts.length === 1) return
       }
+      if (driver) report('workloads of the Java driver', await driver.compareWorkloads())
     }
-    for (const connection of connections.values()) connection.close()
+    if (!driver) return
+    await cluster.kill('node1')
+    await cluster.waitForFailureDetection()
+    report('workloads of the Java driver', await driver.compareWorkloads())
+    report('workloads with one remote node', await driver.compareWithoutRemoteNode())
   })
   if (mismatchCount === 0) rmSync(home, { recursive: true, force: true })
-  console.log(
-    `${version}: ${mismatchCount === 0 ? 'green' : `${mismatchCount} answers differ`} after ${((performance.now() - start) / 1000).toFixed(0)} s`,
-  )
+  log(mismatchCount === 0 ? 'passed' : `${mismatchCount} results differ`)
   return mismatchCount
 }
 
+const args = process.argv.slice(2)
+const versions = args.filter(arg => !arg.startsWith('--'))
+const selectedParts = allParts.filter(part => args.includes(part))
 let failed = 0
-for (const version of process.argv.length > 2 ? process.argv.slice(2) : ['5.0.9', '4.1.10'])
-  failed += await runLab(version)
+for (const [index, version] of (versions.length > 0 ? versions : ['5.0.9', '4.1.10']).entries()) {
+  // Before Cassandra 4.0, `nodetool describecluster` lists no keyspaces.
+  const defaultParts = index === 0 && !version.startsWith('3.') ? allParts : ['--failures']
+  failed += await runLab(version, selectedParts.length > 0 ? selectedParts : defaultParts)
+}
 process.exit(failed === 0 ? 0 : 1)

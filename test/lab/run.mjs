@@ -2,12 +2,14 @@
  * Bundles the lab and runs it: `node test/lab/run.mjs 5.0.9 4.1.10`. First killed nodes, release by release, then the
  * first release again behind tunnels, where this machine has namespaces and wireguard-go (`--tunnels`: only that); at
  * last, on the first release, how long requests take over a slow link (`--latency`: only that, on all that are named).
+ * `--failures`, `--snapshot` and `--driver` run only those parts of the first lab (lab.ts).
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import { packageDefines } from '../../tasks/load-sources.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const releases = process.argv.slice(2).filter(word => !word.startsWith('--'))
@@ -24,6 +26,7 @@ async function run(name, before, words) {
     format: 'esm',
     outfile,
     logLevel: 'error',
+    define: packageDefines,
     banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
   })
   const [program, ...rest] = [...before, process.execPath, outfile, ...words]
@@ -54,6 +57,8 @@ async function runTunnels() {
 }
 
 if (process.argv.includes('--changes')) process.exit(await run('changes-lab', [], process.argv.slice(2)))
+if (['--failures', '--snapshot', '--driver'].some(part => process.argv.includes(part)))
+  process.exit(await run('lab', [], process.argv.slice(2)))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
 process.exit(Math.max(killed, await runTunnels(), onlyTunnels ? 0 : await run('latency-lab', [], releases.slice(0, 1))))

@@ -3,45 +3,15 @@
  * their effective settings with Foretell's. Needs Maven and Java 17. `SEED=2` selects other cases.
  */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { ClientSetting } from '../../../server/src/core/model/client/client.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { installClientJars } from './client-jars.ts'
 import { type ClientCase, generateCases } from './random-clients.ts'
 
-const artifacts = [
-  'org.apache.cassandra:java-driver-core:4.19.0',
-  'org.springframework.boot:spring-boot-autoconfigure:3.5.6',
-  'org.yaml:snakeyaml:2.4',
-]
 const cache = resolve('.cache/clients')
-
-function installJars(): string {
-  const folder = join(cache, artifacts.map(artifact => artifact.split(':')[2]).join('-'))
-  const marker = join(folder, 'installed')
-  if (!existsSync(marker)) {
-    const dependencies = artifacts
-      .map(artifact => artifact.split(':'))
-      .map(
-        ([group, name, version]) =>
-          `<dependency><groupId>${group}</groupId><artifactId>${name}</artifactId>
-<version>${version}</version></dependency>`,
-      )
-    const identity = '<groupId>foretell</groupId><artifactId>clients</artifactId><version>1</version>'
-    write(
-      join(folder, 'pom.xml'),
-      `<project><modelVersion>4.0.0</modelVersion>${identity}
-<dependencies>${dependencies.join('')}</dependencies></project>`,
-    )
-    execFileSync('mvn', ['-q', '-B', 'dependency:copy-dependencies', '-DoutputDirectory=lib'], {
-      cwd: folder,
-      stdio: 'inherit',
-    })
-    write(marker, '')
-  }
-  return join(folder, 'lib', '*')
-}
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true })
@@ -59,7 +29,7 @@ function loadWithJava(cases: readonly ClientCase[]): readonly Settings[] {
   })
   const options = ['-XX:TieredStopAtLevel=1', '--add-opens=java.base/java.util=ALL-UNNAMED', '-Dlogging.level.root=OFF']
   const program = resolve('test/conformance/clients/LoadClients.java')
-  const output = execFileSync('java', [...options, '-cp', installJars(), program], {
+  const output = execFileSync('java', [...options, '-cp', installClientJars(), program], {
     cwd: cache,
     input: JSON.stringify(requests),
     encoding: 'utf8',
