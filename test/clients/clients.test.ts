@@ -41,6 +41,23 @@ describe('failover', () => {
     expect(simulateWrites(large + client, 'db1', 'db2')).toEqual(['LOCAL_QUORUM from dc1 fails'])
   })
 
+  test('the driver does not replace a remote node that is down', () => {
+    const oneNode = twoDatacenters + driverFile(localQuorum, `${failover}.max-nodes-per-remote-dc = 1`, localLevels)
+    const twoNodes = twoDatacenters + driverFile(localQuorum, remoteNodes, localLevels)
+    expect(simulateWrites(oneNode, 'dc:dc1')).toEqual(['LOCAL_QUORUM from dc1 survives'])
+    expect(simulateWrites(oneNode, 'db4')).toEqual(['LOCAL_QUORUM from dc1 survives'])
+    expect(simulateWrites(oneNode, 'dc:dc1', 'db4')).toEqual(['LOCAL_QUORUM from dc1 unknown'])
+    expect(simulateWrites(oneNode, 'db1', 'db2', 'db4')).toEqual(['LOCAL_QUORUM from dc1 unknown'])
+    expect(simulateWrites(oneNode, 'dc:dc1', 'db4', 'db5')).toEqual(['LOCAL_QUORUM from dc1 fails'])
+    expect(simulateWrites(twoNodes, 'dc:dc1', 'db4')).toEqual(['LOCAL_QUORUM from dc1 survives'])
+
+    const assertion = '#- foretell.yaml\nassertions: [shop survives datacenter dc1 and any 1 node]\n'
+    const listMessages = (text: string) =>
+      load(text + assertion).findings.flatMap(({ rule, message }) => (rule.startsWith('assert') ? message : []))
+    expect(listMessages(oneNode)).toEqual([expect.stringContaining('only `max-nodes-per-remote-dc` nodes in dc2')])
+    expect(listMessages(twoNodes)).toEqual([])
+  })
+
   test('the driver may pick a datacenter without replicas, unless another is preferred', () => {
     const three = twoDatacenters.replace('2x3', '3x3')
     const lines = [localQuorum, remoteNodes, localLevels]

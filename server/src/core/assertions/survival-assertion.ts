@@ -318,7 +318,7 @@ function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]
   if (unknownUnits.some(({ kind }) => kind !== 'tunnel'))
     return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
   const outcome = evaluateAvailability(context, failure)
-  if (outcome.kind === 'unknown') return createUndecidedResult(describeMissingFact(context))
+  if (outcome.kind === 'unknown') return createUndecidedResult(outcome.reason ?? describeMissingFact(context))
   if (outcome.kind === 'served') return passedAssertionResult
   // If nodes are missing from the files, a request that already fails with all nodes up proves nothing about this
   // failure.

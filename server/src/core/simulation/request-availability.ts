@@ -9,7 +9,7 @@ import type { Failure } from '../analysis/network/reachability.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { formatList } from '../format/text-format.ts'
 import type { ClusterAnalysisInput } from './cluster-projection.ts'
-import { findCoordinatingDatacenter } from './driver-failover.ts'
+import { dependsOnChosenNodes, describeChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
 import { explainUnavailability, type OutcomeSummary } from './shortage-messages.ts'
 import { simulateRequestIfCertain } from './simulate-failure.ts'
 import type { ClientRequest } from './workload-requests.ts'
@@ -24,8 +24,8 @@ export interface RequestInCluster {
 export type RequestAvailability =
   | { readonly kind: 'served'; readonly from: string }
   | { readonly kind: 'fails'; readonly from: string; readonly reason: string }
-  /** The result depends on tokens that are unknown. */
-  | { readonly kind: 'unknown' }
+  /** The result depends on tokens that are unknown, unless `reason` names something else. */
+  | { readonly kind: 'unknown'; readonly reason?: string }
 
 const worstFirst: readonly RequestAvailability['kind'][] = ['fails', 'unknown', 'served']
 
@@ -44,13 +44,15 @@ export function evaluateAvailability(context: RequestInCluster, failure: Failure
       reason: `${noNodeLeft} or in ${formatList(failover)}, where its clients would fail over`,
     }
   const rank = (name: string) => worstFirst.indexOf(evaluateFromDatacenter(context, name, failure).kind)
-  const chosen =
-    loadBalancing && findCoordinatingDatacenter({ client, failover, loadBalancing }, { topology, failure }, rank)
+  const driverRequest = loadBalancing && { client, failover, loadBalancing }
+  const chosen = driverRequest && findCoordinatingDatacenter(driverRequest, { topology, failure }, rank)
   const results = (chosen === undefined ? liveFailover : [chosen]).map(name =>
     evaluateFromDatacenter(context, name, failure),
   )
   const best =
     results.find(({ kind }) => kind === 'served') ?? results.find(({ kind }) => kind === 'unknown') ?? results[0]!
+  if (best.kind === 'served' && driverRequest && dependsOnChosenNodes(driverRequest, { topology, failure }, rank))
+    return { kind: 'unknown', reason: describeChosenNodes(best.from) }
   return best.kind === 'fails'
     ? { ...best, reason: `${noNodeLeft}, and after a failover to ${best.from}, ${best.reason}` }
     : best

@@ -8,6 +8,7 @@ import type { RequestOperation } from '../analysis/requests/consistency-level.ts
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatUnavailableShare } from '../format/percent.ts'
 import { capitalize, formatList } from '../format/text-format.ts'
+import { describeChosenNodes } from './driver-failover.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { formatReplication } from './replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from './scenario.ts'
@@ -195,18 +196,19 @@ function describeClients(prefix: string, clients: readonly string[], { scenario 
   return scenario.cluster.datacenters.length > 1 ? `${prefix}${formatList(clients, 5)}` : ''
 }
 
-function describeFailover({ client, outcome }: WorkloadResult): string {
-  if (outcome.clientDatacenter === client) return ''
+function describeFailover({ client, outcome, mayLackRemoteNodes }: WorkloadResult): string {
+  if (outcome.clientDatacenter === client || mayLackRemoteNodes) return ''
   return `${outcome.verdict === 'survives' ? '' : ', even'} after failover to ${outcome.clientDatacenter}`
 }
 
 /** Returns the end of a sentence about a request that does not succeed, including the period. */
 function describeReason(
-  { outcome, hasNoCoordinator, client }: WorkloadResult,
+  { outcome, hasNoCoordinator, mayLackRemoteNodes, client }: WorkloadResult,
   context: SimulationSummaryContext,
 ): string {
   if (hasNoCoordinator)
     return context.scenario.cluster.datacenters.length > 1 ? `. No node is up in ${client}.` : '. No node is up.'
+  if (mayLackRemoteNodes) return `, because ${describeChosenNodes(outcome.clientDatacenter)}.`
   const { needed, alive, joining, datacenter } = findTightestReplicaRequirement(outcome.required)
   if (joining) return `. Datacenter ${datacenter} is joining, so reads there return empty results without an error.`
   const isShort = alive < needed && (outcome.verdict === 'fails' || isLikelyPartlyUnavailable(outcome))

@@ -12,7 +12,7 @@ import { memoize } from '../cache/memoize.ts'
 import type { Task } from '../control-flow/task.ts'
 import { authKeyspaceName, superuserReadLevel } from '../model/keyspace/logins.ts'
 import { getClusterAnalysisInput } from './cluster-projection.ts'
-import { findCoordinatingDatacenter } from './driver-failover.ts'
+import { dependsOnChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
 import type { KeyspaceRepresentatives } from './representative-keyspaces.ts'
 import type { Scenario } from './scenario.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
@@ -26,6 +26,8 @@ export interface WorkloadResult extends WorkloadRequest {
   readonly outcome: ExplainedOutcome
   /** No node is up in the datacenter that the clients end up in. */
   readonly hasNoCoordinator: boolean
+  /** The failover succeeds unless the remote nodes that the driver has chosen are those that are down. */
+  readonly mayLackRemoteNodes: boolean
   /** Set for logins, with the verdict for the default superuser, whose role is read at another level. */
   readonly login?: { readonly superuser: AvailabilityVerdict }
 }
@@ -152,11 +154,18 @@ function evaluateRequest(
     .reduce<ExplainedOutcome | undefined>((a, b) => (a && !isBetter(b, a) ? a : b), undefined)
   // Clients whose datacenter still has nodes stay there, unless the result is better elsewhere.
   const failsOver = bestFailover && local.verdict !== 'survives' && (isLocalDown || isBetter(bestFailover, local))
+  const outcome = failsOver ? bestFailover : local
+  const mayLackRemoteNodes =
+    outcome !== local &&
+    outcome.verdict === 'survives' &&
+    loadBalancing !== undefined &&
+    dependsOnChosenNodes({ ...request, loadBalancing }, { topology, failure }, rank)
   return {
     ...request,
     healthyVerdict:
       local.verdict === 'survives' ? 'survives' : (healthyVerdicts.get(getOutcomeKey(local)) ?? 'survives'),
-    outcome: failsOver ? bestFailover : local,
+    outcome: mayLackRemoteNodes ? { ...outcome, verdict: 'unknown' } : outcome,
+    mayLackRemoteNodes,
     hasNoCoordinator: isLocalDown && !failsOver,
   }
 }
