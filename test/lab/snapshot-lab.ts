@@ -113,7 +113,7 @@ export async function checkSnapshotPrediction(
       ({ keyspace, datacenter, level }) =>
         level === 'LOCAL_QUORUM' &&
         (scope.keyspace ?? keyspace) === keyspace &&
-        (scope.datacenter ?? datacenter) === datacenter,
+        (scope.datacenter ? scope.datacenter === datacenter : mayHaveClients(keyspace, datacenter)),
     )
     if (status === (hasOutage ? 1 : 0)) return []
     return `${formatGateOptions(scope).join(' ')}: exit status ${status}, but requests ${hasOutage ? 'fail' : 'succeed'}`
@@ -122,6 +122,12 @@ export async function checkSnapshotPrediction(
     outcomes: { total: requests.length, mismatches },
     gates: { total: gates.length, mismatches: gateMismatches },
   }
+}
+
+/** Unless `--client-dc` says otherwise, Foretell expects no clients in a datacenter that a keyspace leaves out. */
+function mayHaveClients(keyspace: string, datacenter: string): boolean {
+  const { replication } = keyspaces.find(({ name }) => name === keyspace)!
+  return replication.kind === 'simple' || replication.rfByDatacenter.has(datacenter)
 }
 
 async function measureAvailability(connection: Connection, { keyspace, operation, level }: LabRequest) {
