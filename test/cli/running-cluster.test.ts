@@ -497,3 +497,29 @@ test.each(['pretty', 'markdown', 'json'])('check and diff name the snapshot in t
   expect((await run(files, `check new --format ${format}`)).output).toMatch(note)
   expect((await run(files, `diff new --base old --format ${format}`)).output).toMatch(note)
 })
+
+describe('replication rules on observed keyspaces', () => {
+  const listRules = (text: string) =>
+    takeSnapshot(text).findings.flatMap(({ rule }) => (rule.startsWith('replication/') ? rule : []))
+
+  test('they report what they would report in a schema file', () => {
+    const text = save(healthy, { shop: 'dc1=3', scratch: 'dc1=1', wide: 'dc1=7' })['cluster.txt']
+    expect(listRules(text).toSorted()).toEqual(['replication/factor-exceeds-nodes', 'replication/single-copy'])
+  })
+
+  test('an observed system_auth is not taken for the default', () => {
+    const settings = formatSettingsTable({ authenticator: 'PasswordAuthenticator', listen_address: '10.1.0.1' })
+    expect(listRules(save(healthy)['cluster.txt'] + settings)).toEqual([])
+  })
+
+  test('nodes that are shown in a default datacenter are no reason to change the replication', () => {
+    const misplaced = { state: 'DN', datacenter: 'DC1', rack: 'r1' }
+    const nodes = healthy.map((node, i) => (i < 2 ? node : { ...node, ...misplaced }))
+    const status = formatStatus(nodes).replaceAll(/(DN {2}[\d.]{7,15} {2})1\.5 GiB/g, '$1?')
+    const text = status + formatDescribeCluster(nodes, { shop: 'dc1=3' })
+    const rules = takeSnapshot(text).findings.map(({ rule }) => rule)
+    expect(rules).toContain('live/false-datacenter')
+    expect(rules).not.toContain('topology/names-nearly-equal')
+    expect(listRules(text)).toEqual([])
+  })
+})

@@ -3,6 +3,7 @@ import type { Supersession } from './rule.ts'
 
 /** Node counts, rack counts and name comparisons are unreliable as long as datacenter or rack names are wrong. */
 export const supersededByLocationName: readonly Supersession[] = [
+  { rule: 'live/false-datacenter', sharing: 'datacenter' },
   { rule: 'snitch/simple-in-multi-datacenter', sharing: 'datacenter' },
   { rule: 'snitch/missing-dc-or-rack', sharing: 'datacenter' },
   { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },

@@ -103,8 +103,9 @@ export function findReplicationStatement(keyspace: Keyspace): CqlKeyspaceStateme
   return keyspace.statements.find(({ statement }) => statement.span === keyspace.statement)?.statement
 }
 
-/** Checks whether the server accepted the statement that set the final replication. */
+/** Checks whether the server accepted the statement that set the final replication. Saved output proves it. */
 export function isReplicationStatementAccepted(keyspace: Keyspace): boolean {
+  if (keyspace.isObserved) return true
   return keyspace.statements.some(({ statement, applied }) => applied && statement.span === keyspace.statement)
 }
 

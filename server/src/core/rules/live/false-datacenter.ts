@@ -64,7 +64,8 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
           'Start the down nodes, and check for a leftover cassandra-topology.properties.',
         ),
         entities: [members[0]!],
-        relatedEntities: members,
+        // The nodes are missing from their real datacenters, which are unknown.
+        relatedEntities: [...members, ...cluster.datacenters],
       }
     }
   },

@@ -33,6 +33,7 @@ export default defineRule({
   errorMessages: ['UnavailableException'],
   sources: ['Cassandra: TokenMetadata.Topology', 'Java: String.equals'],
   supersededBy: [
+    { rule: 'live/false-datacenter', sharing: 'datacenter' },
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
     { rule: 'syntax/properties-trailing-comment', sharing: 'rack' },
   ],
