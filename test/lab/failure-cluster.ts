@@ -47,7 +47,8 @@ export const keyspaces: { name: string; replication: RingReplication }[] = [
 
 function formatReplicationMap(replication: RingReplication): string {
   if (replication.kind === 'simple') return `{'class': 'SimpleStrategy', 'replication_factor': ${replication.rf.total}}`
-  return `{'class': 'NetworkTopologyStrategy', ${[...replication.rfByDatacenter].map(([name, { total }]) => `'${name}': ${total}`).join(', ')}}`
+  const factors = [...replication.rfByDatacenter].map(([name, { total }]) => `'${name}': ${total}`)
+  return `{'class': 'NetworkTopologyStrategy', ${factors.join(', ')}}`
 }
 
 export const schemaStatements: readonly string[] = keyspaces.flatMap(({ name, replication }) => [

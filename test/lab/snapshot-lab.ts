@@ -116,7 +116,8 @@ export async function checkSnapshotPrediction(
         (scope.datacenter ? scope.datacenter === datacenter : mayHaveClients(keyspace, datacenter)),
     )
     if (status === (hasOutage ? 1 : 0)) return []
-    return `${formatGateOptions(scope).join(' ')}: exit status ${status}, but requests ${hasOutage ? 'fail' : 'succeed'}`
+    const options = formatGateOptions(scope).join(' ')
+    return `${options}: exit status ${status}, but requests ${hasOutage ? 'fail' : 'succeed'}`
   })
   return {
     outcomes: { total: requests.length, mismatches },
