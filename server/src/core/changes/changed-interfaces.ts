@@ -2,7 +2,7 @@
 
 import { memoize } from '../cache/memoize.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
-import { type ChangedCluster, findNodeInOldRevision } from './comparison.ts'
+import { type ChangedCluster, findNodeInOldRevision, type ModelComparison, type ModelRevision } from './comparison.ts'
 import { type BeforeAfter, matchByKeys } from './match-by-keys.ts'
 
 /** Lists the pairs of interfaces whose file changed. Empty if the mesh is unchanged. */
@@ -20,5 +20,18 @@ export const listChangedInterfaces: (change: ChangedCluster) => readonly BeforeA
       iface => iface.publicKey,
     ])
     return pairs.filter(({ before, after }) => before.file !== after.file)
+  },
+)
+
+/** Lists the pairs of interfaces whose file changed in the meshes that no cluster uses. */
+export const listChangedStandaloneInterfaces = memoize(
+  ({ before, after }: ModelComparison): readonly BeforeAfter<MeshInterface>[] => {
+    const listInterfaces = ({ meshes, clusters }: ModelRevision) =>
+      meshes.filter(mesh => !clusters.some(cluster => cluster.mesh === mesh)).flatMap(({ interfaces }) => interfaces)
+    const { pairs } = matchByKeys(listInterfaces(before), listInterfaces(after), [
+      iface => iface.file.file.path,
+      iface => iface.publicKey,
+    ])
+    return pairs.filter(pair => pair.before.file !== pair.after.file)
   },
 )

@@ -25,7 +25,7 @@ import type { SchemaChange } from './schema/schema-change.ts'
 
 /** The part of a snapshot that a comparison uses. */
 export interface ModelRevision
-  extends Pick<Model, 'clusters' | 'nodes' | 'templates' | 'keyspaces' | 'clients' | 'configs'> {
+  extends Pick<Model, 'clusters' | 'meshes' | 'nodes' | 'templates' | 'keyspaces' | 'clients' | 'configs'> {
   readonly parsed: ReadonlyMap<string, ParsedFile>
 }
 

@@ -12,7 +12,7 @@ import type { Node } from '../model/node/node.ts'
 import type { Span } from '../source/span.ts'
 import type { ChangeEffect, RevisionChange } from './change.ts'
 import { changeEffects } from './change.ts'
-import { listChangedInterfaces } from './changed-interfaces.ts'
+import { listChangedInterfaces, listChangedStandaloneInterfaces } from './changed-interfaces.ts'
 import { createClientMembershipChange, listClientChanges } from './client-changes.ts'
 import type { ChangedCluster, ModelComparison } from './comparison.ts'
 import { listContainerChanges, listImageChanges, listResourceChanges } from './deployment/list-deployment-changes.ts'
@@ -34,6 +34,7 @@ export const listRevisionChanges: (comparison: ModelComparison) => readonly Revi
     ...mergeIdenticalChanges(templates.flatMap(pair => listNodeChanges(pair, undefined))),
     ...mergeIdenticalChanges(listResourceChanges(outsideClusters)),
     ...listSchemaChanges(outsideClusters),
+    ...listChangedStandaloneInterfaces(comparison).flatMap(listWireGuardChanges),
   ])
   return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
 })

@@ -109,7 +109,7 @@ export function listWireGuardChanges(interfaces: BeforeAfter<MeshInterface>): re
   const toChange = (difference: Difference, suffix = ''): RevisionChange => ({
     ...difference,
     kind: 'wireguard',
-    key: `${node ? '' : `${host.name} `}${interfaceName} ${difference.key}${suffix}`,
+    key: `${node || host.name === interfaceName ? '' : `${host.name} `}${interfaceName} ${difference.key}${suffix}`,
     nodes: node ? [node] : [],
     takesEffect:
       difference.key === 'peer'

@@ -16,6 +16,7 @@ import { getSnitchPropertyCompletions } from './properties/snitch-properties.ts'
 import { queryRenderedFiles } from './rendered-file-query.ts'
 import { getSuppressionCompletions } from './suppression-comments.ts'
 import { getWireGuardCompletions } from './wireguard/completion.ts'
+import { getNetdevCompletions } from './wireguard/netdev-keys.ts'
 
 export function getCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
   const parsed = snapshot.parsed.get(path)
@@ -63,6 +64,8 @@ function completeInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number):
       return getCassandraYamlCompletions(snapshot, parsed, offset)
     case 'client-config':
       return getClientCompletions(snapshot, parsed, offset)
+    case 'network-config':
+      return getNetdevCompletions(parsed.file, offset)
     case 'rackdc':
     case 'topology':
       return getSnitchPropertyCompletions(snapshot, parsed, offset)

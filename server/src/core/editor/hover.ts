@@ -24,6 +24,7 @@ import { queryRenderedFiles } from './rendered-file-query.ts'
 import { getSavedOutputHover } from './saved-output/hover.ts'
 import { getSuppressedRuleHover } from './suppression-comments.ts'
 import { getWireGuardHover } from './wireguard/hover.ts'
+import { getNetdevHover } from './wireguard/netdev-keys.ts'
 
 /**
  * Returns the hover at an offset. The text is redacted, because it may quote a secret that was put in the wrong field.
@@ -64,6 +65,8 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
       return getInitialTokenHover(snapshot, parsed, offset) ?? getCassandraYamlHover(snapshot, parsed, offset)
     case 'cql':
       return getCqlHover(snapshot, parsed, offset)
+    case 'network-config':
+      return getNetdevHover(parsed.file, offset)
     case 'rackdc':
     case 'topology':
       return getSnitchPropertyHover(parsed, offset)

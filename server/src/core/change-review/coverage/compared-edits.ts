@@ -3,7 +3,7 @@
  * proven to have no effect, like a setting that is added with its default.
  */
 
-import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
+import { listChangedInterfaces, listChangedStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { type BeforeAfter, matchByKeys } from '../../changes/match-by-keys.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
@@ -14,7 +14,8 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type FileEdit, listFileEdits } from './file-edits.ts'
 import { listComparedNetworkEdits } from './network-config-edits.ts'
 
-export function listComparedEdits({ clusters, templates }: ModelComparison): readonly FileEdit[] {
+export function listComparedEdits(comparison: ModelComparison): readonly FileEdit[] {
+  const { clusters, templates } = comparison
   const seen = new Map<ParsedFile, ParsedFile>()
   /** Files that several nodes share are compared once. */
   const listEdits = (before: ParsedFile | undefined, after: ParsedFile | undefined) => {
@@ -37,6 +38,7 @@ export function listComparedEdits({ clusters, templates }: ModelComparison): rea
   })
   const interfaceEdits = clusters
     .flatMap(listChangedInterfaces)
+    .concat(listChangedStandaloneInterfaces(comparison))
     .flatMap(({ before, after }) =>
       before.file.managed || after.file.managed
         ? listComparedNetworkEdits({ before, after })

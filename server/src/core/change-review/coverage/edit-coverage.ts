@@ -4,7 +4,9 @@
  */
 
 import type { RevisionChange } from '../../changes/change.ts'
+import { listChangedStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
+import { listWireGuardChanges } from '../../changes/option-changes.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Finding } from '../../findings/finding.ts'
@@ -68,6 +70,7 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     ...listRemovedClusters(review),
     ...describeEdits(unexplained),
     ...listUnknownSettings(comparison),
+    ...listUncheckedTunnelChanges(comparison),
     ...clientGaps,
   ]
   return createCoverage([...entries.filter(({ file, line }) => !gapLines.has(`${line} ${file}`)), ...gaps, ...baseGaps])
@@ -127,6 +130,19 @@ function listUnknownSettings({ clusters }: ModelComparison): readonly NotAnalyze
     .flatMap(({ nodes }) => nodes.flatMap(listSettingChanges))
     .filter(({ becomesUnknown }) => becomesUnknown)
     .map(({ name, span }) => notAnalyzedAt(span, `The new value of ${code(name)} is unknown, so it was not checked.`))
+}
+
+/** The rules for changes check clusters, so a change that may cut a tunnel of another mesh is only listed. */
+function listUncheckedTunnelChanges(comparison: ModelComparison): readonly NotAnalyzed[] {
+  const reason =
+    'No Cassandra cluster uses this mesh, so Foretell did not check whether this change interrupts a tunnel.'
+  return listChangedStandaloneInterfaces(comparison)
+    .flatMap(listWireGuardChanges)
+    .filter(({ key, side }) => !(side === 'after' && / (?:PersistentKeepalive of|peer) /.test(key)))
+    .map(({ span, side }) => {
+      const entry = notAnalyzedAt(span, reason)
+      return side === 'after' ? entry : { file: entry.file, reason }
+    })
 }
 
 const isReadable = (parsed: ParsedFile | undefined) => parsed !== undefined && parsed.file.readError === undefined

@@ -14,6 +14,7 @@ import {
   type IpAddress,
   type IpPrefix,
   isSamePrefix,
+  prefixContains,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -146,7 +147,8 @@ type PeerHeuristic = (peer: MeshPeerDraft) => readonly MeshInterfaceDraft[]
  * - the name in the comment
  * - a section of the other interface that is already resolved to this one
  *
- * A match must be unique and within one folder tree, because two VPNs in one repository may both use 10.0.0.2.
+ * A match must be unique and, except for a hub and its spoke, within one folder tree, because two VPNs in one
+ * repository may both use 10.0.0.2.
  */
 function resolveByHeuristics(
   interfaces: readonly MeshInterfaceDraft[],
@@ -160,6 +162,7 @@ function resolveByHeuristics(
     const key = knownValue(peer.section.publicKey)
     return !peer.remote && (key === undefined || !interfacesByKey.has(key))
   })
+  const isDistantPeer = createDistantPeerTest(keyless)
   for (const heuristic of [
     matchByAddress(keyless),
     matchBySharedKey(pending),
@@ -168,16 +171,16 @@ function resolveByHeuristics(
     matchByName(keyless),
     matchByReverseSection(keyless),
   ])
-    applyHeuristic(pending, heuristic)
-  applyHeuristic(pending, matchBySharedKey(pending))
+    applyHeuristic(pending, heuristic, isDistantPeer)
+  applyHeuristic(pending, matchBySharedKey(pending), isDistantPeer)
 }
 
-function applyHeuristic(pending: readonly MeshPeerDraft[], heuristic: PeerHeuristic): void {
+function applyHeuristic(pending: readonly MeshPeerDraft[], heuristic: PeerHeuristic, isDistantPeer: PeerTest): void {
   // Evaluate the heuristic for all peers before applying any match.
   const getResolvedKeys = memoize(indexKeysByRemote)
   const matches = pending
     .filter(peer => !peer.remote)
-    .map(peer => ({ peer, remote: pickCandidate(peer, heuristic(peer), getResolvedKeys(peer.iface)) }))
+    .map(peer => ({ peer, remote: pickCandidate(peer, heuristic(peer), getResolvedKeys(peer.iface), isDistantPeer) }))
   for (const { peer, remote } of matches) {
     if (!remote) continue
     peer.remote = remote
@@ -200,17 +203,17 @@ function pickCandidate(
   peer: MeshPeerDraft,
   candidates: readonly MeshInterfaceDraft[],
   resolvedKeys: KeysByInterface,
+  isDistantPeer: PeerTest,
 ): MeshInterfaceDraft | undefined {
   const { iface } = peer
   const key = knownValue(peer.section.publicKey)
   const isTaken = (keys: ReadonlySet<string | undefined> | undefined) => keys && (keys.size > 1 || !keys.has(key))
-  const plausible = [...new Set(candidates)].filter(
+  const available = [...new Set(candidates)].filter(
     other =>
-      other !== iface &&
-      (key === undefined || other.publicKey === undefined) &&
-      !isTaken(resolvedKeys.get(other)) &&
-      couldBePeers(iface, other),
+      other !== iface && (key === undefined || other.publicKey === undefined) && !isTaken(resolvedKeys.get(other)),
   )
+  const plausible = available.filter(other => couldBePeers(iface, other))
+  if (available.length === 1 && isDistantPeer(iface, available[0]!)) return available[0]
   if (plausible.length <= 1) return plausible[0]
   const named = peer.section.name === undefined ? [] : createNameLookup(plausible)(peer.section.name)
   return named.length === 1 ? named[0] : undefined
@@ -320,8 +323,39 @@ function couldBePeers(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
   )
 }
 
+type PeerTest = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) => boolean
+
+/** An address that occurs twice suggests two VPNs, which only their folders tell apart. */
+function createDistantPeerTest(interfaces: readonly MeshInterfaceDraft[]): PeerTest {
+  const listKeys = ({ addresses }: MeshInterface) => addresses.map(({ address }) => toAddressKey(address))
+  const getIndex = lazy(() => indexInterfaces(interfaces, listKeys))
+  const isUnique = (iface: MeshInterface) => listKeys(iface).every(key => (getIndex().get(key)?.length ?? 0) <= 1)
+  return (a, b) => areHubAndSpoke(a, b) && isUnique(a) && isUnique(b)
+}
+
+/**
+ * A hub and its spokes are often kept apart, as in `server.conf` and `clients/laptop/wg0.conf`. They have a network in
+ * common and allow each other's addresses, and the spoke has no other peer.
+ */
+function areHubAndSpoke(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
+  if ([a, b].some(iface => iface.node || getInventoryHost(iface))) return false
+  const isSpokeOf = (spoke: MeshInterface, hub: MeshInterface) =>
+    spoke.peers.length === 1 &&
+    allowsAddressOf(spoke, hub) &&
+    (allowsAddressOf(hub, spoke) || isKeyOf(hub, spoke.peers[0]!)) &&
+    hub.addresses.some(({ network }) => spoke.addresses.some(({ address }) => prefixContains(network, address)))
+  return isSpokeOf(a, b) || isSpokeOf(b, a)
+}
+
+/** Checks whether a peer of the hub lists the hub under the key of a section. */
+function isKeyOf(hub: MeshInterface, { section }: MeshPeer): boolean {
+  const key = knownValue(section.publicKey)
+  const listsHub = (peer: MeshPeer) => peer.remote === hub && knownValue(peer.section.publicKey) === key
+  return key !== undefined && hub.peers.some(({ remote }) => remote?.peers.some(listsHub))
+}
+
 function areInTopLevelHostFolders(...interfaces: readonly MeshInterface[]): boolean {
-  return interfaces.every(({ file }) => file.managed?.hasNamesakes || /^[^/]+$/.test(getHostFolder(file.file.path)))
+  return interfaces.every(({ file }) => file.managed?.hasNamesakes || /^[^/]*$/.test(getHostFolder(file.file.path)))
 }
 
 const allowsAddressOf = (iface: MeshInterface, other: MeshInterface): boolean =>

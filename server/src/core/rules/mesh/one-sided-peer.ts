@@ -1,9 +1,16 @@
 /** Reports a host that lists a peer whose file does not list the host in return. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { areAllPeerKeysKnown, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import {
+  areAllPeerKeysKnown,
+  formatInterfaceName,
+  hasUnknownAllowedIps,
+  isLinkLocal,
+} from '../../model/mesh/mesh-queries.ts'
+import { findPeerForAddress } from '../../model/mesh/mesh-routes.ts'
 import { addReversePeer } from '../peer-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { downgradeIfPeerUncertain } from './uncertain-match-messages.ts'
@@ -90,11 +97,10 @@ PersistentKeepalive = 25
     for (const iface of mesh.interfaces) {
       if (hasDuplicateKey(mesh, iface)) continue
       for (const peer of iface.peers) {
-        if (!peer.remote || intendedRemotes.get(peer.remote)?.has(iface) || !isOneSided(mesh, peer)) continue
-        yield downgradeIfPeerUncertain(
-          createViolation(mesh, peer, peer.remote),
-          areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' },
-        )
+        if (!peer.remote || intendedRemotes.get(peer.remote)?.has(iface)) continue
+        const violation = isOneSided(mesh, peer) ? createViolation(mesh, peer, peer.remote) : checkAddresses(peer)
+        if (!violation) continue
+        yield downgradeIfPeerUncertain(violation, areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' })
       }
     }
   },
@@ -112,6 +118,27 @@ function isOneSided(mesh: Mesh, peer: MeshPeer): boolean {
     return false
   // Without keys, this is certain only if every section of the remote file is known to be for another host.
   return areBothKeysKnown(peer) || (!iface.file.linesMayBeElsewhere && remote.peers.every(other => other.remote))
+}
+
+/** Even if the host's key is unknown, no section of the remote file works for it unless one allows its address. */
+function checkAddresses({ iface, remote, reverse, section }: MeshPeer): Violation | undefined {
+  if (!remote || reverse || remote === iface || iface.publicKey !== undefined || !areAllPeerKeysKnown(remote))
+    return undefined
+  const addresses = iface.addresses.map(({ address }) => address).filter(address => !isLinkLocal(address))
+  const mayBeAllowed = hasUnknownAllowedIps([remote]) || addresses.some(address => findPeerForAddress(remote, address))
+  if (addresses.length === 0 || mayBeAllowed || iface.file.linesMayBeElsewhere || iface.peers.length > 1)
+    return undefined
+  const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote)]
+  return {
+    span: section.publicKeySpan ?? section.header,
+    message: joinSentences(
+      msg`Host ${remoteName} will drop the traffic of host ${localName},`,
+      msg`because none of its peers has ${formatIpAddress(addresses[0]!)} in AllowedIPs.`,
+      `Add ${localName} as a peer to ${remote.file.file.path}, or correct its address there.`,
+    ),
+    entities: [interfaceTunnelEntity(iface, remote)],
+    relatedEntities: [hostEntity(iface), hostEntity(remote)],
+  }
 }
 
 function createViolation(mesh: Mesh, meshPeer: MeshPeer, remote: MeshInterface): Violation {
