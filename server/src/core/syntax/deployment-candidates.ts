@@ -5,7 +5,7 @@
  * Most files with a matching path have nothing to do with Cassandra or WireGuard, and a quick search of their text
  * excludes them. A file that another one names is read in any case (see `named-files.ts`).
  */
-import { baseName } from '../source/source-file.ts'
+import { baseName, dirName } from '../source/source-file.ts'
 import { isOtherJvmServerConfig } from './jvm/detection.ts'
 
 const candidateNamePattern =
@@ -36,7 +36,9 @@ const maxSupportFileLength = 1_000_000
 
 /** Returns whether a file is named like a chart or like Helm values. An overlay need not mention Cassandra. */
 export const isHelmFileName = (path: string): boolean =>
-  /^(?:Chart|requirements)\.yaml$/.test(baseName(path)) || (/\.ya?ml$/.test(path) && baseName(path).includes('values'))
+  /^(?:Chart|requirements)\.yaml$/.test(baseName(path)) ||
+  (/\.ya?ml$/.test(path) &&
+    (baseName(path).includes('values') || /^(?:values|envs?|environments)$/.test(baseName(dirName(path)))))
 
 /** Returns whether a YAML text has a top-level key of a Compose file. An override need not mention Cassandra. */
 export const hasComposeStructure = (text: string): boolean => /^["']?(?:services|include)["']?[ \t]*:/m.test(text)

@@ -81,6 +81,11 @@ const sharedDetectors: readonly FormDetector[] = [
   { path: yamlPath, reason: `${doesNotRead('a tool for Helm')} ${helmAdvice}`, find: findHelmRelease },
   {
     path: yamlPath,
+    reason: `${doesNotRead('values for the Helm chart incubator/cassandra')} ${helmAdvice}`,
+    find: search(/^ {1,8}seed_size:/m),
+  },
+  {
+    path: yamlPath,
     reason: doesNotRead('Puppet'),
     find: search(/^cassandra::(?:settings|cluster_name|seeds|dc|rack)\b/m),
   },

@@ -1,5 +1,5 @@
 /** The values of Bitnami's Cassandra chart, versions 7 to 12. Any other key is listed as not analyzed. */
-import type { YamlMapping } from '../../../syntax/yaml/yaml-tree.ts'
+import type { YamlMapping, YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { defineKeyTable, type SkippedInput, skipUnknownKeys } from '../../skipped-input.ts'
 import { findManifestField } from '../resource-fields.ts'
 import { findTruthyValue } from './values.ts'
@@ -38,12 +38,24 @@ const unmodeledValues = {
   initDBSecret: 'The Secret may contain a schema.',
 }
 
-export function listSkippedBitnamiValues(values: YamlMapping | undefined): readonly SkippedInput[] {
+function listUnknownKeys(values: YamlNode | undefined): readonly SkippedInput[] {
   return [
     ...skipUnknownKeys(values, topLevelKeys, 'the Bitnami chart'),
     ...Object.entries(sectionKeys).flatMap(([name, keys]) =>
       skipUnknownKeys(findManifestField(values, name), keys, `\`${name}\` in the Bitnami chart`),
     ),
+  ]
+}
+
+/** Checks whether the chart has every key of the values, and one of the keys affects the nodes. */
+export function hasOnlyBitnamiKeys(values: YamlNode | undefined): boolean {
+  if (values?.kind !== 'mapping' || listUnknownKeys(values).length > 0) return false
+  return values.entries.some(({ key }) => topLevelKeys.modeled.has(key.text))
+}
+
+export function listSkippedBitnamiValues(values: YamlMapping | undefined): readonly SkippedInput[] {
+  return [
+    ...listUnknownKeys(values),
     ...Object.entries(unmodeledValues).flatMap(([path, effect]) => {
       const span = findTruthyValue(values, path)?.span
       return span ? [{ span, reason: `Foretell does not apply \`${path}\`. ${effect}` }] : []

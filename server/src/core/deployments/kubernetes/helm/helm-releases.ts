@@ -25,7 +25,7 @@ import { readFluxReleases } from './flux-releases.ts'
 import { describeRelease, type HelmOutput } from './helm-nodes.ts'
 import { renderRelease } from './known-charts.ts'
 import type { HelmContext, HelmRelease } from './release.ts'
-import { mayBeDatabaseValues, readChartReleases, readStandaloneReleases, skipOrphanedValues } from './values-files.ts'
+import { mayBeDatabaseValues, readChartReleases, readStandaloneReleases, skipUnusedValues } from './values-files.ts'
 
 const releaseKinds: ReadonlySet<string> = new Set(['Application', 'HelmRelease'])
 const fluxInputKinds: ReadonlySet<string> = new Set(['HelmRelease', 'HelmRepository', 'OCIRepository', 'ConfigMap'])
@@ -64,7 +64,7 @@ export function buildHelmReleases(sources: DeploymentSources, kustomized: Kustom
       skipped: [
         ...rendered.flatMap(chart => chart.skipped),
         ...plainFiles.flatMap(listManifests).flatMap(skipTemplatedRelease),
-        ...valuesFiles.filter(({ path }) => !context.usedPaths.has(path)).flatMap(skipOrphanedValues),
+        ...skipUnusedValues(valuesFiles, context),
       ],
       usedPaths: context.usedPaths,
     }

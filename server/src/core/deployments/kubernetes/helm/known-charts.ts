@@ -9,6 +9,7 @@ import {
   readManifestString,
 } from '../resource-fields.ts'
 import { renderBitnamiChart } from './bitnami-chart.ts'
+import { hasOnlyBitnamiKeys } from './bitnami-values.ts'
 import { renderK8ssandraChart } from './k8ssandra-chart.ts'
 import type { HelmRelease, RenderedChart } from './release.ts'
 
@@ -18,6 +19,9 @@ export const isDatabaseChart = (name: string): boolean => /^(?:cassandra|k8ssand
 export function hasBitnamiKeys(values: YamlNode | undefined): boolean {
   return (
     ['seedCount', 'endpointSnitch'].some(key => findManifestField(values, 'cluster', key)) ||
+    (hasOnlyBitnamiKeys(values) &&
+      findManifestField(values, 'replicaCount') !== undefined &&
+      ['datacenter', 'numTokens'].some(key => findManifestField(values, 'cluster', key))) ||
     (findManifestMapping(values, 'dbUser') !== undefined && findManifestMapping(values, 'cluster') !== undefined) ||
     /^bitnami\w{0,9}\/cassandra$/.test(readManifestString(values, 'image', 'repository')?.value ?? '')
   )

@@ -10,6 +10,7 @@ import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
 import { findManifestField, findManifestMapping, readManifestBoolean, readManifestString } from '../resource-fields.ts'
+import { hasOnlyBitnamiKeys } from './bitnami-values.ts'
 import { hasBitnamiKeys, hasK8ssandraKeys } from './known-charts.ts'
 import { expandLocalChart } from './local-charts.ts'
 import type { HelmContext, HelmInstallation, HelmRelease } from './release.ts'
@@ -23,6 +24,18 @@ function findOverlayName(path: string, basePath: string): string | undefined {
   if (dirName(path) !== dirName(basePath) || name.length <= stem.length + 1) return undefined
   if (name.startsWith(stem) && '-._'.includes(name[stem.length]!)) return name.slice(stem.length + 1)
   return name.endsWith(stem) && '-._'.includes(name.at(-stem.length - 1)!) ? name.slice(0, -stem.length - 1) : undefined
+}
+
+const environmentPattern = /^(?:dev|development|local|test|qa|uat|stage|staging|preprod|prod|production)\b/
+
+/** Checks for a file such as `envs/prod/values.yaml` or `values/prod.yaml` below the folder of `values.yaml`. */
+function isInEnvironmentFolder(path: string, basePath: string): boolean {
+  const folder = dirName(basePath)
+  if (baseName(basePath) !== 'values.yaml' || (folder !== '' && !path.startsWith(`${folder}/`))) return false
+  const relative = stripExtension(path.slice(folder === '' ? 0 : folder.length + 1))
+  const [, parent, name = ''] =
+    /^(envs?\/|environments\/|overlays\/|values\/)?([^/]+)(?:\/values)?$/.exec(relative) ?? []
+  return parent !== undefined || environmentPattern.test(name)
 }
 
 function createInstallation(name: string, files: readonly [SourceFile, ...SourceFile[]]): HelmInstallation {
@@ -52,7 +65,9 @@ export function readChartReleases(
   }
   const base = expandLocalChart(chartFile, defaults, context)
   const overlays = files.filter(
-    ({ path }) => findOverlayName(path, basePath) !== undefined && !context.usedPaths.has(path),
+    ({ path }) =>
+      (findOverlayName(path, basePath) !== undefined || isInEnvironmentFolder(path, basePath)) &&
+      !context.usedPaths.has(path),
   )
   for (const { path } of overlays) context.usedPaths.add(path)
   const releases = overlays.flatMap(file => expandLocalChart(chartFile, createInstallation(name, [file]), context))
@@ -62,8 +77,6 @@ export function readChartReleases(
   const changed = releases.filter(release => !isUnchanged(release))
   return [...(releases.length === 0 || changed.length < releases.length ? base : []), ...changed]
 }
-
-const environmentPattern = /^(?:dev|development|local|test|qa|uat|stage|staging|preprod|prod|production)\b/
 
 /** Reads the values files outside charts that have the keys of a known chart, with their overlays. */
 export function readStandaloneReleases(files: readonly SourceFile[], context: HelmContext): readonly HelmRelease[] {
@@ -80,7 +93,11 @@ export function readStandaloneReleases(files: readonly SourceFile[], context: He
   return bases.flatMap(([base, chart]) => {
     if (context.usedPaths.has(base.path)) return []
     // `values-kafka.yaml` and `values-dc2.yaml` are not overlays of `values.yaml`.
-    const overlays = unused.filter(({ path }) => environmentPattern.test(findOverlayName(path, base.path) ?? ''))
+    const overlays = unused.filter(
+      file =>
+        environmentPattern.test(findOverlayName(file.path, base.path) ?? '') ||
+        (/cassandra/i.test(base.path) && isInEnvironmentFolder(file.path, base.path)),
+    )
     for (const { path } of [base, ...overlays]) context.usedPaths.add(path)
     const installations =
       overlays.length === 0
@@ -93,38 +110,68 @@ export function readStandaloneReleases(files: readonly SourceFile[], context: He
   })
 }
 
+const valuesKeyPattern = /^[ \t]{0,12}(?:dbUser|seedCount|endpointSnitch|datacenters|replicaCount|maxHeapSize):/m
+
 /** A quick test before a file is parsed. */
 export const mayBeDatabaseValues = ({ text }: SourceFile): boolean =>
-  /^[ \t]{0,12}(?:dbUser|seedCount|endpointSnitch|datacenters|replicaCount):|bitnami\w{0,9}\/cassandra/m.test(text) &&
+  (valuesKeyPattern.test(text) || /^cassandra:|bitnami\w{0,9}\/cassandra/m.test(text)) &&
   !/^(?:apiVersion|kind|services):/m.test(text)
 
 function parseCandidate(file: SourceFile): YamlMapping | undefined {
   return mayBeDatabaseValues(file) ? findManifestMapping(parseKubernetesYaml(file).root) : undefined
 }
 
+const isNamedForChart = (path: string): boolean =>
+  /(?:^|\/)(?:values[-._/]cassandra\.|cassandra[-._/]values)[^/]{0,40}$/i.test(path)
+
+const k8ssandraHintPattern = /values|helm|k8ssandra|cassandraLibDirVolume|^(?:stargate|reaper|medusa):/im
+
 /** Returns the name of the chart that a file has the values of. */
 function identifyValuesFile(file: SourceFile): string | undefined {
   const values = parseCandidate(file)
-  if (hasK8ssandraKeys(values)) return /values|helm|k8ssandra/i.test(file.path + file.text) ? 'k8ssandra' : undefined
-  const isNamedForChart = /(?:^|\/)(?:values[-._]cassandra\.|cassandra[-._/]values)[^/]{0,40}$/i.test(file.path)
+  if (hasK8ssandraKeys(values)) return k8ssandraHintPattern.test(`${file.path}\n${file.text}`) ? 'k8ssandra' : undefined
   const hasWeakKeys =
     findManifestMapping(values, 'dbUser') ??
+    (hasOnlyBitnamiKeys(values) ? findManifestMapping(values, 'jvm') : undefined) ??
     (findManifestField(values, 'replicaCount') && findManifestMapping(values, 'cluster'))
-  if (!hasBitnamiKeys(values) && !(isNamedForChart && hasWeakKeys)) return undefined
+  if (!hasBitnamiKeys(values) && !(isNamedForChart(file.path) && hasWeakKeys)) return undefined
   const image = readManifestString(values, 'image', 'repository')?.value
   if (/scylla/i.test(image ?? file.path)) return 'scylladb'
   return image === undefined || /cassandra/i.test(image) ? 'cassandra' : undefined
 }
 
-/** Lists values for a subchart whose parent is not in the workspace. The parent's own values are unknown. */
-export function skipOrphanedValues(file: SourceFile): readonly SkippedInput[] {
-  const isDeployed = (values: YamlNode | undefined) =>
+/** Lists the files that no release uses, although they have values for one. */
+export function skipUnusedValues(files: readonly SourceFile[], { usedPaths }: HelmContext): readonly SkippedInput[] {
+  const bases = files.filter(file => usedPaths.has(file.path) && identifyValuesFile(file) === 'cassandra')
+  return files
+    .filter(({ path }) => !usedPaths.has(path))
+    .flatMap(file => [...skipSubchartValues(file), ...skipPossibleOverlay(file, bases)])
+}
+
+function skipPossibleOverlay(file: SourceFile, bases: readonly SourceFile[]): readonly SkippedInput[] {
+  const { path } = file
+  const base = bases.find(other => findOverlayName(path, other.path) ?? isInEnvironmentFolder(path, other.path))
+  if (!base && !isNamedForChart(path)) return []
+  const values = findManifestMapping(parseKubernetesYaml(file).root)
+  if (!values || !hasOnlyBitnamiKeys(values)) return []
+  const problem = base
+    ? `It may override the Helm values in ${base.path}, but no file says so.`
+    : 'It may have Helm values for Cassandra, but no file names the chart.'
+  return [{ span: values.entries[0]!.key.span, reason: `${problem} ${helmAdvice}` }]
+}
+
+/** The values of the parent chart are unknown. */
+function skipSubchartValues(file: SourceFile): readonly SkippedInput[] {
+  const isDeployed = (key: string, values: YamlNode | undefined) =>
     readManifestBoolean(values, 'enabled') !== false &&
     (hasK8ssandraKeys(values) ||
       (hasBitnamiKeys(values) && findManifestField(values, 'replicaCount')) ||
-      findManifestField(values, 'cluster', 'seedCount'))
+      findManifestField(values, 'cluster', 'seedCount') ||
+      (key === 'cassandra' &&
+        hasOnlyBitnamiKeys(values) &&
+        ['replicaCount', 'persistence'].some(name => findManifestField(values, name))))
   const reason = `It has Helm values for Cassandra as a subchart, but the parent chart was not found. ${helmAdvice}`
   return (parseCandidate(file)?.entries ?? [])
-    .filter(({ value }) => isDeployed(value))
+    .filter(({ key, value }) => isDeployed(key.text, value))
     .map(({ key }) => ({ span: key.span, reason }))
 }
