@@ -1,79 +1,8 @@
 /** The rules for containers, on variants of each mistake and on similar files that are correct. */
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { buildSnapshot, checkFix, getFindings } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
-
-type Fields = Readonly<Record<string, unknown>>
-
-const toJson = (value: unknown) => JSON.stringify(value, undefined, 2)
-
-function compose(services: Readonly<Record<string, Fields>>, topLevel: Fields = {}): string {
-  const withImage = Object.entries(services).map(([name, service]) => [name, { image: 'cassandra:4.1', ...service }])
-  return `#- compose.yaml\n${toYaml({ services: Object.fromEntries(withImage), ...topLevel })}`
-}
-
-const toYaml = (fields: Fields) =>
-  Object.entries(fields)
-    .map(([key, value]) => `${key}: ${typeof value === 'string' ? value : toJson(value).replaceAll('\n', '\n  ')}\n`)
-    .join('')
-
-interface Workload {
-  readonly seeds?: string
-  readonly kind?: string
-  readonly spec?: Fields
-  readonly pod?: Fields
-  readonly container?: Fields
-  readonly service?: Fields
-}
-
-function manifest({ seeds = 'db-0.db', kind = 'StatefulSet', spec, pod, container, service }: Workload): string {
-  const metadata = { name: 'db', namespace: 'shop' }
-  const env = [{ name: 'CASSANDRA_SEEDS', value: seeds }]
-  const template = {
-    metadata: { labels: { app: 'db' } },
-    spec: { containers: [{ name: 'cassandra', image: 'cassandra:4.1', env, ...container }], ...pod },
-  }
-  const serviceName = kind === 'StatefulSet' ? { serviceName: 'db' } : {}
-  const serviceSpec = { clusterIP: 'None', selector: { app: 'db' }, ...service }
-  return [
-    '#- db.yaml\n',
-    toYaml({ apiVersion: 'v1', kind: 'Service', metadata, spec: serviceSpec }),
-    '---\n',
-    toYaml({ apiVersion: 'apps/v1', kind, metadata, spec: { ...serviceName, replicas: 3, template, ...spec } }),
-  ].join('')
-}
-
-const operator = (kind: string, spec: Fields) => {
-  const apiVersion = kind === 'K8ssandraCluster' ? 'k8ssandra.io/v1alpha1' : 'cassandra.datastax.com/v1beta1'
-  return `#- cluster.yaml\n${toYaml({ apiVersion, kind, metadata: { name: 'shop' }, spec })}`
-}
-const k8ssandra = (fields: Fields, datacenter: Fields = {}) =>
-  operator('K8ssandraCluster', {
-    cassandra: {
-      serverVersion: '5.0.4',
-      datacenters: [{ metadata: { name: 'dc1' }, size: 3, ...datacenter }],
-      ...fields,
-    },
-  })
-const cassOperator = (fields: Fields) =>
-  operator('CassandraDatacenter', {
-    clusterName: 'shop',
-    serverType: 'cassandra',
-    serverVersion: '5.0.4',
-    size: 3,
-    ...fields,
-  })
-
-/** Each case is a name, a fixture, and text of the only finding. Without the text, the rule must report nothing. */
-function describeRule(rule: string, cases: readonly (readonly [string, string, string?])[]): void {
-  describe(rule, () => {
-    for (const [name, fixture, expected] of cases)
-      it(name, () => {
-        const messages = getFindings(rule, fixture).map(({ severity, message }) => `${severity}: ${message}`)
-        expect(messages).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)])
-      })
-  })
-}
+import { cassOperator, compose, describeRule, type Fields, k8ssandra, manifest } from './container-fixtures.ts'
 
 const seeded = { environment: { CASSANDRA_SEEDS: 'db1' } }
 const bitnami = { image: 'bitnami/cassandra:4.1' }
@@ -82,6 +11,10 @@ const claim = { volumeClaimTemplates: [{ metadata: { name: 'data' } }] }
 const emptyDir = { volumes: [{ name: 'data', emptyDir: {} }] }
 
 describeRule('deploy/data-not-persistent', [
+  ['claim at any other path', manifest({ container: mountData('/mnt/storage'), spec: claim }), 'warning: '],
+  ['misspelled path', compose({ db1: { volumes: ['./db1:/var/lib/casandra'] } }), 'mounted at `/var/lib/casandra`'],
+  ['only the commit log', compose({ db1: { volumes: ['log:/var/lib/cassandra/commitlog'] } }), 'is on no volume'],
+  ['volume for backups', compose({ db1: { volumes: ['copies:/backup/cassandra'] } })],
   ['emptyDir', manifest({ container: mountData('/var/lib/cassandra'), pod: emptyDir }), 'emptyDir'],
   [
     'emptyDir of a single pod',
@@ -128,6 +61,10 @@ const limit = (memory: string) => ({ resources: { limits: { memory } } })
 const heap = (size: string) => ({ environment: { MAX_HEAP_SIZE: size, HEAP_NEWSIZE: '100M' } })
 
 describeRule('jvm/heap-beyond-memory', [
+  [
+    'half of a decimal limit',
+    manifest({ container: { ...limit('4G'), env: [{ name: 'JVM_OPTS', value: '-Xms2G -Xmx2G' }] } }),
+  ],
   ['mem_limit', compose({ db1: { ...heap('8G'), mem_limit: '4g' } }), 'will be killed'],
   ['deploy limit', compose({ db1: { ...heap('1G'), deploy: limit('1.5GB') } }), 'may be killed'],
   ['half of the limit', compose({ db1: { ...heap('512M'), mem_limit: '1024mb' } })],
@@ -152,6 +89,18 @@ describeRule('jvm/heap-beyond-memory', [
 ])
 
 describeRule('deploy/seed-unresolvable', [
+  ['no namespace', manifest({ seeds: 'db-0.db.svc.cluster.local' }), 'Use `db-0.db.shop.svc.cluster.local`'],
+  ['no Service', manifest({ seeds: 'db-0.shop.svc.cluster.local' }), 'Use `db-0.db.shop.svc.cluster.local`'],
+  ['no svc', manifest({ seeds: 'db-0.db.shop.cluster.local' }), 'Use `db-0.db.shop.svc.cluster.local`'],
+  ['other StatefulSet name', manifest({ seeds: 'cassandra-0.db' }), 'use `db-0.db`'],
+  ['other StatefulSet next to a working seed', manifest({ seeds: 'db-0.db,west-0.db' })],
+  ['other StatefulSet with its own Service', manifest({ seeds: 'west-0.west.shop.svc.cluster.local' })],
+  ['unknown Service', manifest({ seeds: 'seeds.shop.svc.cluster.local' }), 'no Service `seeds`'],
+  [
+    'name prefix',
+    `${manifest({})}#- kustomization.yaml\nnamePrefix: prod-\nresources: [db.yaml]\n`,
+    'use `prod-db-0.prod-db`',
+  ],
   ['full names', manifest({ seeds: 'db-0.db.shop.svc.cluster.local,db-1.db.shop' })],
   ['headless Service', manifest({ seeds: 'db.shop.svc.cluster.local' })],
   ['wrong namespace', manifest({ seeds: 'db-0.db.default.svc.cluster.local' }), 'use `db-0.db.shop.svc.cluster.local`'],
@@ -207,7 +156,21 @@ const remote = (seeds: string, more: Fields = {}) => ({
   ...more,
 })
 
+/** Two hosts with one container each. The second one is also configured by `variable` and `ports`. */
+const twoHosts = (variable: string, ports: readonly string[]) =>
+  [['CASSANDRA_BROADCAST_ADDRESS', ['7000:7000']] as const, [variable, ports] as const]
+    .map(([name, published], index) => {
+      const environment = { CASSANDRA_CLUSTER_NAME: 'shop', CASSANDRA_SEEDS: '10.0.0.1', [name]: `10.0.0.${index + 1}` }
+      return compose({ db: { ports: published, environment } }).replace('#- ', `#- host${index + 1}/`)
+    })
+    .join('')
+
 describeRule('deploy/broadcast-address-missing', [
+  ['hosts in 172.31.0.0/16', compose({ db: remote('172.31.5.1') }), 'CASSANDRA_BROADCAST_ADDRESS'],
+  ['short host names', compose({ db: remote('srv1,srv2.lan') }), 'CASSANDRA_BROADCAST_ADDRESS'],
+  ['two correct hosts', twoHosts('CASSANDRA_BROADCAST_ADDRESS', ['7000-7001:7000-7001'])],
+  ['storage port not published', twoHosts('CASSANDRA_BROADCAST_ADDRESS', ['9042:9042']), 'Add `7000:7000`'],
+  ['listen address of the host', twoHosts('CASSANDRA_LISTEN_ADDRESS', ['7000:7000']), 'cannot listen on 10.0.0.2'],
   ['host names', compose({ db: remote('db1.example.com', bitnami) }), 'CASSANDRA_BROADCAST_ADDRESS'],
   ['host network', compose({ db: remote('10.0.0.1', { network_mode: 'host' }) })],
   ['address of a container', compose({ db: remote('172.18.0.2') })],
@@ -218,6 +181,15 @@ const after = (name: string, condition = 'service_healthy') => ({ ...seeded, dep
 const probe = { readinessProbe: { tcpSocket: { port: 9042 } } }
 
 describeRule('deploy/concurrent-bootstrap', [
+  [
+    'a command that does not wait',
+    compose({
+      db1: seeded,
+      db2: seeded,
+      db3: { ...seeded, command: 'bash -c "exec docker-entrypoint.sh cassandra -f"' },
+    }),
+    'Nodes db2 and db3',
+  ],
   [
     'both wait for the seed',
     compose({ db1: seeded, db2: after('db1'), db3: after('db1') }),
@@ -268,6 +240,11 @@ const withBitnamiYaml = (environment: Fields) =>
   variables(environment, { ...bitnami, volumes: ['./conf/cassandra.yaml:/bitnami/cassandra/conf/cassandra.yaml'] })
 
 describeRule('deploy/variable-without-effect', [
+  [
+    'a colon in a list item',
+    compose({ db1: { environment: ['CASSANDRA_NUM_TOKENS: 8'] } }),
+    'Use `CASSANDRA_NUM_TOKENS=VALUE`',
+  ],
   ['missing letter', variables({ CASSANDRA_NUM_TOKEN: 16 }), 'Use CASSANDRA_NUM_TOKENS'],
   ['misspelled prefix', variables({ CASANDRA_DC: 'east' }), 'Use CASSANDRA_DC'],
   ['extra underscore', variables({ HEAP_NEW_SIZE: '100M' }), 'Use HEAP_NEWSIZE'],
@@ -332,4 +309,40 @@ it('makes each pod that bypasses the entrypoint a cluster of its own, and report
 it('checks the sample image as Cassandra 3.11', () => {
   const fixture = compose({ db1: { image: 'gcr.io/google-samples/cassandra:v13' } })
   expect(buildSnapshot(parseFixture(fixture)).clusters[0]?.version.candidates).toEqual(['3.11'])
+})
+
+const heapOnly = { MAX_HEAP_SIZE: '1G' }
+
+describeRule('jvm/startup-refused', [
+  ['only MAX_HEAP_SIZE', variables(heapOnly), 'MAX_HEAP_SIZE is set without HEAP_NEWSIZE'],
+  ['only HEAP_NEWSIZE', variables({ HEAP_NEWSIZE: '100M' }, bitnami), 'HEAP_NEWSIZE is set without MAX_HEAP_SIZE'],
+  ['both heap sizes', compose({ db1: heap('1G') })],
+  ['image with G1', variables(heapOnly, { image: 'cassandra:5.0' })],
+  ['image of unknown version', variables(heapOnly, { image: 'cassandra' })],
+  ['G1 from a variable', variables({ ...heapOnly, JVM_OPTS: '-XX:-UseConcMarkSweepGC -XX:+UseG1GC' })],
+  ['unread variables', variables(heapOnly, { env_file: 'missing.env' })],
+  ['options from the host', variables(heapOnly, { volumes: ['/srv/jvm:/etc/cassandra/jvm11-server.options'] })],
+])
+
+const withVolume = (source: string, more: Fields = {}) => ({
+  ...seeded,
+  volumes: [`${source}:/var/lib/cassandra`],
+  ...more,
+})
+
+describeRule('deploy/data-directory-shared', [
+  ['replicas', compose({ db1: withVolume('a'), db2: withVolume('b', { scale: 2 }) }), 'share volume `b`'],
+  ['profiles', compose({ db1: withVolume('a', { profiles: ['x'] }), db2: withVolume('a', { profiles: ['y'] }) })],
+  ['unknown path', compose({ db1: withVolume('${DIR}'), db2: withVolume('${DIR}') })],
+  ['anonymous volumes', compose({ db1: { ...seeded, scale: 2, volumes: ['/var/lib/cassandra'] } })],
+])
+
+it.each(['3.11', '4.0', '4.1', '5.0'])('the cassandra.yaml of the Bitnami image %s is analyzed', version => {
+  const { coverage } = buildSnapshot(parseFixture(compose({ db1: { image: `bitnami/cassandra:${version}` } })))
+  expect(coverage.notAnalyzed).toEqual([])
+})
+
+it('a Service as the seed is replaced with the names of its first pods', () => {
+  const [finding] = getFindings('seeds/every-node-a-seed', manifest({ seeds: 'db.shop', spec: { replicas: 4 } }))
+  expect(finding!.fixes()[0]!.title).toBe('Keep only db-0.db.shop and db-1.db.shop as seeds')
 })

@@ -1,7 +1,8 @@
 /** Tests where fixes are written in deployments, and that a shared line never gives another node a wrong value. */
 import { diffLines } from 'diff'
 import { describe, expect, test } from 'vitest'
-import { collectSafeFixEdits } from '../../server/src/core/editor/quick-fix.ts'
+import { collectSafeFixEdits, getQuickFixes } from '../../server/src/core/editor/quick-fix.ts'
+import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
@@ -172,4 +173,62 @@ test('a copied WireGuard peer gets its own address', () => {
     'db1/wg0.conf -AllowedIPs = 10.20.1.12/32',
     'db1/wg0.conf +AllowedIPs = 10.20.1.13/32',
   ])
+})
+
+describe('a heap above the memory limit', () => {
+  const limited = (limit: string) =>
+    compose(`    mem_limit: ${limit}\n    environment: *env\n`, {
+      header: 'x-env: &env\n  MAX_HEAP_SIZE: 8G\n  HEAP_NEWSIZE: 2G\n  CASSANDRA_SEEDS: a,b\n',
+    })
+
+  test('is lowered together with the young generation', () => {
+    expect(diffFix('jvm/heap-beyond-memory', limited('4g'))?.filter(line => line.includes('+'))).toEqual([
+      'compose.yaml +  MAX_HEAP_SIZE: 2G',
+      'compose.yaml +  HEAP_NEWSIZE: 512M',
+    ])
+  })
+
+  test('is not lowered to a size that is too small', () => {
+    expect(diffFix('jvm/heap-beyond-memory', limited('512m'))).toBeUndefined()
+  })
+})
+
+describe('a large deployment', () => {
+  const services = Array.from(
+    { length: 80 },
+    (_, index) => `  n${index}:\n    image: cassandra:4.1\n    environment:\n      CASSANDRA_SEEDS: n0,,n1\n`,
+  )
+  const fixture = parseFixture(`#- compose.yaml\nservices:\n${services.join('')}`)
+  const findings = buildSnapshot(fixture).findings.filter(({ rule }) => rule === 'seeds/empty-entry')
+
+  test('offers the fix at the cursor, although reports leave it out', () => {
+    const last = findings.flatMap(expandOccurrences).at(-1)!
+    expect(last.fixes()).toEqual([])
+    expect(getQuickFixes([last])[0]).toMatchObject({ rule: 'seeds/empty-entry', preferred: true })
+  })
+
+  test('gets all safe fixes in one pass', () => {
+    const [file] = fixture.files
+    expect(applyEdits(file!, collectSafeFixEdits(findings))).toBe(file!.text.replaceAll(',,', ','))
+  })
+})
+
+describe('Helm values', () => {
+  test('get a new key', () => {
+    const text = '#- values.yaml\nreplicaCount: 3\ncluster:\n  endpointSnitch: SimpleSnitch\n'
+    expect(diffFix('seeds/too-few', text)).toEqual(['values.yaml +  seedCount: 2'])
+  })
+
+  test('of a subchart get a new value', () => {
+    const text = `#- Chart.yaml
+name: shop
+dependencies: [{ name: cassandra, repository: 'https://charts.bitnami.com/bitnami' }]
+#- values.yaml
+cassandra:
+  replicaCount: 3
+  cluster:
+    seedCount: 1
+`
+    expect(diffFix('seeds/too-few', text)).toEqual(['values.yaml -    seedCount: 1', 'values.yaml +    seedCount: 2'])
+  })
 })

@@ -103,8 +103,10 @@ function fixInMemory(
 /** Returns safe fixes that do not overlap, at most one for each occurrence of a finding. */
 function selectSafeFixes(findings: readonly Finding[], canEdit: (file: SourceFile) => boolean): readonly Fix[] {
   const candidates = findings.flatMap(expandOccurrences).flatMap(finding => {
-    const fix = finding.fixes().find(({ safe, edits }) => safe && edits.every(({ span }) => canEdit(span.file)))
-    return fix ? { ...finding, fixes: () => [fix] } : []
+    const fix = finding
+      .requireFixes('safe')
+      .find(({ safe, edits }) => safe && edits.every(({ span }) => canEdit(span.file)))
+    return fix ? { ...finding, fixes: () => [fix], requireFixes: () => [fix] } : []
   })
   const accepted = new Set(collectSafeFixEdits(candidates))
   return [...new Set(candidates.flatMap(({ fixes }) => fixes()))].filter(({ edits }) =>

@@ -24,6 +24,8 @@ export interface ContainerFacts {
 export interface StartupFacts {
   /** Nothing sets the heap size, so cassandra-env.sh calculates it. */
   readonly hasDefaultHeap: boolean
+  /** MAX_HEAP_SIZE or HEAP_NEWSIZE, if only one of them is set and the image's garbage collector is unchanged. */
+  readonly unpairedHeapVariable: Located<string> | undefined
   /** The directories and `auto_bootstrap` have the image's defaults, even if its other settings are unknown. */
   readonly hasImageDefaults: boolean
   /** The image or a script may keep the data somewhere other than `storageFolder`. */
@@ -72,6 +74,8 @@ export interface PodFacts {
   readonly namespace: string | undefined
   /** The Service under which each pod has its own DNS name. */
   readonly governingService: string | undefined
+  /** The pod is part of a Kustomize build, which may have added a prefix or suffix to its name. */
+  readonly isKustomized: boolean
   /** The Services in the pod's namespace that may refer to it. */
   readonly services: readonly ServiceFacts[]
   /** The entry `hostNetwork: true`, if it makes the pod use the DNS server of its host. */

@@ -1,6 +1,6 @@
 /** Code actions for findings: their fixes, and comments that suppress them. */
 
-import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
+import type { Finding, FindingAtOccurrence, FindingOccurrence } from '../findings/finding.ts'
 import { findNextCodeLine } from '../model/project-config/suppression-comment.ts'
 import type { Fix } from '../rules/rule.ts'
 import { getLineStarts, offsetToPosition } from '../source/line-index.ts'
@@ -10,14 +10,17 @@ import { findCommentSlot } from '../syntax/comments/comment-syntax.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { QuickFix } from './editor-types.ts'
 
+/** More findings than this come from a selection, and computing the fixes of all of them could take minutes. */
+const maxFindingsAtCursor = 10
+
 /**
  * Returns the quick fixes of the findings, safe ones first. A fix is preferred if it is the only safe fix of its
  * finding.
  */
 export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonly QuickFix[] {
-  const fixes = findings.flatMap(finding => {
+  const fixes = findings.flatMap((finding, index) => {
     const { rule, span, occurrences, parent } = finding
-    const localFixes = finding.fixes()
+    const localFixes = index < maxFindingsAtCursor ? finding.requireFixes('all') : finding.fixes()
     const safe = localFixes.filter(fix => fix.safe)
     const toQuickFix = (fix: Fix, title: string, preferred: boolean): QuickFix & { readonly safe: boolean } => ({
       title,
@@ -28,8 +31,9 @@ export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonl
       purpose: 'fix',
       safe: fix.safe,
     })
-    const globalFixes = occurrences.length > 1 ? parent.fixes() : []
-    const fixable = globalFixes.length === 0 ? 0 : occurrences.filter(other => other.fixes().length > 0).length
+    const listFixes = (other: FindingOccurrence) => (safe.length > 0 ? other.requireFixes('safe') : other.fixes())
+    const globalFixes = occurrences.length > 1 ? listFixes(parent) : []
+    const fixable = globalFixes.length === 0 ? 0 : occurrences.filter(other => listFixes(other).length > 0).length
     const extent = fixable === occurrences.length ? 'all' : `${fixable} of`
     return [
       ...localFixes.map(fix => toQuickFix(fix, fix.title, fix.safe && safe.length === 1)),
@@ -47,7 +51,7 @@ export function collectSafeFixEdits(findings: readonly Finding[]): readonly Text
   const accepted: TextEdit[] = []
   const acceptedByPath = new Map<string, TextEdit[]>()
   for (const finding of findings) {
-    const fix = finding.fixes().find(candidate => candidate.safe)
+    const fix = finding.requireFixes('safe').find(candidate => candidate.safe)
     if (!fix) continue
     if (fix.edits.some(edit => hasConflict(edit, acceptedByPath.get(edit.span.file.path) ?? []))) continue
     for (const edit of fix.edits) {

@@ -61,6 +61,7 @@ function buildFixes(rule: string, { fixes }: Violation, context: FixContext): re
  */
 export function createFindingsWithIds(groups: readonly FindingGroup[], resolver: EntityResolver): readonly Finding[] {
   const counts = new Map<string, number>()
+  const contexts = { safe: { ...resolver, required: 'safe' }, all: { ...resolver, required: 'all' } } as const
   const withFixes = (finding: RawFinding): FindingOccurrence => ({
     ...finding,
     fixes: lazy(() => finding.fixes(resolver)),
@@ -68,6 +69,7 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
       const nodes = resolver.listFileNodes(finding.span.file.path).filter(node => node.counted)
       return nodes.length === 1 ? sanitizeMessage(nodes[0]!.name) : undefined
     },
+    requireFixes: required => finding.fixes(contexts[required]),
   })
   return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
     const first = withFixes(primary)
@@ -79,7 +81,8 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
     return {
       ...first,
       occurrences,
-      fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences)),
+      fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences.map(({ fixes }) => fixes()))),
+      requireFixes: required => mergeFixes(occurrences.map(({ requireFixes }) => requireFixes(required))),
       id: ordinal === 1 ? baseId : `${baseId} ${ordinal}`,
       names: () => [...new Set(occurrences.flatMap(occurrence => listFindingEntityNames(occurrence, resolver)))],
     }
@@ -106,8 +109,7 @@ function listCommonNames(occurrences: readonly RawFinding[], resolver: EntityRes
 }
 
 /** Merges each fix of the first occurrence with the corresponding fixes of the other occurrences. */
-function mergeFixes(occurrences: readonly FindingOccurrence[]): readonly Fix[] {
-  const [first, ...others] = occurrences.map(occurrence => occurrence.fixes())
+function mergeFixes([first, ...others]: readonly (readonly Fix[])[]): readonly Fix[] {
   return first!.map((fix, index) => {
     const matching = others.flatMap(fixes => {
       const match = fixes.find(({ title }) => title === fix.title) ?? fixes[index]

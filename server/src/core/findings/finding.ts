@@ -5,6 +5,7 @@ import type {
   Fix,
   FixContext,
   RelatedLocation,
+  RequiredFixes,
   RuleApplicability,
   RuleCertainty,
   Severity,
@@ -35,6 +36,8 @@ export interface FindingOccurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
   /** Returns the name of the node that uses the file of the span, if there is exactly one. */
   readonly findNodeName: () => string | undefined
+  /** Like `fixes`, but the requested ones are also computed in a large deployment, where each of them takes long. */
+  readonly requireFixes: (required: RequiredFixes) => readonly Fix[]
 }
 
 export interface Finding extends FindingOccurrence {

@@ -80,6 +80,7 @@ import cqlTtlOverflow from './cql/ttl-overflow.ts'
 import cqlUnknownMemtable from './cql/unknown-memtable.ts'
 import deployBroadcastAddressMissing from './deploy/broadcast-address-missing.ts'
 import deployConcurrentBootstrap from './deploy/concurrent-bootstrap.ts'
+import deployDataDirectoryShared from './deploy/data-directory-shared.ts'
 import deployDataNotPersistent from './deploy/data-not-persistent.ts'
 import deployEntryPointBypassed from './deploy/entry-point-bypassed.ts'
 import deployFewerNodesThanRacks from './deploy/fewer-nodes-than-racks.ts'
@@ -396,6 +397,7 @@ export const allRules: readonly AnyRule[] = [
   cqlUnknownMemtable,
   deployBroadcastAddressMissing,
   deployConcurrentBootstrap,
+  deployDataDirectoryShared,
   deployDataNotPersistent,
   deployEntryPointBypassed,
   deployFewerNodesThanRacks,

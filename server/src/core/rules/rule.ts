@@ -121,6 +121,8 @@ export interface FixContext {
   readonly getClusterNodes: (node: Node) => readonly Node[]
   /** Finds the interface that a [Peer] section refers to, if its file is in the workspace. */
   readonly findRemoteInterface: (section: WireGuardPeer) => MeshInterface | undefined
+  /** In a large deployment, only the first findings of a rule get fixes, unless the fixes are required. */
+  readonly required?: RequiredFixes
   /** Called with the id of a rule whose fixes are missing because creating them threw. */
   readonly onFixError: (ruleId: string) => void
 }
@@ -219,3 +221,5 @@ export type AnyRule = { [S in RuleScope]: Rule<S> }[RuleScope]
 export function defineRule<S extends RuleScope>(definition: Rule<S>): Rule<S> {
   return definition
 }
+
+export type RequiredFixes = 'safe' | 'all'

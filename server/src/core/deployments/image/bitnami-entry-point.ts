@@ -61,8 +61,9 @@ function addStoreLines(yaml: MappedText, { image }: Container): MappedText {
   for (const { 0: block, index } of yaml.text.matchAll(
     /(?<![^\n])(?:server|client)_encryption_options:\n(?: [^\n]*\n)*/g,
   )) {
+    const indentation = /\n( +)/.exec(block)?.[1] ?? '  '
     const lines = Object.entries(storeDefaults).map(([key, value]) =>
-      block.includes(` ${key}:`) ? '' : `  ${key}: ${value}\n`,
+      block.includes(` ${key}:`) ? '' : `${indentation}${key}: ${value}\n`,
     )
     const end = index + block.length
     parts.push(sliceMappedText(yaml, offset, end), createBuiltInDefaultText(lines.join(''), image.span))

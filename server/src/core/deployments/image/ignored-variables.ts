@@ -53,6 +53,9 @@ export function findIgnoredImageVariables(
   return [...variables].flatMap(([variable, { name: span, value }]): DeploymentFault[] => {
     const fault = { kind: 'variable-without-effect', span, variable } as const
     if (/^\w+ +$/.test(variable)) return [{ ...fault, alternative: variable.trimEnd() }]
+    // The rest of such a name is the value, which may be a secret.
+    const beforeColon = /^(CASSANDRA_\w+|MAX_HEAP_SIZE|HEAP_NEWSIZE):/.exec(variable)?.[1]
+    if (beforeColon) return [{ ...fault, variable: `${beforeColon}:`, alternative: beforeColon }]
     if (entryPoint !== 'official' && entryPoint !== 'bitnami') return []
     if (value.text === '' || commandLine.includes(variable)) return []
     const alternatives = alternativesByImage[entryPoint]

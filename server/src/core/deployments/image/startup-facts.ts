@@ -1,5 +1,6 @@
 /** Derives what a container's variables and start command imply for its heap, storage, start time and login. */
 import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { Located } from '../../source/span.ts'
 import type { LoginFacts, StartupFacts } from '../runtime-facts.ts'
 import type { Container } from './container.ts'
 import { findNonEmptyVariable } from './container-variables.ts'
@@ -15,16 +16,23 @@ export function readStartupFacts(startup: Startup, shellCode: string): StartupFa
   const hasCustomCommand = firstArgument !== 'cassandra' && !firstArgument.startsWith('-')
   return {
     hasDefaultHeap: !isOpaque && image.entryPoint !== 'google-samples' && !maySetHeap(startup, scripts),
+    unpairedHeapVariable: isOpaque ? undefined : findUnpairedHeapVariable(startup, scripts),
     hasImageDefaults: !isOpaque && yaml.lookup === 'image' && yaml.edits.length === 0 && !mayOverrideDefaults(startup),
     // The Bitnami entrypoint does not write its directories into a mounted cassandra.yaml.
     hasUnknownStorage: isOpaque || /\bln -|storagedir/.test(scripts) || (isBitnami && typeof yaml.lookup === 'object'),
     mayWait:
       isOpaque ||
-      hasCustomCommand ||
-      container.entryPoint !== undefined ||
+      ((hasCustomCommand || container.entryPoint !== undefined) && mayDelayStart(startup, shellCode)) ||
       (isBitnami && findNonEmptyVariable(container, 'CASSANDRA_DELAY_START_TIME') !== undefined),
     login: isBitnami && !isOpaque && command.kind === 'entry-point' ? readLogin(container, shellCode) : undefined,
   }
+}
+
+/** Checks whether a custom command does more than set variables and run the entrypoint. */
+function mayDelayStart({ container, command }: Startup, shellCode: string): boolean {
+  const code = [...(container.entryPoint ?? []), ...(container.command ?? [])].map(({ text }) => text).join(' ')
+  const waitPattern = /sleep|wait|retry|dockerize|\b(?:until|while|for|timeout|read|flock|nc|curl|wget|ping)\b/i
+  return command.kind !== 'entry-point' || waitPattern.test(`${code} ${shellCode}`)
 }
 
 /** The official image has no variables for the directories or for `auto_bootstrap`. */
@@ -36,8 +44,28 @@ function mayOverrideDefaults({ container, image }: Startup): boolean {
 
 const heapPattern = /MAX_HEAP_SIZE|-Xmx|MaxHeapSize/
 
+const isCustomized = ({ lookup, edits }: Startup['environmentScript']) => lookup !== 'image' || edits.length > 0
+
+function findUnpairedHeapVariable(startup: Startup, scripts: string): Located<string> | undefined {
+  const { container, image, environmentScript, jvmOptions } = startup
+  const { variables } = container
+  const names = ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE'].filter(name => findNonEmptyVariable(container, name))
+  if (names.length !== 1 || (image.entryPoint !== 'official' && image.entryPoint !== 'bitnami')) return undefined
+  const { name, value } = variables.get(names[0]!)!
+  const mayChangeCollector = [...variables].some(
+    ([key, { value }]) =>
+      key.startsWith('CASSANDRA_CFG_ENV_') ||
+      (/_OPT(?:ION)?S$/.test(key) && (containsPlaceholder(value.text) || value.text.includes('UseG1GC'))),
+  )
+  const isUncertain =
+    container.mayHaveMoreVariables ||
+    containsPlaceholder(value.text) ||
+    [environmentScript, ...jvmOptions].some(isCustomized) ||
+    /MAX_HEAP_SIZE|HEAP_NEWSIZE|UseG1GC/.test(scripts)
+  return isUncertain || mayChangeCollector ? undefined : { value: names[0]!, span: name }
+}
+
 function maySetHeap({ container, command, environmentScript, jvmOptions }: Startup, scripts: string): boolean {
-  const isCustomized = ({ lookup, edits }: Startup['environmentScript']) => lookup !== 'image' || edits.length > 0
   const args = command.kind === 'unknown' ? [] : command.args
   return (
     container.mayHaveMoreVariables ||

@@ -23,6 +23,7 @@ export function readPodFacts(pod: KubernetesWorkloadNode, services: readonly Kub
     workloadName: object.name.value,
     namespace: object.namespace,
     governingService: service,
+    isKustomized: object.overlays !== undefined,
     services: services
       .filter(candidate => isBeside(candidate, object))
       .map(candidate => ({

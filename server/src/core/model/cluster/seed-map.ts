@@ -137,7 +137,8 @@ export function rewriteSeedLists(
  */
 export function formatSeedAddress(node: Node): string | undefined {
   const address = knownValue(node.addresses.effectiveBroadcast) ?? findContainerHost(node)
-  const port = knownValue(node.storagePort)
+  // A seed without a port is reached on the local storage port, which the replicas of a container share.
+  const port = knownValue(node.storagePort) ?? (node.deployed?.pod ? 7000 : undefined)
   if (address === undefined || isLoopback(address) || port === undefined) return undefined
   if (port === 7000) return address
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
@@ -145,15 +146,19 @@ export function formatSeedAddress(node: Node): string | undefined {
 
 /**
  * Finds how other containers reach a node, in the form of its seeds. A pod's name resolves only within its Service's
- * domain, which is taken from a seed of the same StatefulSet.
+ * domain, which is taken from a seed that names that Service or a pod of the same StatefulSet.
  */
 function findContainerHost({ name, deployed, deployment, seeds }: Node): string | undefined {
   if (!deployed?.container || !deployed.hostNames?.includes(name)) return undefined
   const listsAddresses = knownValue(seeds)?.every(({ value }) => value.address !== undefined)
   if (deployment?.kind === 'compose') return listsAddresses ? deployed.addresses?.[0] : name
   const statefulSet = deployed.container.statefulSet?.name.value
-  const seedPod = knownValue(seeds)?.find(({ value }) => value.host.replace(/-\d+\..*/, '') === statefulSet)
-  return seedPod && name + seedPod.value.host.slice(seedPod.value.host.indexOf('.'))
+  if (statefulSet === undefined) return undefined
+  const hosts = knownValue(seeds)?.map(({ value }) => value.host) ?? []
+  const seedPod = hosts.find(host => /^([\w-]{1,63})-\d{1,9}\./.exec(host)?.[1] === statefulSet)
+  if (seedPod !== undefined) return name + seedPod.slice(seedPod.indexOf('.'))
+  const service = hosts.find(host => host.split('.', 1)[0] === deployed.pod?.governingService)
+  return service && `${name}.${service}`
 }
 
 /**

@@ -1,10 +1,11 @@
 /** Reports a container that announces its bridge address to nodes on other hosts. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import type { ComposeServiceFacts } from '../../deployments/runtime-facts.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { isContainerAddress } from './container-address-data.ts'
 
 export default defineRule({
@@ -16,7 +17,8 @@ export default defineRule({
   title: 'container address unreachable from other hosts',
   description: joinSentences(
     'Reports a Compose service on a bridge network that has a seed on another host,',
-    'but does not set CASSANDRA_BROADCAST_ADDRESS.',
+    'but does not set CASSANDRA_BROADCAST_ADDRESS, does not publish the storage port,',
+    'or tries to listen on the address of its host.',
   ),
   rationale: joinSentences(
     'By default, a container announces its address on the bridge network, which exists only on its own host.',
@@ -51,12 +53,16 @@ services:
     for (const node of cluster.nodes) {
       const service = node.deployed?.container?.composeService
       if (!service?.bridgeNetworks || node.deployed?.isAssumed) continue
-      if (!isContainerAddress(node.addresses.effectiveBroadcast)) continue
       const port = knownValue(node.storagePort) ?? 7000
       const isPublished = service.publishedPorts.includes(port)
-      const seeds = getResolvedSeedMap(cluster).editableLists.get(node)
-      const seed = isPublished || spansProjects ? seeds?.find(candidate => isOnAnotherHost(node, candidate)) : undefined
-      if (!seed) continue
+      const seeds = getResolvedSeedMap(cluster).editableLists.get(node) ?? []
+      if (!isContainerAddress(node.addresses.effectiveBroadcast)) {
+        const hasRemoteSeed = seeds.some(seed => typeof seed.target !== 'string' && isOnAnotherHost(node, seed, seeds))
+        if (hasRemoteSeed && !node.deployed!.addresses?.length) yield* checkHostAddress(node, service, port)
+        continue
+      }
+      const seed = seeds.find(candidate => isOnAnotherHost(node, candidate, seeds))
+      if (!seed || !(isPublished || spansProjects)) continue
       yield {
         span: seed.entry.span,
         message: joinSentences(
@@ -72,11 +78,43 @@ services:
   },
 })
 
-function isOnAnotherHost(node: Node, { entry, target }: ResolvedSeed): boolean {
+/** Checks a container that is configured with the address of its host. */
+function* checkHostAddress(node: Node, { publishedPorts }: ComposeServiceFacts, port: number): Generator<Violation> {
+  const { listen, effectiveBroadcast } = node.addresses
+  if (effectiveBroadcast.kind !== 'known' || !isHostAddress(effectiveBroadcast.value)) return
+  const span = effectiveBroadcast.span ?? node.span
+  if (knownValue(listen) === effectiveBroadcast.value) {
+    const message = joinSentences(
+      msg`Node ${node} will not start.`,
+      msg`It cannot listen on ${effectiveBroadcast.value} inside a bridge network.`,
+      'Remove the listen address, and set `CASSANDRA_BROADCAST_ADDRESS` to the address of the host.',
+    )
+    yield { span, message, entities: [node], cause: 'listen address' }
+  } else if (!publishedPorts.includes(port) && !publishedPorts.includes(defaultTlsStoragePort)) {
+    const message = joinSentences(
+      msg`The nodes on other hosts will not reach node ${node}.`,
+      msg`It announces the address of its host, but its service does not publish port ${String(port)}.`,
+      msg`Add ${code(`${port}:${port}`)} to \`ports\`.`,
+    )
+    yield { span, message, entities: [node], cause: 'storage port' }
+  }
+}
+
+const defaultTlsStoragePort = 7001
+
+/** The first addresses of Docker's default networks may be those of containers. */
+const isHostAddress = (address: string): boolean =>
+  !isLoopback(address) && !/^172\.(?:1[7-9]|2\d|3[01])\.0\./.test(address)
+
+function isOnAnotherHost(node: Node, { entry, target }: ResolvedSeed, seeds: readonly ResolvedSeed[]): boolean {
   const { address, host } = entry.value
-  if (typeof target !== 'string') return target.deployment?.scope !== node.deployment?.scope && host.includes('.')
-  // An address in Docker's default range may be that of a container.
-  if (address !== undefined) return !isLoopback(address) && !/^172\.(?:1[7-9]|2\d|3[01])\./.test(address)
-  // Docker also resolves `SERVICE.NETWORK`, so a name needs a full domain.
-  return host.split('.').length > 2 && !host.endsWith('.docker.internal')
+  const { scope, nodes, nonNodes } = node.deployment!
+  if (typeof target !== 'string') return target.deployment?.scope !== scope && host.includes('.')
+  if (address !== undefined) return isHostAddress(address)
+  const labels = host.split('.')
+  if (target === 'empty' || host.endsWith('.docker.internal')) return false
+  if (labels.length > 2) return true
+  // Docker also resolves `SERVICE.NETWORK`. With other nodes in the project, a short name may be a typo.
+  const isLocalName = [...nodes, ...nonNodes].some(({ name }) => name === labels[0])
+  return !isLocalName && nodes.length === 1 && seeds.length > 1 && seeds.every(seed => seed.target === 'name')
 }

@@ -20,8 +20,7 @@ export default defineRule({
   title: 'containers that bootstrap at the same time',
   description: joinSentences(
     'Reports two or more non-seed containers that start without waiting for each other.',
-    'Containers with a custom command or an init container are skipped, because they may have their own way to',
-    'wait.',
+    'Containers with an init container, or with a command that may wait, are skipped.',
     'The rule applies only before Cassandra 6.0.',
   ),
   rationale: joinSentences(

@@ -15,6 +15,7 @@ import { getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
@@ -152,16 +153,18 @@ function checkData(
       ),
       cause: `${misplaced.target} ${data.directory}`,
     }
+  const commitLog = listStorageLocations(node, 'commitlog_directory').find(isPersistent)?.volume
   // Such a cluster is a test or a demo.
-  if (isOnOneMachine) return undefined
+  if (isOnOneMachine && !commitLog) return undefined
+  const isChartValue = node.deployed!.helm !== undefined && data.volume !== undefined
   return {
-    span: data.volume?.spans.at(-1) ?? node.deployed!.span,
-    effect: data.volume ? 'breaks-later' : 'informs',
-    appliesTo: 'production',
+    span: data.volume?.spans.at(-1) ?? (commitLog ? findTargetSpan(commitLog) : node.deployed!.span),
+    effect: data.volume || commitLog ? 'breaks-later' : 'informs',
+    ...(commitLog ? {} : { appliesTo: 'production' }),
     message: joinSentences(
       loss,
       msg`The directory ${code(data.directory)} is on ${data.volume ? describeStorage(data) : 'no volume'}.`,
-      msg`Mount a persistent volume at ${mountPoint}.`,
+      isChartValue ? 'Set `persistence.enabled` to `true`.' : msg`Mount a persistent volume at ${mountPoint}.`,
       copyFirst,
     ),
     cause: `${describeStorage(data)} ${data.directory}`,
@@ -185,10 +188,16 @@ function reportCommitLog(node: Node, { directory, volume }: StorageLocation): Vi
 
 /** A folder of the host at a path such as /data often holds files to import, so its path must be more specific. */
 function isMeantForData({ kind, target }: MountedVolume): boolean {
-  if (kind === 'ephemeral' || kind === 'other' || /\/(?:etc|log|conf)(?:\/|$)/.test(target)) return false
-  const isImageFolder = /^\/(?:var\/lib\/cassandra|bitnami(?:\/cassandra)?|cassandra_data)(?:\/data)?$/.test(target)
-  return isImageFolder || (kind !== 'host-path' && /[/_-](?:data|cassandra)$/.test(target))
+  if (kind === 'ephemeral' || kind === 'other') return false
+  if (otherFolderPattern.test(target) || otherPurposePattern.test(target)) return false
+  const folder = target.replace(/\/data$/, '')
+  const isImageFolder = imageFolders.some(candidate => computeEditDistance(folder, candidate, 3) <= 2)
+  return isImageFolder || kind === 'claim' || (kind === 'volume' && /[/_-](?:data|cassandra)$/.test(target))
 }
+
+const imageFolders = ['/var/lib/cassandra', '/bitnami', '/bitnami/cassandra', '/cassandra_data']
+const otherFolderPattern = /\/(?:etc|logs?|conf|config|tmp|certs|scripts|hints)(?:\/|$)/
+const otherPurposePattern = /backup|snapshot|import|export|dump|archive|restore|init|cache|commit/
 
 function findTargetSpan({ spans, target }: MountedVolume): Span {
   return spans.find(span => getSpanText(span).includes(target)) ?? spans[0]

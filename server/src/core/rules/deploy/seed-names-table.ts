@@ -103,14 +103,65 @@ function checkPodSeed(pod: PodFacts, seed: ResolvedSeed, workloads: Workloads): 
     })
   const pods = /-\d{1,9}$/.test(first) ? workloads.get(first.slice(0, first.lastIndexOf('-'))) : undefined
   // A workload with the pod's own name, such as a Deployment for each node, has a Service of that name.
-  if (!pods || workloads.has(first)) return undefined
+  if (workloads.has(first)) return undefined
+  if (!pods) return seed.target === 'name' ? checkUnknownName(pod, labels) : undefined
   const [, service, namespace, ...suffix] = labels
+  if (namespace === 'svc' || suffix.join('.') === 'cluster.local')
+    return seed.target === 'name' ? reportMissingLabel(pods[0]!.deployed!.pod!, labels) : undefined
   const name = { podName: first, service, namespace, suffix }
   const inNamespace = pods.filter(node => isInNamespace(node.deployed!.pod!, namespace ?? pod.namespace))
   const owner = (inNamespace[0] ?? pods[0]!).deployed!.pod!
   const isClusterName = namespace === undefined || suffix[0] === 'svc' || typeof seed.target !== 'string'
   if (!isClusterName && !(suffix.length === 0 && service === owner.governingService)) return undefined
   return inNamespace.length === 0 ? reportNamespace(owner, name) : checkPodName(owner, inNamespace, name)
+}
+
+/** Checks a name in the pod's own namespace that starts with neither a known pod nor a known Service. */
+function checkUnknownName(pod: PodFacts, labels: readonly string[]): SeedNameProblem | undefined {
+  const { workloadName, governingService, namespace, services, isKustomized } = pod
+  const [first = '', service, ...domain] = labels
+  const ordinal = /-\d{1,9}$/.exec(first)?.[0]
+  if (governingService === undefined) return undefined
+  if (ordinal === undefined) {
+    const isClusterName = namespace !== undefined && service === namespace && domain[0] === 'svc'
+    if (!isClusterName || !services.some(({ name }) => name.value === governingService)) return undefined
+    const firstPod = [`${workloadName}-0`, governingService, ...labels.slice(1)].join('.')
+    return {
+      reason: msg`These files have no Service ${code(first)}.`,
+      remedy: msg`Unless it is defined elsewhere, use ${code(firstPod)}.`,
+      mayBeExternal: true,
+      mayResolve: true,
+    }
+  }
+  const seedWorkload = first.slice(0, -ordinal.length)
+  const isRenamed =
+    isKustomized && service !== undefined && workloadName.includes(seedWorkload) && governingService.includes(service)
+  const isClusterName = isInNamespace(pod, domain[0]) && (domain[1] ?? 'svc') === 'svc'
+  if (!isClusterName || !(isRenamed || service === governingService)) return undefined
+  const replacement = [workloadName + ordinal, governingService, ...domain].join('.')
+  return {
+    reason: msg`The StatefulSet in these files is named ${code(workloadName)}, not ${code(seedWorkload)}.`,
+    remedy: msg`Unless the seed is defined elsewhere, use ${code(replacement)}.`,
+    replacement,
+    mayBeExternal: true,
+    mayResolve: true,
+  }
+}
+
+/** Reports a name that ends in the cluster's domain, but lacks the Service, the namespace or `svc`. */
+function reportMissingLabel(owner: PodFacts, labels: readonly string[]): SeedNameProblem | undefined {
+  const { governingService, namespace } = owner
+  if (governingService === undefined) return undefined
+  const domain = labels[2] === 'svc' ? labels.slice(3) : labels.slice(-2)
+  const suffix = namespace === undefined ? [] : ['svc', ...domain]
+  const replacement = formatName({ podName: labels[0], service: governingService, namespace, suffix })
+  return {
+    reason: 'The full name of a pod has the form POD.SERVICE.NAMESPACE.svc.DOMAIN, and one of these parts is missing.',
+    remedy: msg`Use ${code(replacement)}.`,
+    replacement,
+    // A Service outside the workspace may be named after the pod.
+    mayBeExternal: labels[1] !== governingService,
+  }
 }
 
 const isInNamespace = (pod: PodFacts, namespace: string | undefined): boolean =>

@@ -85,7 +85,7 @@ services:
         span,
         effect: 'never-works',
         message: joinSentences(
-          describeIgnoredVariable(variable, alternative),
+          describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
           identityVariablePattern.test(alternative ?? '') && identityWarning,
         ),
         cause: variable,
@@ -123,7 +123,14 @@ function describeUnwrittenVariables(
 const identityVariablePattern = /^CASSANDRA_(?:DC|DATACENTER|RACK|CLUSTER_NAME|NUM_TOKENS|ENDPOINT_SNITCH)$/
 const identityWarning = 'A node that already has data may not start after this change.'
 
-function describeIgnoredVariable(variable: string, alternative: string | undefined): string {
+function describeIgnoredVariable(variable: string, alternative: string | undefined, isCompose: boolean): string {
+  if (variable.endsWith(':'))
+    return joinSentences(
+      msg`${alternative} is not set, because a list item needs \`=\` instead of a colon.`,
+      msg`Use ${code(`${alternative}=VALUE`)}.`,
+    )
+  if (variable.trimEnd() === alternative && !isCompose)
+    return msg`${alternative} is not set, because its name ends with a space. Remove the space.`
   if (variable.trimEnd() === alternative)
     return joinSentences(
       msg`${alternative} is not set, because the space before \`=\` is part of the name.`,
@@ -138,7 +145,7 @@ function describeIgnoredVariable(variable: string, alternative: string | undefin
 /** The fix is not safe, because the variable then takes effect. */
 function createRenameFixes(span: Span, variable: string, alternative: string): readonly Fix[] {
   const offset = getSpanText(span).indexOf(variable)
-  if (offset < 0) return []
+  if (offset < 0 || variable.endsWith(':')) return []
   const [start, end] = [span.start + offset, span.start + offset + variable.length]
   const separator = variable.endsWith(' ') ? /^= */.exec(span.file.text.slice(end, end + 100))?.[0] : undefined
   const edit = separator

@@ -3,11 +3,11 @@
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
-import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import type { Located } from '../../source/span.ts'
+import { createSpan, getSpanText, type Located } from '../../source/span.ts'
 import { describeNode } from '../node-messages.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { getCalculatedHeap } from './heap-table.ts'
 
 export default defineRule({
@@ -69,17 +69,49 @@ nodes:
     const hostMemory = node.config.memoryBytes
     const isLimited = limit !== undefined && (hostMemory === undefined || limit.value <= hostMemory)
     const memory = isLimited ? limit.value : hostMemory
-    if (maxHeapBytes.kind !== 'known' || memory === undefined || maxHeapBytes.value * 2 <= memory) return
+    if (maxHeapBytes.kind !== 'known' || memory === undefined) return
     const heap = maxHeapBytes.value
+    if (heap * 2 <= memory * (isLimited ? decimalUnitTolerance : 1)) return
     const memorySpan = isLimited ? limit.span : node.config.span
     yield {
       span: maxHeapBytes.span ?? node.span,
       message: isLimited ? describeContainerHeap(node, heap, memory) : describeHostHeap(node, heap, memory),
       related: memorySpan ? [{ span: memorySpan, message: isLimited ? 'memory limit' : 'memory of the node' }] : [],
       entities: [node],
+      fixes: () => (isLimited ? createHeapFixes(node, memory) : []),
     }
   },
 })
+
+const mebibyte = 2 ** 20
+
+/** Kubernetes reads `4G` as a decimal size and Java reads `2G` as a binary one, but the author meant half. */
+const decimalUnitTolerance = 2 ** 30 / 10 ** 9
+
+/** With less, Cassandra may run out of heap, so only a higher limit helps. */
+const minHeapBytes = 512 * mebibyte
+
+/** Lowers the initial and maximum heap size together, and keeps the young generation within a quarter of them. */
+function createHeapFixes(node: Node, limit: number): readonly Fix[] {
+  const heap = Math.floor(limit / 2 / mebibyte) * mebibyte
+  if (heap < minHeapBytes) return []
+  const formatSize = (bytes: number) =>
+    bytes % 2 ** 30 === 0 ? `${bytes / 2 ** 30}G` : `${Math.floor(bytes / mebibyte)}M`
+  const sizes = [
+    ...getJvmFacts(node)
+      .flags.filter(({ text }) => /^-Xm[sxn]/.test(text))
+      .map(({ text, span }) => ({ name: text.slice(0, 4), value: text.slice(4), span })),
+    ...(node.environmentScript?.assignments ?? []).filter(({ name }) => /^(?:MAX_HEAP_SIZE|HEAP_NEWSIZE)$/.test(name)),
+  ]
+  const edits = sizes.flatMap(({ name, value, span }) => {
+    const maxBytes = name === '-Xmn' || name === 'HEAP_NEWSIZE' ? heap / 4 : heap
+    if ((parseJvmSize(value) ?? 0) <= maxBytes) return []
+    const start = span.start + getSpanText(span).lastIndexOf(value)
+    return [{ span: createSpan(span.file, start, start + value.length), newText: formatSize(maxBytes) }]
+  })
+  const isComplete = edits.length > 0 && sizes.every(({ value, span }) => getSpanText(span).includes(value))
+  return isComplete ? [{ title: `Set the heap size to ${formatSize(heap)}`, safe: false, edits }] : []
+}
 
 function describeHostHeap(node: Node, heap: number, memory: number): string {
   return joinSentences(

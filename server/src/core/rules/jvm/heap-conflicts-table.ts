@@ -1,5 +1,6 @@
 /** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
-import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { type GarbageCollector, type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
@@ -15,6 +16,7 @@ export function* findHeapConflicts(node: Node, flags: readonly JvmFlag[]): Gener
   // Without cassandra.yaml the option files are checked in isolation, and other files may supply the missing options.
   if (node.yaml) yield* checkOptionFileHeap(node, flags)
   yield* checkScriptHeap(node, flags)
+  yield* checkHeapVariables(node)
   yield* checkMultipleCollectors(flags.filter(({ unconditional }) => unconditional))
   if (flags.every(({ unconditional, placeholder }) => unconditional && !placeholder))
     yield* checkMissingCollector(flags)
@@ -86,6 +88,23 @@ function* checkScriptHeap(node: Node, flags: readonly JvmFlag[]): Generator<Heap
     }
   if (newSize && !heapSize && !mayBeSet('MAX_HEAP_SIZE'))
     yield { span: newSize.span, message: 'HEAP_NEWSIZE is set without MAX_HEAP_SIZE. Set both or neither.' }
+}
+
+/** Checks the same pair among the variables of a container. The images use CMS before Cassandra 5.0. */
+function* checkHeapVariables({ deployed, version }: Node): Generator<HeapConflict> {
+  const variable = deployed?.startup?.unpairedHeapVariable
+  if (!variable || !version.candidates.every(series => isSeriesBefore(series, '5.0'))) return
+  const [heapSize, newSize] = deployed.helm
+    ? ['`jvm.maxHeapSize`', '`jvm.newHeapSize`']
+    : ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE']
+  const [set, missing] = variable.value === 'MAX_HEAP_SIZE' ? [heapSize, newSize] : [newSize, heapSize]
+  yield {
+    span: variable.span,
+    message: joinSentences(
+      `${set} is set without ${missing}, and the CMS garbage collector of this image needs both.`,
+      `Set both, with ${newSize} at about a quarter of ${heapSize}.`,
+    ),
+  }
 }
 
 const gcByFlag: Readonly<Record<string, GarbageCollector>> = {

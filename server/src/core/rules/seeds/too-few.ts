@@ -79,7 +79,7 @@ rack=r2
       message: isOnlyClusterSeed
         ? joinSentences(
             msg`Node ${seed} is the only seed. While it is down, no node can join the cluster.`,
-            'Add a second seed to every seed list.',
+            first.deployed?.helm ? 'Set `cluster.seedCount` to 2.' : 'Add a second seed to every seed list.',
           )
         : joinSentences(
             msg`Node ${seed} is the only seed of datacenter ${name}.`,

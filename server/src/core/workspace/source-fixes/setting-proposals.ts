@@ -30,7 +30,51 @@ export function proposeSettingEdits(node: Node, current: SourceFile, desired: So
     const name = findVariableName(node, path)
     return name === undefined ? [] : [[name, value]]
   })
-  return variables.length === changes.length ? proposeVariables(node, variables) : []
+  if (variables.length < changes.length) return []
+  return node.deployed!.helm
+    ? proposeChartValues(resolveOrigin(node.span), variables)
+    : proposeVariables(node, variables)
+}
+
+/** The values of the Bitnami chart under `cluster`, by the variables that they become. */
+const chartValuesByVariable: ReadonlyMap<string, string> = new Map([
+  ['CASSANDRA_CLUSTER_NAME', 'name'],
+  ['CASSANDRA_SEEDS', 'seedCount'],
+  ['CASSANDRA_ENDPOINT_SNITCH', 'endpointSnitch'],
+  ['CASSANDRA_NUM_TOKENS', 'numTokens'],
+  ['CASSANDRA_DATACENTER', 'datacenter'],
+  ['CASSANDRA_RACK', 'rack'],
+])
+
+/** The values may be the whole file, those of a subchart, or part of a Flux or Argo CD resource. */
+function proposeChartValues(declaration: Span, variables: readonly SettingChange[]): readonly TextEdit[] {
+  const [root] = listEnclosingCollections(declaration)
+  const findAtPath = (path: readonly string[]) =>
+    path.reduce<YamlNode | undefined>(
+      (node, key) => (node?.kind === 'mapping' ? findYamlEntry(node, key)?.value : undefined),
+      root,
+    )
+  const paths = [['spec', 'values'], ['spec', 'source', 'helm', 'valuesObject'], [getSpanText(declaration)], []]
+  const candidates = paths.map(findAtPath).filter(values => values?.kind === 'mapping')
+  const settings = variables.flatMap(([name, value]): readonly SettingChange[] => {
+    const key = chartValuesByVariable.get(name)
+    return key === undefined ? [] : [[key, key === 'seedCount' ? `${value.split(',').length}` : formatScalar(value)]]
+  })
+  if (settings.length > 0) {
+    const members = settings.map(([key, value]) => createMember(`${key}: ${value}`))
+    const [key, newText] = settings[0]!
+    return candidates.flatMap(values => {
+      const cluster = findYamlEntry(values, 'cluster')?.value
+      const written = cluster?.kind === 'mapping' ? findYamlEntry(cluster, key)?.value : undefined
+      return written ? [{ span: written.span, newText }] : (addUnderPath(values, ['cluster'], members) ?? [])
+    })
+  }
+  const items = variables.map(variable => formatVariable(variable, 'sequence', false))
+  return candidates.flatMap(values => {
+    const entry = findYamlEntry(values, 'extraEnvVars')
+    if (!entry) return [appendMembers(values, [nestUnderKey('extraEnvVars', items, 'sequence')])]
+    return entry.value?.kind === 'sequence' ? [appendMembers(entry.value, items)] : []
+  })
 }
 
 function findVariableName({ deployed }: Node, path: string): string | undefined {

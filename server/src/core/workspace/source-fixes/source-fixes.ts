@@ -22,7 +22,7 @@ import { proposeTextEdits } from './text-proposals.ts'
 
 export type FixSources = Pick<Snapshot, 'nodes' | 'renderedFiles' | 'withTexts'>
 
-/** Limits the text that is rendered again for the findings of one rule, and so the number of those that get fixes. */
+/** Limits the text that is rendered again for the findings of one rule, unless their fixes are required. */
 const maxRenderedCharacters = 5_000_000
 
 interface Mapper {
@@ -51,8 +51,16 @@ export function mapFixesToSources(findings: readonly RawFinding[], sources: FixS
       const ruleFindings = getFindingsByRule().get(finding.rule)!
       const isRendered = fix.edits.some(({ span }) => getMapper().renderedByPath.has(span.file.path))
       if (!isRendered) return mapVerbatimFix(fix)
-      if (!getFixableSpans(ruleFindings).has(getSpanKey(resolveOrigin(finding.span)))) return []
-      return mapRenderedFix(finding, fix, getMapper(), getRuleFixes(context)(ruleFindings))
+      const ruleFixes = getRuleFixes(context)(ruleFindings)
+      const fixableSpans = getFixableSpans(ruleFindings)
+      const isRequiredAsSafe = context.required === 'safe' && fix.safe
+      if (isRequiredAsSafe && fixableSpans.size < ruleFindings.length) {
+        const mapped = mapWithEqualFixes(fix, getMapper(), ruleFixes)
+        if (mapped) return [mapped]
+      }
+      const isWanted =
+        isRequiredAsSafe || context.required === 'all' || fixableSpans.has(getSpanKey(resolveOrigin(finding.span)))
+      return isWanted ? mapRenderedFix(finding, fix, getMapper(), ruleFixes) : []
     })
   return findings.map(finding => ({ ...finding, fixes: context => mapFixes(finding, context) }))
 }
@@ -95,6 +103,32 @@ function mapRenderedFix(finding: RawFinding, fix: Fix, mapper: Mapper, getRuleFi
   const isInSourceCode = fix.edits.some(({ span }) => getEmbedding(span.file))
   return edits ? [{ ...fix, safe: fix.safe && !isInSourceCode, edits }] : []
 }
+
+/**
+ * Tries the proposals for all safe fixes with one title together, because one rendering for each of hundreds of nodes
+ * would take minutes. Returns undefined if no choice of proposal suits all of them.
+ */
+function mapWithEqualFixes(fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Fix | undefined {
+  const propose = ({ edits }: Fix) =>
+    [...groupBy(edits, ({ span }) => span.file.path).values()].map(fileEdits => proposeEditsOfText(fileEdits, mapper))
+  const isPlain = (other: Fix) =>
+    propose(other).every(({ length }) => length > 0) && !other.edits.some(({ span }) => getEmbedding(span.file))
+  const choices = getCommonChoices(getRuleFixes)
+  if (!choices.has(fix.title)) {
+    const all = new Set([...getRuleFixes().values()].flat().map(entry => entry.fix))
+    const equal = [...all].filter(other => other.title === fix.title && other.safe && isPlain(other))
+    const combined = { ...fix, edits: equal.flatMap(({ edits }) => edits) }
+    const isIntended = (edits: readonly TextEdit[]) => checkEffect(edits, combined, mapper, getRuleFixes) === 'intended'
+    choices.set(fix.title, combineAlternatives(equal.flatMap(propose)).findIndex(isIntended))
+  }
+  const choice = choices.get(fix.title)!
+  if (choice < 0 || !isPlain(fix)) return undefined
+  const alternatives = combineAlternatives(propose(fix))
+  return { ...fix, edits: alternatives[choice] ?? alternatives.at(-1)! }
+}
+
+/** The index of the proposal that works for all fixes of a rule with one title, or -1. */
+const getCommonChoices = memoize((_: RuleFixes) => new Map<string, number>())
 
 /** Lists of edits that may each have the same effect, best first. */
 type Alternatives = readonly (readonly TextEdit[])[]

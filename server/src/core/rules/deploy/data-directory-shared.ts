@@ -1,0 +1,85 @@
+/** Reports containers that keep their data in the same directory of one volume. */
+import { describeStorage, listStorageLocations } from '../../changes/deployment/storage-changes.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import type { Node } from '../../model/node/node.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import { joinPath } from '../../source/source-file.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'deploy/data-directory-shared',
+  scope: 'cluster',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'containers that share a data directory',
+  description: joinSentences(
+    'Reports Compose services or replicas whose data is in the same directory of a volume or of the host.',
+    'Services with a profile or in a swarm are not reported, because they may run on different hosts.',
+  ),
+  rationale: joinSentences(
+    'A node keeps its host ID and tokens in the system keyspace of its data directory.',
+    'Nodes that share the directory take the same identity, and overwrite and delete the files of each other.',
+  ),
+  remedy: 'Give each node its own service and its own empty volume. Back up the shared directory first.',
+  sources: ['cassandra.yaml: data_file_directories', 'Docker documentation: Volumes'],
+  invalid: `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+    environment: { CASSANDRA_SEEDS: db1 }
+    volumes:
+      - ./data:/var/lib/cassandra
+  db2:
+    image: cassandra:4.1
+    environment: { CASSANDRA_SEEDS: db1 }
+    volumes:
+      - ./data:/var/lib/cassandra
+#       ^^^^^^^^^^^^^^^^^^^^^^^^^ warning[deploy/data-directory-shared]: db1 and db2
+`,
+  valid: `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+    environment: { CASSANDRA_SEEDS: db1 }
+    volumes:
+      - ./db1:/var/lib/cassandra
+  db2:
+    image: cassandra:4.1
+    environment: { CASSANDRA_SEEDS: db1 }
+    volumes:
+      - ./db2:/var/lib/cassandra
+`,
+  *check(cluster) {
+    for (const [key, nodes] of groupBy(cluster.nodes, identifyDataDirectory)) {
+      if (key === undefined || nodes.length < 2) continue
+      const location = findDataLocation(nodes[1]!)!
+      yield {
+        span: location.volume!.spans[0],
+        message: joinSentences(
+          msg`Nodes ${nodes} will corrupt each other's data, because they share ${describeStorage(location)}.`,
+          'Back it up, then give each node its own service and its own volume.',
+        ),
+        entities: [nodes[1]!],
+        relatedEntities: nodes,
+      }
+    }
+  },
+})
+
+const findDataLocation = (node: Node) => listStorageLocations(node, 'data_file_directories')[0]
+
+/** Returns a text that is equal for the nodes that certainly use the same directory. */
+function identifyDataDirectory(node: Node): string | undefined {
+  const { container, startup } = node.deployed ?? {}
+  if (!container?.composeService || container.composeService.mayStartSeparately) return undefined
+  if (!startup?.hasImageDefaults || startup.hasUnknownStorage || startup.mayWait) return undefined
+  if (getJvmFacts(node).properties.has('cassandra.storagedir')) return undefined
+  const { volume, path = '' } = findDataLocation(node) ?? {}
+  if ((volume?.kind !== 'volume' && volume?.kind !== 'host-path') || containsPlaceholder(volume.name)) return undefined
+  return `${node.deployment?.scope} ${volume.kind} ${joinPath(volume.name, path)}`
+}
