@@ -32,26 +32,24 @@ export function toCompletionList(
       !isIncomplete || matchesSubsequence(label, getSpanText({ file, start: replace.start, end: offset })),
   )
   const items = matching
-    .sort(compareByRank)
+    .map(item => ({ item, rank: item.rank ?? Number.MAX_VALUE }))
+    // Ranked items come before unranked ones, as in the editor.
+    .sort((a, b) => a.rank - b.rank || (a.item.label < b.item.label ? -1 : 1))
     .slice(0, maxItems)
-    .map((item, index) => ({
+    .map(({ item }, index) => ({
       ...toCompletionItem(item, support?.completionItem),
       sortText: String(index).padStart(3, '0'),
     }))
+  if (!canShareRange) return { isIncomplete, items }
   const range = items[0]?.textEdit && 'range' in items[0].textEdit ? items[0].textEdit.range : undefined
   const isShared = items.every(({ textEdit }) => textEdit && 'range' in textEdit && isSameJson(textEdit.range, range))
-  if (!range || !isShared || !canShareRange) return { isIncomplete, items }
+  if (!range || !isShared) return { isIncomplete, items }
   return { isIncomplete, itemDefaults: { editRange: range }, items: items.map(omitRange) }
 }
 
 function omitRange({ textEdit, ...item }: CompletionItem): CompletionItem {
   const newText = textEdit!.newText
   return newText === item.label ? item : { ...item, textEditText: newText }
-}
-
-/** Sorts ranked items before unranked ones, as the editor does. */
-function compareByRank(a: editor.CompletionItem, b: editor.CompletionItem): number {
-  return (a.rank ?? Number.MAX_VALUE) - (b.rank ?? Number.MAX_VALUE) || (a.label < b.label ? -1 : 1)
 }
 
 function isSameJson(a: unknown, b: unknown): boolean {

@@ -145,6 +145,7 @@ export function toCompletionItem(
   item: editor.CompletionItem,
   support: ClientCompletionItemOptions | undefined,
 ): CompletionItem {
+  const { detail, documentation } = item
   const supportsSnippets = support?.snippetSupport === true
   const isSnippet = item.snippet === true && supportsSnippets
   const newText = item.snippet === true && !supportsSnippets ? stripTabStops(item.insertText) : item.insertText
@@ -153,10 +154,10 @@ export function toCompletionItem(
     kind: completionKinds[item.kind],
     ...(isSnippet ? { insertTextFormat: InsertTextFormat.Snippet } : {}),
     textEdit: { range: toLspRange(item.replace), newText },
-    ...(item.detail === undefined ? {} : { detail: item.detail }),
-    ...(item.documentation === undefined
+    ...(detail === undefined ? {} : { detail }),
+    ...(documentation === undefined
       ? {}
-      : { documentation: toSupportedMarkup(item.documentation, support?.documentationFormat) }),
+      : { documentation: toSupportedMarkup(documentation, support?.documentationFormat) }),
     ...(item.deprecated ? { tags: [CompletionItemTag.Deprecated] } : {}),
   }
 }

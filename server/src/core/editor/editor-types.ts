@@ -20,9 +20,9 @@ export interface CompletionItem {
   readonly label: string
   readonly kind: CompletionKind
   /** One short line next to the label, such as the type, unit and default. */
-  readonly detail?: string
-  /** Markdown. */
-  readonly documentation?: string
+  readonly detail?: string | undefined
+  /** Markdown. Like `detail` and `rank`, it may be computed each time that it is read. */
+  readonly documentation?: string | undefined
   /**
    * The text to insert. If `snippet` is set, `$1`, `${2:word}` and `$0` are tab stops, and literal `$`, `}` and `\`
    * must be escaped.

@@ -3,17 +3,14 @@
  * units, names from the workspace and block snippets.
  */
 
-import { memoize } from '../../cache/memoize.ts'
 import { type CassandraVersion, isSince } from '../../catalog/cassandra-version.ts'
 import { listClassParameters, listFreeFormSettingKeys } from '../../catalog/nested-settings-prose.ts'
 import {
   acceptsDottedKeys,
   findClassSchema,
   getLatestSettingName,
-  getSettingsCatalog,
   listSettingAliases,
   rootConfigClass,
-  type SettingsCatalog,
 } from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -91,7 +88,7 @@ function completeClassKeys(className: string, context: KeyCompletionContext): re
     if (property.readOnly || usedKeys.has(name)) continue
     const snippet = cursor.hasColon ? undefined : buildBlockSnippet(name, isTopLevel, context)
     const deprecated = property.deprecated !== undefined
-    const rank = deprecated ? 3 : rankCurrentKey(name, isTopLevel)
+    const rank = deprecated ? 3 : () => rankCurrentKey(name, isTopLevel)
     items.push(createKeyItem(name, context, { rank, deprecated, ...(snippet === undefined ? {} : { snippet }) }))
   }
   for (const [name, renamed] of Object.entries(shape.replaced ?? {}))
@@ -150,7 +147,7 @@ function buildBlockSnippet(
 }
 
 interface KeyItemOptions {
-  readonly rank: number
+  readonly rank: number | (() => number)
   readonly deprecated?: boolean
   readonly snippet?: string
 }
@@ -160,38 +157,25 @@ function createKeyItem(
   { cursor, version }: Pick<KeyCompletionContext, 'cursor' | 'version'>,
   { rank, deprecated, snippet }: KeyItemOptions,
 ): CompletionItem {
-  const keys: readonly SettingKeyPathSegment[] = [...cursor.keys, { key: name, siblingClassName: undefined }]
-  const documentation = getKeyDocumentation(keys, cursor, version)
-  const detail = formatKeyDetail(keys, version.series)
+  const getKeys = () => [...cursor.keys, { key: name, siblingClassName: undefined }]
+  // There are hundreds of settings, and only those that match the typed text are described and sorted.
   return {
     label: name,
     kind: snippet === undefined ? 'key' : 'snippet',
-    ...(detail === undefined ? {} : { detail }),
-    ...(documentation === undefined ? {} : { documentation }),
     insertText: snippet ?? (cursor.hasColon ? name : `${name}: `),
-    ...(snippet === undefined ? {} : { snippet: true }),
     replace: cursor.replace,
-    ...(deprecated ? { deprecated: true } : {}),
-    rank,
+    get detail() {
+      return formatKeyDetail(getKeys(), version.series)
+    },
+    get documentation() {
+      return renderSettingDocs(getKeys(), version)
+    },
+    get rank() {
+      return typeof rank === 'number' ? rank : rank()
+    },
+    ...(snippet !== undefined && { snippet: true }),
+    ...(deprecated && { deprecated }),
   }
-}
-
-/**
- * Cache for the documentation of top-level keys. Every completion list includes all of them, and the text depends only
- * on the version series.
- */
-const getTopLevelDocsCache = memoize((_: SettingsCatalog) => new Map<string, string | undefined>())
-
-function getKeyDocumentation(
-  keys: readonly SettingKeyPathSegment[],
-  cursor: SettingCompletionContext,
-  version: CassandraVersion,
-): string | undefined {
-  if (cursor.keys.length > 0) return renderSettingDocs(keys, version)
-  const cache = getTopLevelDocsCache(getSettingsCatalog(version.series))
-  const { key } = keys[0]!
-  if (!cache.has(key)) cache.set(key, renderSettingDocs(keys, version))
-  return cache.get(key)
 }
 
 /** Formats the type and default of a setting, such as `duration (ms, s, m, h, d) · default: 3h`. */

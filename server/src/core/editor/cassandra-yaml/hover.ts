@@ -3,6 +3,7 @@
  * versions and other names, and the values on the cluster's nodes. Never shows the value of a secret.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import {
   findClassParameterDescription,
@@ -12,9 +13,11 @@ import {
 import {
   findSettingNameInSeries,
   getLatestSettingName,
+  getSettingsCatalog,
   listSettingAliases,
   type ResolvedSettingSchema,
   rootConfigClass,
+  type SettingsCatalog,
 } from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -46,7 +49,7 @@ export function getCassandraYamlHover(
   if (!match || match.entry.key.placeholder) return undefined
   const version = resolveFileCassandraVersion(snapshot, yaml)
   // Other products have keys of their own, so do not tell their users that Cassandra rejects a key.
-  const docs = buildSettingDocs(match.keys, version, version.stated || detectOtherProduct(yaml) === undefined)
+  const docs = getSettingDocs(match.keys, version, version.stated || detectOtherProduct(yaml) === undefined)
   if (docs === undefined) return undefined
   const nodeValues = describeSettingOnNodes(snapshot, yaml, match.keys)
   return {
@@ -60,7 +63,7 @@ export function renderSettingDocs(
   keys: readonly SettingKeyPathSegment[],
   version: CassandraVersion,
 ): string | undefined {
-  const docs = buildSettingDocs(keys, version)
+  const docs = getSettingDocs(keys, version, true)
   return docs && [...docs.description, ...docs.facts, ...docs.source].join('\n\n')
 }
 
@@ -93,10 +96,26 @@ interface DocumentedSetting {
   readonly resolved: ResolvedSettingPath
 }
 
+/** The documentation of a top-level setting depends only on the version, so hovers and completion lists share it. */
+const getTopLevelDocs = memoize((_: SettingsCatalog) => new Map<string, SettingDocs>())
+
+function getSettingDocs(
+  keys: readonly SettingKeyPathSegment[],
+  version: CassandraVersion,
+  isValidated: boolean,
+): SettingDocs | undefined {
+  if (keys.length > 1) return buildSettingDocs(keys, version, isValidated)
+  const docsByKey = getTopLevelDocs(getSettingsCatalog(version.series))
+  const key = `${keys[0]!.key} ${isValidated} ${version.candidates.join()}`
+  const docs = docsByKey.get(key) ?? buildSettingDocs(keys, version, isValidated)
+  if (docs) docsByKey.set(key, docs)
+  return docs
+}
+
 function buildSettingDocs(
   keys: readonly SettingKeyPathSegment[],
   version: CassandraVersion,
-  isValidated = true,
+  isValidated: boolean,
 ): SettingDocs | undefined {
   const supportedSeries = allVersionSeries.filter(candidate => resolveSettingKeyPath(candidate, keys))
   const isSupported = supportedSeries.includes(version.series)

@@ -118,7 +118,7 @@ export function formatSettingValue(
   kind: QuantityKind | undefined,
 ): string | undefined {
   if (isSecretSetting(key)) return undefined
-  if (typeof value === 'number' && kind !== undefined) return formatQuantityAmount(value, kind)
+  if (typeof value === 'number') return kind === undefined ? String(value) : formatQuantityAmount(value, kind)
   const text = stringifyValue(value)
   if (text === undefined) return undefined
   const redacted = redactLine(`${key}: ${text}`).slice(key.length + 2)
