@@ -53,6 +53,8 @@ export interface ComposeServiceFacts {
   readonly hasCustomDns: boolean
   /** The container ports under `ports`. */
   readonly publishedPorts: readonly number[]
+  /** The container port behind each fixed port of the host. */
+  readonly containerPortsByHostPort: ReadonlyMap<number, number>
   /** The service has a profile or runs in a swarm, so it may start at another time or on another host. */
   readonly mayStartSeparately: boolean
   readonly restartsOnFailure: boolean

@@ -35,6 +35,7 @@ export function listClientMoveEdits(cluster: Cluster, move: ClientMove): readonl
 
 /** Contact points beyond the number of unused nodes stay as they are. The driver skips one that does not answer. */
 function listContactPointEdits(cluster: Cluster, client: Client, { from, to }: ClientMove): readonly TextEdit[] {
+  if (client.usesPublishedPorts) return []
   const used = new Set(client.contactPoints.flatMap(point => findContactNodes(cluster.nodes, client, point)))
   const targets = cluster.datacenters.find(({ name }) => name === to)?.nodes ?? []
   const candidates = targets.filter(node => !used.has(node))

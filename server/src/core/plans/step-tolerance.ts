@@ -15,6 +15,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { formatTolerated, listRelevantFailureUnits } from '../reports/tolerance-tables.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { requestOperationNouns } from '../simulation/operation-nouns.ts'
+import { limitRowsOfPinnedClients } from '../simulation/pinned-clients.ts'
 import { listKeyspaceRequests } from '../simulation/workload-requests.ts'
 import type { StepGuarantee } from './procedure.ts'
 
@@ -35,7 +36,7 @@ export const getClientResilienceRows: (cluster: Cluster) => readonly ResilienceR
     operations: distinct(requests.map(({ operation }) => operation)),
     levels: distinct(requests.map(({ level }) => level)),
   })
-  return rows.filter(row => requestKeys.has(getRequestKey(row)))
+  return limitRowsOfPinnedClients(cluster, rows).filter(row => requestKeys.has(getRequestKey(row)))
 })
 
 const distinct = <T>(items: readonly T[]) => [...new Set(items)]

@@ -390,7 +390,7 @@ function listWorkloads(lines: readonly SimulationSummaryLine[], scenario: Scenar
         assuming,
       }
       const key = JSON.stringify(entry)
-      entries.set(key, { ...entry, clients: [...(entries.get(key)?.clients ?? []), client] })
+      entries.set(key, { ...entry, clients: [...new Set([...(entries.get(key)?.clients ?? []), client])] })
     }
   return [...entries.values()]
 }

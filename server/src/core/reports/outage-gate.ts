@@ -95,14 +95,23 @@ function listHints(page: GateInput): Reasons {
   ]
 }
 
-/** Selects the known workloads or, without any, LOCAL_QUORUM or the level that the user asked for. */
-function selectResults({ lines, filter }: GateInput): readonly WorkloadResult[] {
+/** Only foretell.yaml can limit the check to some keyspaces. The client files may be those of just one application. */
+function isLimitedToWorkloads({ lines, scenario }: GateInput): boolean {
+  const { workloads } = scenario.cluster.config
+  return lines
+    .flatMap(line => line.results)
+    .some(({ isDeclared, keyspace }) => isDeclared && workloads.some(workload => workload.keyspace === keyspace))
+}
+
+/** Selects the known workloads, and LOCAL_QUORUM or the level that the user asked for. */
+function selectResults(page: GateInput): readonly WorkloadResult[] {
+  const { lines, filter } = page
   const results = lines.flatMap(line => line.results).filter(({ login }) => !login)
   if (filter.levels) return results
-  const declared = results.filter(({ isDeclared }) => isDeclared)
-  return declared.length > 0
-    ? declared
-    : results.filter(({ level }) => level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL')
+  const isLimited = isLimitedToWorkloads(page)
+  return results.filter(
+    ({ isDeclared, level }) => isDeclared || (!isLimited && (level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL')),
+  )
 }
 
 export function isCertainSuccess({ outcome }: WorkloadResult): boolean {
@@ -154,8 +163,9 @@ function checkKeyspaces(page: GateInput, request: ScenarioRequest): Reasons {
   const withWorkloads = listWorkloadConfigs(cluster)
     .map(({ keyspace }) => keyspace as string)
     .filter(isSelected)
+  const isLimited = isLimitedToWorkloads(page)
   const isChecked = (name: string) =>
-    results.some(({ isDeclared }) => isDeclared) ? withWorkloads.includes(name) : isSelected(name) && !isInternal(name)
+    withWorkloads.includes(name) || (!isLimited && isSelected(name) && !isInternal(name))
   const skipped = [
     ...skippedKeyspaces.keys(),
     ...[...unassigned.map(({ name }) => name), ...withWorkloads].filter(name => !isSimulated(name)),

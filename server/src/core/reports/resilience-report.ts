@@ -18,6 +18,7 @@ import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { findDownNodeIndexes } from '../simulation/down-node-impact.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { computeRequestMinLatency } from '../simulation/estimates/min-latency.ts'
+import { limitRowsOfPinnedClients } from '../simulation/pinned-clients.ts'
 import {
   chooseRepresentativeKeyspaces,
   expandToAllKeyspaces,
@@ -176,7 +177,9 @@ function* computeScenarioRowsTask(
 ): Task<readonly ResilienceRow[]> {
   if (scenario.snapshot?.isPartial) return []
   const { simulated } = getClusterAnalysisInput(scenario.cluster)
-  return yield* computeResilienceRowsTask(simulated, keyspaces, filter, findDownNodeIndexes(scenario))
+  const down = findDownNodeIndexes(scenario)
+  const rows = yield* computeResilienceRowsTask(simulated, keyspaces, filter, down)
+  return limitRowsOfPinnedClients(scenario.cluster, rows, down)
 }
 
 function addMinLatency(cluster: Cluster, row: ResilienceRow): ResilienceRowWithLatency {

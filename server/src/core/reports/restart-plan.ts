@@ -12,6 +12,7 @@ import {
 import { compareCodeUnits } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
 import { msg } from '../format/message-template.ts'
+import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads } from '../model/keyspace/workload.ts'
@@ -40,7 +41,8 @@ export interface ClusterRestartPlan {
 
 /**
  * Returns the restart plan of a cluster. It protects the declared workloads, and LOCAL_QUORUM and QUORUM on keyspaces
- * that have no declared workload.
+ * whose consistency levels foretell.yaml does not declare. Client files never widen a batch, because code can raise
+ * their levels and other applications may use the keyspace.
  */
 export function getRestartPlan(cluster: Cluster, allUp = false): ClusterRestartPlan {
   const scenario = buildScenario(cluster, { allUp })
@@ -74,6 +76,11 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
   const isSystem = ({ keyspace }: RestartWorkload) =>
     cluster.keyspaces.some(candidate => candidate.name === keyspace && candidate.isSystem)
   const clientWorkloads = new Set([...declared, ...defaults.filter(workload => !isSystem(workload))])
+  const fromClients = listWorkloadConfigs(cluster).filter(({ levelsFrom }) => levelsFrom)
+  const precautions = listDefaultRestartWorkloads(
+    simulated,
+    keyspaces.filter(({ name }) => fromClients.some(({ keyspace }) => keyspace === name)),
+  )
   const { logins } = buildScenario(cluster)
   const loginWorkloads = (logins ? listLoginRequests(cluster, logins.level) : []).map(
     ({ keyspace, operation, level, client }): InterruptedWorkload => ({
@@ -85,7 +92,7 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
     }),
   )
   const withAuth = logins ? [{ name: authKeyspaceName, replication: logins.replication }, ...keyspaces] : keyspaces
-  const plan = planRestartBatches(simulated, withAuth, [...declared, ...defaults, ...loginWorkloads])
+  const plan = planRestartBatches(simulated, withAuth, [...declared, ...defaults, ...precautions, ...loginWorkloads])
   const interruptedClients = plan.interruptedWorkloads.filter(workload => clientWorkloads.has(workload))
   const interruptedWorkloads = [
     ...interruptedClients,
@@ -97,7 +104,7 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
   const sequentialReason =
     describeMissingInput(cluster) ??
     (isAllInterrupted ? 'each additional node that is down causes more errors' : undefined)
-  const protectedWorkloads = [...clientWorkloads, ...loginWorkloads].filter(
+  const protectedWorkloads = [...clientWorkloads, ...precautions, ...loginWorkloads].filter(
     workload => !plan.interruptedWorkloads.includes(workload),
   )
   const common = { interruptedWorkloads, protectedWorkloads, sequentialReason }

@@ -26,6 +26,8 @@ export function describeAssumedLevel({ config }: Workload): string {
   if (!config?.levelsFrom)
     return '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level for these requests.)'
   const { client, profile } = config.levelsFrom
+  if (client.keyspace.kind !== 'known')
+    return `(This keyspace is assumed for ${describeClient(client, profile)}, whose files name none.)`
   return `(${config.write} is assumed for ${describeClient(client, profile)}. The application may set another level.)`
 }
 

@@ -75,6 +75,21 @@ export function listContainerPorts(service: ComposeService, keys = ['ports', 'ex
     )
 }
 
+/** Maps the ports of the host to those of the container. Ranges and unknown ports are left out. */
+export function mapHostPorts(service: ComposeService): ReadonlyMap<number, number> {
+  const pairs = getComposeLayerValues(service, 'ports').flatMap(({ node, composeFile }) =>
+    getYamlSequenceItems(node).map(item => {
+      const read = (value: YamlNode | undefined) => readComposeScalar(value, composeFile.environment)?.text ?? ''
+      return item.kind === 'mapping'
+        ? ['published', 'target'].map(key => read(findYamlEntry(item, key)?.value))
+        : read(item).replace('/tcp', '').split(':').slice(-2)
+    }),
+  )
+  return new Map(
+    pairs.flatMap(([host, target]) => (Number(host) && Number(target) ? [[Number(host), Number(target)]] : [])),
+  )
+}
+
 /** Returns where one `ports` item publishes the client port, or `none` if the item is for another port. */
 function classifyPublishedPort(
   item: YamlNode,

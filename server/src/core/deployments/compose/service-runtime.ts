@@ -6,7 +6,7 @@ import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { ComposeServiceFacts, ServiceDependency } from '../runtime-facts.ts'
 import { type ComposeFile, findChildMapping } from './compose-files.ts'
 import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
-import { listContainerPorts, mayRunOnSeveralHosts } from './service-exposure.ts'
+import { listContainerPorts, mapHostPorts, mayRunOnSeveralHosts } from './service-exposure.ts'
 import { readServiceList, type ServiceInProject } from './service-in-project.ts'
 import { listNetworkNames } from './service-networks.ts'
 
@@ -41,6 +41,7 @@ export function readComposeServiceFacts({ service, files }: ServiceInProject): C
     bridgeNetworks: isOnLocalBridge && !isSwarmService ? networks : undefined,
     hasCustomDns: ['extra_hosts', 'external_links', 'dns', 'dns_search'].some(key => has(key)),
     publishedPorts: listContainerPorts(service, ['ports']),
+    containerPortsByHostPort: mapHostPorts(service),
     mayStartSeparately: isSwarmService || has('profiles'),
     restartsOnFailure: (getServiceScalar(service, 'restart')?.text ?? 'no') !== 'no' || has('deploy', 'restart_policy'),
     dependencies: readDependencies(service),

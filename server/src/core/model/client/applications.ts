@@ -11,6 +11,7 @@ import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import { isTestResource } from '../node/node-role.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
+import { listJsonProperties } from './spring-environment.ts'
 
 export interface Application {
   /** The root of the classpath, such as `shop/src/main/resources`. */
@@ -51,8 +52,9 @@ function getClasspathRoot(path: string): string {
 }
 
 /** Checks whether a container passes settings for Cassandra to Spring Boot or to the driver. */
-export function setsCassandraOptions({ variables, systemProperties, programArguments }: ApplicationContainer): boolean {
-  return [...variables, ...systemProperties, ...programArguments].some(
+export function setsCassandraOptions(container: ApplicationContainer): boolean {
+  const { variables, systemProperties, programArguments } = container
+  return [...variables, ...listJsonProperties(container), ...systemProperties, ...programArguments].some(
     ({ name }) => isSpringCassandraName(toUniformVariableName(name)) || name.startsWith('datastax-java-driver.'),
   )
 }
@@ -116,7 +118,9 @@ const usesVariables: MatchTest = (container, application) => {
     if (application.springFiles.length > 0 && /^spring[._]/i.test(name) && isSpecific(name)) return true
     return lines.some(line => references.some(reference => line.includes(reference)) && isSpecific(line))
   }
-  return [...variables, ...systemProperties, ...programArguments].some(({ name }) => isUsed(name))
+  return [...variables, ...listJsonProperties(container), ...systemProperties, ...programArguments].some(({ name }) =>
+    isUsed(name),
+  )
 }
 
 const listLinesWithVariables = memoize(({ springFiles, hoconFiles }: Application) =>

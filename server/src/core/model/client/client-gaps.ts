@@ -3,8 +3,10 @@ import { listNotAnalyzed, type SkippedInput } from '../../deployments/skipped-in
 import { capitalize } from '../../format/text-format.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import { type Client, describeClient } from './client.ts'
 import { listLocalDatacenters } from './client-routing.ts'
+import { inferKeyspace } from './client-workloads.ts'
 import { isLocalHost } from './contact-nodes.ts'
 
 interface ModelClients {
@@ -33,13 +35,19 @@ export function listClientGaps(model: ModelClients): readonly NotAnalyzed[] {
   // Beside a configuration that leads to a cluster, others with known hosts are for other environments.
   const isForOtherCluster = (client: Client) =>
     !client.hasUnknownContactPoints && !client.deployment && checked.has(getApplication(client))
+  // One node on a developer's machine has no failures to simulate, and the driver's default contact point leads to it.
+  const simulated = model.clusters.filter(cluster => !isDevelopmentCluster(cluster))
+  const isDevelopmentProject = model.clusters.length > 0 && simulated.length === 0
+  const isLocalByDefault = ({ contactPoints, hasUnknownContactPoints }: Client) =>
+    isDevelopmentProject && !hasUnknownContactPoints && contactPoints.every(({ host }) => isLocalHost(host))
   const unconnected = listClientsWithoutCluster(model).filter(
-    client => !isDevelopmentClient(client) && !isForOtherCluster(client),
+    client => !isDevelopmentClient(client) && !isForOtherCluster(client) && !isLocalByDefault(client),
   )
   return listNotAnalyzed([
     ...model.skippedClients,
     ...unconnected.map(describeUnconnected),
-    ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listConnectedGaps(cluster, client))),
+    ...model.clusters.flatMap(({ clients }) => clients.flatMap(({ skipped }) => skipped)),
+    ...simulated.flatMap(cluster => cluster.clients.flatMap(client => listSimulationGaps(cluster, client))),
   ])
 }
 
@@ -52,8 +60,8 @@ function describeUnconnected(client: Client): SkippedInput {
   return { span, reason: `${capitalize(describeClient(client))} was not checked, because ${cause}.` }
 }
 
-function listConnectedGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
-  const { keyspace, span, skipped } = client
+function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
+  const { keyspace, span } = client
   const notSimulated = (cause: string, at = span) => ({
     span: at,
     reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.`,
@@ -71,7 +79,13 @@ function listConnectedGaps(cluster: Cluster, client: Client): readonly SkippedIn
   if (keyspace.kind === 'known' && !cluster.keyspaces.some(({ name }) => name === keyspace.value))
     gaps.push(notSimulated('no schema in these files creates its keyspace', keyspace.span))
   // Without a keyspace, the workloads of foretell.yaml may describe the client.
-  if (keyspace.kind !== 'known' && cluster.config.workloads.length === 0)
+  const inferred = inferKeyspace(cluster, client)
+  if (inferred !== undefined)
+    gaps.push({
+      span,
+      reason: `Keyspace \`${inferred}\` is assumed for ${describeClient(client)}, whose files name none.`,
+    })
+  else if (keyspace.kind !== 'known' && cluster.config.workloads.length === 0)
     gaps.push(notSimulated('the files do not show its keyspace'))
-  return [...skipped, ...gaps]
+  return gaps
 }

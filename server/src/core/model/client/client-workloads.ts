@@ -36,12 +36,19 @@ export const listWorkloadConfigs: (cluster: Cluster) => readonly EffectiveWorklo
   ]
 })
 
+/** A client that names its keyspace in each query is taken to use the only one, unless foretell.yaml has workloads. */
+export function inferKeyspace({ keyspaces, config }: Cluster, client: Client): string | undefined {
+  const [only, second] = keyspaces.filter(({ isSystem }) => !isSystem)
+  return client.keyspace.kind === 'absent' && !second && config.workloads.length === 0 ? only?.name : undefined
+}
+
 function toWorkloadConfig(cluster: Cluster, source: ClientProfile): EffectiveWorkloadConfig | undefined {
   const { client, profile } = source
   const { consistency, serialConsistency, loadBalancing } = profile
   const clients = listLocalDatacenters(cluster, client, profile)
-  if (client.keyspace.kind !== 'known' || consistency.kind !== 'known' || clients.length === 0) return undefined
-  const span = client.keyspace.span ?? client.span
+  const keyspace = knownValue(client.keyspace) ?? inferKeyspace(cluster, client)
+  if (keyspace === undefined || consistency.kind !== 'known' || clients.length === 0) return undefined
+  const span = (client.keyspace.kind === 'known' && client.keyspace.span) || client.span
   // Many applications run no lightweight transactions, so the default serial level is no evidence of any.
   const serial = serialConsistency.kind === 'known' && serialConsistency.span ? serialConsistency : undefined
   const spans = new Map<string, Span>([['keyspace', span]])
@@ -49,7 +56,7 @@ function toWorkloadConfig(cluster: Cluster, source: ClientProfile): EffectiveWor
   if (serial?.span) spans.set('serial', serial.span)
   if (isStated(loadBalancing.localDatacenter)) spans.set('clients[0]', loadBalancing.localDatacenter.span)
   return {
-    keyspace: client.keyspace.value,
+    keyspace,
     read: consistency.value,
     write: consistency.value,
     ...(serial && { serial: serial.value }),

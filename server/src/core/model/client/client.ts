@@ -60,6 +60,8 @@ export interface Client {
   readonly span: Span
   /** The Compose project or the manifest that runs the application, if any. */
   readonly deployment: { readonly scope: string; readonly namespace: string | undefined } | undefined
+  /** The application connects only to its own machine, so its contact points may be ports that Compose publishes. */
+  readonly usesPublishedPorts?: boolean
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
   readonly hasUnknownContactPoints: boolean

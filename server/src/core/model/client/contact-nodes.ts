@@ -6,7 +6,7 @@ import { classifyIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/
 import { knownValue } from '../../source/fact.ts'
 import { listNodeHostNames } from '../cluster/seed-targets.ts'
 import type { Node } from '../node/node.ts'
-import { getStringSetting } from '../node/setting.ts'
+import { getNumberSetting, getStringSetting } from '../node/setting.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import type { Client, ContactPoint } from './client.ts'
@@ -41,9 +41,21 @@ function listHosts(node: Node): ReadonlySet<string> {
 const getNamespace = ({ deployed }: Node) =>
   deployed?.operator?.namespace?.value ?? deployed?.container?.statefulSet?.namespace
 
+function findPublishingNodes(nodes: readonly Node[], hostPort: number): readonly Node[] {
+  return nodes.filter(node => {
+    const port = node.deployed?.container?.composeService?.containerPortsByHostPort.get(hostPort)
+    return port !== undefined && port === knownValue(getNumberSetting(node, 'native_transport_port'))
+  })
+}
+
 /** Returns the nodes that a contact point names. The name of a service may stand for several. */
-export function findContactNodes(nodes: readonly Node[], client: Client, { host }: ContactPoint): readonly Node[] {
-  if (isLocalHost(host)) return []
+export function findContactNodes(
+  nodes: readonly Node[],
+  client: Client,
+  { host, port }: ContactPoint,
+): readonly Node[] {
+  if (isLocalHost(host))
+    return client.usesPublishedPorts && port.kind === 'known' ? findPublishingNodes(nodes, port.value) : []
   const byHost = indexNodesByHost(nodes)
   const name = normalizeIpAddress(host) ?? host.replace(/\.$/, '')
   const isIn = (namespace: string | undefined) => (node: Node) =>

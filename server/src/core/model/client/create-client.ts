@@ -13,7 +13,7 @@ import { flattenHocon, type HoconAssignment } from './hocon-assignments.ts'
 import { resolveHoconPath } from './resolve-hocon.ts'
 import { readSpringCassandra } from './spring-cassandra.ts'
 import type { ActiveSpringConfig } from './spring-config-data.ts'
-import type { SpringValue } from './spring-environment.ts'
+import { jsonVariable, readJsonProperties, type SpringValue } from './spring-environment.ts'
 
 export interface ClientOrigin {
   /** Undefined if the container's image is not built from files of the workspace. */
@@ -49,10 +49,16 @@ export function createSpringClient(origin: ClientOrigin, spring: ActiveSpringCon
   }
   const config = resolveDriverConfig(origin, { file, overrides: assignments, span }, problems)
   const overriding = findUnreadOverride(spring, problems)
+  // Only the JSON takes precedence over a variable that the container sets itself.
+  const { variables = [], systemProperties = [], programArguments = [] } = origin.container ?? {}
+  const winning = [...(overriding === jsonVariable ? [] : variables), ...systemProperties, ...programArguments]
+  const launchSpans = winning.map(value => value.span)
   const ownFile = origin.application?.hoconFiles.find(({ path }) => baseName(path) === 'application.conf')
   const start = !driverFile && ownFile && parseClientConfig(ownFile) ? ownFile.text.indexOf(driverConfigRoot) : -1
   return assembleClient(origin, {
-    ...revise(readDriverSettings(overriding === undefined ? config : markAll(config, overriding), problems)),
+    ...revise(
+      readDriverSettings(overriding === undefined ? config : markAll(config, overriding, launchSpans), problems),
+    ),
     ...problems,
     format: 'spring',
     options: new Map([...listOptionSpans(config), ...options]),
@@ -101,13 +107,9 @@ function findDriverFile(
 /** Returns the name of a variable or property that may override any property with a value that was not read. */
 function findUnreadOverride(spring: ActiveSpringConfig, { skipped }: SettingProblems): string | undefined {
   const { container, unknownProfiles } = spring
-  const json = container?.variables.find(({ name }) => name === 'SPRING_APPLICATION_JSON')
+  const json = container?.variables.find(value => value.name === jsonVariable && !readJsonProperties(value))
   const candidates = [
-    [
-      json && /cassandra|\$/i.test(json.text) ? json.span : undefined,
-      'SPRING_APPLICATION_JSON',
-      'This JSON was not read',
-    ],
+    [json && /cassandra|\$/i.test(json.text) ? json.span : undefined, jsonVariable, 'This JSON was not read'],
     [unknownProfiles?.span, 'SPRING_PROFILES_ACTIVE', 'The active Spring profiles are unknown'],
     [container?.unreadSource, 'SPRING_CASSANDRA_*', 'These variables were not read'],
   ] as const
@@ -117,9 +119,17 @@ function findUnreadOverride(spring: ActiveSpringConfig, { skipped }: SettingProb
   return candidates.find(([span]) => span)?.[1] ?? (hasUnreadImport ? 'spring.config.import' : undefined)
 }
 
-function markAll(config: ConfigValue | undefined, variable: string): ConfigValue | undefined {
-  if (config?.kind !== 'object') return config && markOverridable(config, variable)
-  return { ...config, fields: new Map([...config.fields].map(([key, field]) => [key, markAll(field, variable)!])) }
+function markAll(
+  config: ConfigValue | undefined,
+  variable: string,
+  exempt: readonly Span[] = [],
+): ConfigValue | undefined {
+  const mark = (value: ConfigValue) => markAll(value, variable, exempt)!
+  if (config?.kind === 'object')
+    return { ...config, fields: new Map([...config.fields].map(([key, field]) => [key, mark(field)])) }
+  const span = config?.kind === 'null' ? undefined : config?.span
+  const isExempt = exempt.some(({ file, start, end }) => file === span?.file && start <= span.start && span.end <= end)
+  return config && !isExempt ? markOverridable(config, variable) : config
 }
 
 function assembleClient(

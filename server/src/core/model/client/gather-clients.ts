@@ -10,6 +10,7 @@ import { listApplicationContainers } from '../../deployments/applications/list-c
 import { createDeploymentSources } from '../../deployments/collect-deployments.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { keepReadable, type SkippedInput } from '../../deployments/skipped-input.ts'
+import { knownValue } from '../../source/fact.ts'
 import { LimitExceededError } from '../../source/limits.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, joinPath, type SourceFile } from '../../source/source-file.ts'
@@ -21,6 +22,7 @@ import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Application, listApplications, matchContainers, setsCassandraOptions } from './applications.ts'
 import type { Client } from './client.ts'
+import { isDevelopmentClient } from './client-gaps.ts'
 import { type ClientOrigin, createHoconClient, createSpringClient } from './create-client.ts'
 import { flattenHocon } from './hocon-assignments.ts'
 import { activateSpringConfig, listSpringDocuments, type SpringDocument } from './spring-config-data.ts'
@@ -180,8 +182,18 @@ function readUndeployed(origin: Origin, running: readonly ApplicationContainer[]
   // Settings that the variants share are not a configuration by themselves.
   const isComplete =
     main && main.contactPoints.length > 0 && main.profiles[0].loadBalancing.localDatacenter.kind !== 'absent'
-  return main && (isComplete || others.length === 0) ? [main, ...others] : others
+  if (main && others.length === 0) return [isDevelopmentClient(main) ? { ...main, usesPublishedPorts: true } : main]
+  // Tests and developers supply their own contact points, even if their profile inherits those of the cluster.
+  const inheritsContactPoints = ({ span }: Client) => span.file === main?.span.file && span.start === main.span.start
+  const complete = others.filter(client => !inheritsContactPoints(client) || !developmentPattern.test(client.variant!))
+  const isExample = ({ profiles }: Client) => knownValue(profiles[0].loadBalancing.localDatacenter) === 'datacenter1'
+  // If a profile replaces the datacenter of the examples, the application probably does not run without it.
+  const needsProfile =
+    main && isExample(main) && complete.some(client => inheritsContactPoints(client) && !isExample(client))
+  return main && ((isComplete && !needsProfile) || complete.length === 0) ? [main, ...complete] : complete
 }
+
+const developmentPattern = /\b(?:local|dev|development|test)\b/
 
 /** Returns the client without a requested profile, followed by one for each profile that no container activates. */
 function readSpringProfiles(

@@ -49,6 +49,10 @@ export function readSpringCassandra(
     problems.invalidValues.push({ span: value.span!, option, expected, replacement: suggest?.(value.text) })
     return unknown(`it is not ${expected}`, value.span)
   }
+  const readRemoved = (name: string) => {
+    const value = prefix === oldPrefix ? getValue(name) : undefined
+    return value && unknown(`only old versions of Spring Boot 2 read \`${name}\``, value.span)
+  }
   const port = bind('port', portType)
   const hosts = getSpringList(environment, `${prefix}.contact-points`) ?? []
   const items = hosts.map(host => addPort(host, port))
@@ -56,8 +60,11 @@ export function readSpringCassandra(
     [driverOptions.contactPoints, hosts[0] && { kind: 'list', items, span: hosts[0].span! }],
     [driverOptions.keyspace, getValue('keyspace-name')],
     [driverOptions.localDatacenter, getValue('local-datacenter')],
-    [driverOptions.consistency, bind('request.consistency', levelType)],
-    [driverOptions.serialConsistency, bind('request.serial-consistency', levelType)],
+    [driverOptions.consistency, bind('request.consistency', levelType) ?? readRemoved('consistency-level')],
+    [
+      driverOptions.serialConsistency,
+      bind('request.serial-consistency', levelType) ?? readRemoved('serial-consistency-level'),
+    ],
     [driverOptions.timeout, bind('request.timeout', durationType)],
   ]
   const tls = readTls(bind('ssl.enabled', booleanType) ?? bind('ssl', booleanType), getValue('ssl.bundle'))

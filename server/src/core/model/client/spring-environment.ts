@@ -29,12 +29,32 @@ export const toFileSource: (properties: readonly SpringProperty[]) => PropertySo
 /** In a variable's name, an underscore stands for a dot or a dash. So only its letters and digits are compared. */
 const toVariableKey = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '')
 
+export const jsonVariable = 'SPRING_APPLICATION_JSON'
+
+/** Flattens a JSON object. All properties get its span. Returns undefined if it is invalid or partly unknown. */
+export function readJsonProperties({ text, span }: LaunchValue): readonly LaunchValue[] | undefined {
+  const flatten = (value: unknown, name: string): readonly LaunchValue[] => {
+    if (value === null) return []
+    if (typeof value !== 'object') return [{ name, text: String(value), span }]
+    return Object.entries(value).flatMap(([key, item]) => flatten(item, name === '' ? key : `${name}.${key}`))
+  }
+  try {
+    return text.includes('${') ? undefined : flatten(JSON.parse(text), '')
+  } catch {
+    return undefined
+  }
+}
+
+export const listJsonProperties = ({ variables }: ApplicationContainer): readonly LaunchValue[] =>
+  variables.flatMap(variable => (variable.name === jsonVariable && readJsonProperties(variable)) || [])
+
 /** Returns the sources that take precedence over all files. */
 export const listLaunchSources: (container: ApplicationContainer) => readonly PropertySource[] = memoize(container => {
   const index = (values: readonly LaunchValue[], getKey: (name: string) => string) =>
     new Map(values.map(value => [getKey(value.name), value]))
   return [
     { kind: 'arguments', properties: index(container.programArguments, toUniformName) },
+    { kind: 'arguments', properties: index(listJsonProperties(container), toUniformName) },
     { kind: 'arguments', properties: index(container.systemProperties, toUniformName) },
     { kind: 'variables', properties: index(container.variables, toVariableKey) },
   ]

@@ -29,7 +29,7 @@ export interface Workload {
   /** Undefined if neither foretell.yaml nor a client describes a workload for the keyspace. */
   readonly config: EffectiveWorkloadConfig | undefined
   readonly uses: readonly WorkloadUse[]
-  /** The consistency levels are not configured. They are Foretell's assumption, or a default of a client. */
+  /** The consistency levels are Foretell's assumption or a client's default, or the client's keyspace is assumed. */
   readonly levelsAssumed: boolean
   /** The datacenters of the clients. Empty if a configured workload does not list them. */
   readonly clients: readonly string[]
@@ -70,12 +70,15 @@ function createWorkload(keyspace: Keyspace, config: EffectiveWorkloadConfig): Wo
     else byLevel.set(level, { kinds: [kind], span: config.spans.get(kind) })
   }
   const configuredLevel = config.read ?? config.write ?? config.serial
+  const source = config.levelsFrom
   if (configuredLevel === undefined) byLevel.set('LOCAL_QUORUM', { kinds: ['read', 'write'], span: undefined })
   return {
     keyspace,
     config,
     uses: [...byLevel].map(([level, use]) => ({ level, ...use })),
-    levelsAssumed: config.levelsFrom ? !isStated(config.levelsFrom.profile.consistency) : configuredLevel === undefined,
+    levelsAssumed: source
+      ? !isStated(source.profile.consistency) || source.client.keyspace.kind !== 'known'
+      : configuredLevel === undefined,
     clients: [...new Set(config.clients)],
     failover: config.failover,
   }

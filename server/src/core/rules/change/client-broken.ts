@@ -57,6 +57,8 @@ spring:
 `,
   *check({ before: oldCluster, after: cluster, clients }) {
     for (const { before, after } of clients) {
+      // A new profile or container makes `localhost` a setting for development.
+      if (before.usesPublishedPorts && !after.usesPublishedPorts) continue
       const name = capitalize(describeClient(after))
       const entities = [cluster, fileEntity(resolveOrigin(after.span).file)]
       const oldNames = listLocalDatacenters(oldCluster, before, before.profiles[0])

@@ -2,6 +2,7 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
+import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -81,7 +82,8 @@ spring:
             codeNote,
           ),
         }
-      if (hasCredentials.kind === 'known' && listWith('AllowAllAuthenticator').length === used.length)
+      const isOpen = listWith('AllowAllAuthenticator').length === used.length
+      if (hasCredentials.kind === 'known' && isOpen && !isDevelopmentCluster(cluster))
         yield {
           span,
           effect: 'informs',

@@ -51,7 +51,7 @@ export function* checkClients(
       const key = `${effect} ${start} ${file.path}`
       if (seen.has(key)) continue
       seen.add(key)
-      const note = variable !== undefined && `This does not apply if \`${variable}\` sets another value.`
+      const note = variable !== undefined && `This does not apply if ${describeOverride(variable)} sets another value.`
       yield {
         ...violation,
         effect,
@@ -60,6 +60,15 @@ export function* checkClients(
       }
     }
 }
+
+const unreadSources: ReadonlyMap<string, string> = new Map([
+  ['include', 'the included file that was not read'],
+  ['spring.config.import', 'the import that was not read'],
+  ['SPRING_CASSANDRA_*', 'a variable that was not read'],
+  ['SPRING_PROFILES_ACTIVE', 'an active Spring profile'],
+])
+
+const describeOverride = (variable: string): string => unreadSources.get(variable) ?? `\`${variable}\``
 
 /** Runs a check on each execution profile of each client. */
 export function checkProfiles(

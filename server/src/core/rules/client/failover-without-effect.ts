@@ -4,6 +4,7 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { isStated } from '../../model/client/client.ts'
 import { canFailOver, listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
+import { driverOptions } from '../../model/client/driver-settings.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -141,7 +142,21 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
   if (maxNodes.kind !== 'known' || allowsLocalLevels.kind !== 'known' || consistency.kind !== 'known') return
   const outage = `Its requests will fail while datacenter ${local} is down.`
   const basis = [maxNodes, allowsLocalLevels, consistency]
-  if (maxNodes.value <= 0) {
+  const misplaced = [...client.options].find(
+    ([option]) => /\bmax-?nodes-?per-?remote-?dc$/.test(option) && !option.endsWith(driverOptions.maxRemoteNodes),
+  )
+  if (misplaced && !maxNodes.span)
+    yield {
+      span: misplaced[1],
+      effect: 'breaks-later',
+      basis: [maxNodes],
+      message: joinSentences(
+        `${name} will never fail over, because the driver does not read \`max-nodes-per-remote-dc\` here.`,
+        outage,
+        "Move the failover options to `advanced.load-balancing-policy.dc-failover` in the driver's file.",
+      ),
+    }
+  else if (maxNodes.value <= 0) {
     const span =
       (allowsLocalLevels.value && allowsLocalLevels.span) || preferredRemoteDcs.find(({ value }) => value)?.span
     const problem = `${name} will never fail over, because \`max-nodes-per-remote-dc\` is ${maxNodes.value}.`

@@ -86,7 +86,7 @@ spring:
 function* checkContactPoints({ cluster, client, name }: ClientSubject): Generator<ClientViolation> {
   const { contactPoints, span, profiles } = client
   const isResolved = contactPoints.every(point => findContactNodes(cluster.nodes, client, point).length > 0)
-  if (client.hasUnknownContactPoints || !isResolved) return
+  if (client.hasUnknownContactPoints || client.usesPublishedPorts || !isResolved) return
   const nodes = listContactNodes(cluster.nodes, client)
   const [local, second] = listLocalDatacenters(cluster, client, profiles[0])
   const contacted = listContactDatacenters(cluster, client)

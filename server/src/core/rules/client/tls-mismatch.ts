@@ -88,6 +88,7 @@ spring:
       const nodes = used.filter(node => knownValue(getClientEncryption(node)) === (isEnabled ? 'off' : 'on'))
       if (nodes.length === 0) return
       const isTotal = nodes.length === used.length
+      const usesOldPrefix = ![...client.options.keys()].some(option => option.startsWith('spring.cassandra.'))
       const failure = isTotal ? 'The client will not connect.' : 'The client can use only the other nodes.'
       yield {
         span: locateSetting(client, usesTls),
@@ -103,7 +104,7 @@ spring:
               msg`${name} does not use TLS, but [node|nodes] ${nodes} [requires|require] it.`,
               failure,
               client.format === 'spring'
-                ? 'Set `ssl.enabled: true` in the client.'
+                ? `Set \`${usesOldPrefix ? 'ssl' : 'ssl.enabled'}\` to \`true\` in the client.`
                 : 'Set `advanced.ssl-engine-factory.class` in the client.',
               usesTls.kind === 'absent' && codeNote,
             ),

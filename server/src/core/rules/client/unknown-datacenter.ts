@@ -89,7 +89,7 @@ function* checkLocalDatacenter({ cluster, client, profile, name }: ProfileSubjec
       span: client.span,
       effect: 'informs',
       message: joinSentences(
-        `${name} does not set \`local-datacenter\`, so the driver will not open a session.`,
+        `${name} does not set \`local-datacenter\`, so Java driver 4 will not open a session.`,
         contacted.length === 1 && `Set it to ${code(contacted[0]!)}.`,
         codeNote,
       ),
@@ -109,7 +109,8 @@ function* checkLocalDatacenter({ cluster, client, profile, name }: ProfileSubjec
     basis: [localDatacenter],
     message: joinSentences(
       `${name} has the local datacenter ${code(value)}, but no node${isComplete ? '' : ' in these files'} is in it.`,
-      sameLetters !== undefined && 'The name must match exactly, including its case.',
+      sameLetters !== undefined &&
+        `The name must match exactly, ${value === value.trim() ? 'including its case' : 'without spaces around it'}.`,
       failsOver
         ? 'The driver will treat all nodes as remote and use only a few of them.'
         : 'Every request will fail with "No node was available to execute the query".',

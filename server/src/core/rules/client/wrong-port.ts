@@ -81,6 +81,7 @@ const otherPorts: ReadonlyMap<number, string> = new Map([
 ])
 
 function* checkPorts({ cluster, client, name }: ClientSubject): Generator<ClientViolation> {
+  if (client.usesPublishedPorts) return
   const wrong = client.contactPoints.flatMap(point => {
     const nodes = findContactNodes(cluster.nodes, client, point)
     const expected = findExpectedPort(nodes, point)
@@ -120,15 +121,17 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
 }
 
 /** Returns the client port of the nodes if the contact point certainly does not reach it. */
-function findExpectedPort(nodes: readonly Node[], { port }: ContactPoint): number | undefined {
+function findExpectedPort(nodes: readonly Node[], { host, port }: ContactPoint): number | undefined {
   const facts = nodes.flatMap(node =>
     ['native_transport_port', 'native_transport_port_ssl'].map(key => getNumberSetting(node, key)),
   )
   const ports = facts.flatMap(fact => knownValue(fact) ?? [])
   if (port.kind === 'unknown' || facts.some(({ kind }) => kind === 'unknown')) return undefined
   if (port.kind === 'absent') return ports[0]
-  // A Kubernetes service may map any port to the client port.
-  const mayBeMapped = nodes.some(({ deployment }) => deployment?.kind === 'kubernetes') && !otherPorts.has(port.value)
+  // A Kubernetes service may map any port to the client port. The name of a pod bypasses it.
+  const isBehindService = ({ deployment, name }: Node) =>
+    deployment?.kind === 'kubernetes' && !host.startsWith(`${name}.`)
+  const mayBeMapped = nodes.some(isBehindService) && !otherPorts.has(port.value)
   return ports.includes(port.value) || mayBeMapped ? undefined : ports[0]
 }
 

@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { isConsistencyLevelRejected, type WorkloadOperation } from '../../model/keyspace/workload.ts'
@@ -27,14 +28,14 @@ const operationTexts: {
 export default defineRule({
   id: 'consistency/level-refused',
   scope: 'keyspace',
-  effects: ['refuses'],
+  effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'consistency level that Cassandra rejects',
   description: joinSentences(
     'Reports a consistency level that Cassandra rejects.',
     'Either the level is invalid for the operation, or the nodes that the clients connect to do not allow it.',
-    'Uses the consistency levels under `workloads` in foretell.yaml.',
+    'Uses the consistency levels under `workloads` in foretell.yaml, and those in the files of clients.',
   ),
   rationale: joinSentences(
     'Some consistency levels are valid only for reads or only for writes.',
@@ -67,6 +68,21 @@ workloads:
   - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^ error[consistency/level-refused]: reads
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+    keyspace-name: shop
+    local-datacenter: dc1
+    request.serial-consistency: quorum
+#                               ^^^^^^ warning[consistency/level-refused]: lightweight transactions
+`,
+  ],
   valid: `
 #- cluster: 1x3
 #- schema.cql
@@ -78,13 +94,17 @@ workloads:
   *check(keyspace) {
     const { cluster } = keyspace
     if (!cluster) return
-    for (const workload of cluster.config.workloads.filter(candidate => candidate.keyspace === keyspace.name))
+    const fromClients: readonly WorkloadConfig[] = listWorkloadConfigs(cluster).filter(({ levelsFrom }) => levelsFrom)
+    const workloads = [...cluster.config.workloads, ...fromClients]
+    for (const workload of workloads.filter(candidate => candidate.keyspace === keyspace.name))
       for (const kind of ['read', 'write', 'serial'] as const) {
         const level = workload[kind]
         const rejection = level === undefined ? undefined : findRejection(keyspace, workload, kind, level)
         if (level === undefined || !rejection) continue
         yield {
           span: workload.spans.get(kind) ?? workload.span,
+          // A client may never make this kind of request.
+          effect: fromClients.includes(workload) ? 'breaks-later' : 'refuses',
           message: joinSentences(
             msg`Cassandra will reject ${operationTexts[kind].noun} of keyspace ${code(keyspace)} at ${level}.`,
             rejection.reason,

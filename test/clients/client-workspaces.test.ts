@@ -1,0 +1,152 @@
+/** Tests that client files never weaken a result, and that ordinary projects get the right findings. */
+import { describe, expect, test } from 'vitest'
+import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
+import { getClientResilienceRows } from '../../server/src/core/plans/step-tolerance.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { getRestartPlan } from '../../server/src/core/reports/restart-plan.ts'
+import { unwrap } from '../unwrap.ts'
+import {
+  driverFile,
+  listClientFindings,
+  listGaps,
+  load,
+  simulateWrites,
+  springFile,
+  twoDatacenters,
+} from './client-fixtures.ts'
+
+const two = 'basic.request.consistency = TWO'
+const remoteNodes = 'load-balancing-policy.dc-failover.max-nodes-per-remote-dc = 2'
+const withHosts = (file: string, hosts: string) => file.replace('10.20.1.11, 10.20.1.12', hosts)
+const service = (...lines: readonly string[]) =>
+  `#- compose.yaml\nservices:\n  web:\n    build: ./shop\n    ${lines.join('\n    ')}\n`
+
+describe('results', () => {
+  test('a client at the default level does not widen the restart batches', () => {
+    const getBatches = (text: string) => getRestartPlan(load(text).clusters[0]!).batches
+    expect(getBatches(twoDatacenters + driverFile())).toEqual(getBatches(twoDatacenters))
+  })
+
+  test.each([
+    [[two], 2],
+    [[two, `advanced.${remoteNodes}`], 4],
+  ])('a driver with %j tolerates %d node failures', (lines, count) => {
+    const snapshot = load(twoDatacenters + driverFile(...lines))
+    const { rows } = unwrap(buildResilienceReport(snapshot, {})).report.clusters[0]!
+    const row = rows.find(({ level, clientDatacenter }) => level === 'TWO' && clientDatacenter === 'dc1')
+    expect(row!.tolerates.nodes).toBe(count)
+    expect(getClientResilienceRows(snapshot.clusters[0]!)[0]!.tolerates.nodes).toBe(count)
+  })
+
+  test('the outage check still covers a keyspace without a client', () => {
+    const schema = `${twoDatacenters}CREATE KEYSPACE logs WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};\n`
+    const request = { lose: ['db1'], allUp: true, failOnOutage: true }
+    const { gate } = unwrap(buildFailureReport(load(schema + driverFile()), request)).report
+    expect(gate!.reasons).toEqual([expect.stringContaining('logs')])
+  })
+
+  test('a client without a keyspace is assumed to use the only one', () => {
+    const text = twoDatacenters + driverFile('basic.request.consistency = ALL', 'basic.session-keyspace = null')
+    expect(simulateWrites(text, 'dc:dc2')).toEqual(['ALL from dc1 fails'])
+    expect(listGaps(text)).toEqual([expect.stringContaining('`shop` is assumed')])
+    expect(load(text).findings.filter(({ rule, severity }) => /^failure/.test(rule) && severity !== 'info')).toEqual([])
+  })
+
+  test('a level that only old versions of Spring Boot read is unknown', () => {
+    const file = springFile('dc1', 'consistency-level: all').replace('cassandra:', 'data.cassandra:')
+    expect(simulateWrites(twoDatacenters + file, 'db1')).toEqual([])
+  })
+})
+
+describe('findings', () => {
+  test('a variable of the container wins over those that were not read', () => {
+    const compose = service('env_file: missing.env', 'environment: [SPRING_CASSANDRA_LOCAL_DATACENTER=DC1]')
+    expect(listClientFindings(twoDatacenters + springFile('dc1') + compose)).toEqual([
+      'error client/unknown-datacenter compose.yaml',
+    ])
+  })
+
+  test('SPRING_APPLICATION_JSON wins over other variables', () => {
+    const compose = service(
+      'environment:',
+      `  SPRING_APPLICATION_JSON: '{"spring": {"cassandra.localDatacenter": "dc2"}}'`,
+      '  SPRING_CASSANDRA_LOCAL_DATACENTER: dc1',
+    )
+    expect(simulateWrites(twoDatacenters + springFile('x') + compose, 'dc:dc1')).toEqual([
+      'LOCAL_ONE from dc2 survives',
+    ])
+  })
+
+  test.each([
+    ['datacenter1', 'prod', 'dc1'],
+    ['dc1', 'test', 'datacenter1'],
+  ])('%s is no mistake if profile %s sets %s', (base, profile, value) => {
+    const file = `#- shop/src/main/resources/application-${profile}.yml\nspring.cassandra.local-datacenter: ${value}\n`
+    const text = twoDatacenters + springFile(base) + file
+    expect(listClientFindings(text)).toEqual([])
+    expect(simulateWrites(text, 'dc:dc1')).toEqual(['LOCAL_ONE from dc1 fails'])
+  })
+
+  test('failover options in the wrong section are reported', () => {
+    expect(listClientFindings(twoDatacenters + driverFile(two, `basic.${remoteNodes}`))).toEqual([
+      'warning client/failover-without-effect application.conf',
+    ])
+  })
+
+  test.each([
+    ['ring-0.ring:9142, ring-1.ring:9142', ['error client/wrong-port application.yml']],
+    ['ring:9142', []],
+  ])('only a service can map the port of %s', (hosts, findings) => {
+    const manifest = `#- ring.yaml
+apiVersion: v1
+kind: Service
+metadata: { name: ring }
+spec: { clusterIP: None, selector: { app: ring } }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: ring }
+spec:
+  serviceName: ring
+  replicas: 2
+  template:
+    metadata: { labels: { app: ring } }
+    spec: { containers: [{ name: db, image: "cassandra:5.0", env: [{ name: CASSANDRA_SEEDS, value: ring-0.ring }] }] }
+`
+    expect(listClientFindings(manifest + withHosts(springFile('datacenter1'), hosts))).toEqual(findings)
+  })
+})
+
+describe('a development project', () => {
+  const compose = (port: string) => `#- compose.yaml
+services:
+  db:
+    image: cassandra:5.0
+    ports: [${port}]
+    environment: { CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch, CASSANDRA_DC: east }
+`
+  const wrong = withHosts(springFile('datacenter1'), 'localhost')
+  const production =
+    '#- shop/src/main/resources/application-prod.yml\nspring.cassandra.contact-points: db.example.org\n'
+
+  test.each([
+    ['"9042:9042"', '', 1],
+    ['{ published: 9042, target: 9042 }', '', 1],
+    ['"9043:9042"', '', 0],
+    ['"9042"', '', 0],
+    ['"9042:9042"', production, 0],
+  ])('localhost leads to a node only through its published port %#', (port, files, count) => {
+    expect(listClientFindings(compose(port) + wrong + files)).toHaveLength(count)
+  })
+
+  test('a new profile does not disconnect the client', () => {
+    const before = compose('"9042:9042"') + withHosts(springFile('east'), 'localhost')
+    expect(buildChangeReport(load(before), load(before + production), undefined).added).toEqual([])
+  })
+
+  test.each(['db', 'localhost', '${HOST:localhost}'])('with the contact point %s is quiet', host => {
+    const text = compose('"9042:9042"') + withHosts(springFile('east', 'username: cassandra'), host)
+    expect([listClientFindings(text), listGaps(text)]).toEqual([[], []])
+  })
+})
