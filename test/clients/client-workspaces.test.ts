@@ -39,11 +39,22 @@ describe('results', () => {
     expect(getClientResilienceRows(snapshot.clusters[0]!)[0]!.tolerates.nodes).toBe(count)
   })
 
+  test('execution profiles that share a request list their datacenter once', () => {
+    const client = driverFile(two, 'profiles.strict.basic.request.serial-consistency = SERIAL')
+    expect(simulateWrites(twoDatacenters + client, 'db1')).toEqual(['TWO from dc1 survives'])
+  })
+
   test('the outage check still covers a keyspace without a client', () => {
     const schema = `${twoDatacenters}CREATE KEYSPACE logs WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};\n`
     const request = { lose: ['db1'], allUp: true, failOnOutage: true }
     const { gate } = unwrap(buildFailureReport(load(schema + driverFile()), request)).report
     expect(gate!.reasons).toEqual([expect.stringContaining('logs')])
+  })
+
+  test('the outage check says if it passes at a default level', () => {
+    const request = { lose: ['db1', 'db2'], allUp: true, failOnOutage: true }
+    const { gate } = unwrap(buildFailureReport(load(twoDatacenters + driverFile()), request)).report
+    expect(gate!.notes).toContainEqual(expect.stringContaining('LOCAL_ONE is assumed'))
   })
 
   test('a client without a keyspace is assumed to use the only one', () => {
@@ -86,6 +97,20 @@ describe('findings', () => {
     const text = twoDatacenters + springFile(base) + file
     expect(listClientFindings(text)).toEqual([])
     expect(simulateWrites(text, 'dc:dc1')).toEqual(['LOCAL_ONE from dc1 fails'])
+  })
+
+  test.each([
+    ['local-datacenter=dc1 ', 'without spaces around it'],
+    ['ssl=false', 'Set `ssl` to `true`'],
+  ])('the advice for %j fits Spring Boot 2', (line, advice) => {
+    const files = `#- dc1/*/cassandra.yaml (patch)
+client_encryption_options: { enabled: true, keystore: node.jks, keystore_password: changeit }
+#- app/application.properties
+spring.data.cassandra.${line}
+spring.data.cassandra.contact-points=db1,db2
+`
+    const messages = load(twoDatacenters + files).findings.map(({ message }) => message)
+    expect(messages).toContainEqual(expect.stringContaining(advice))
   })
 
   test('failover options in the wrong section are reported', () => {

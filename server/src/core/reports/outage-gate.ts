@@ -5,6 +5,7 @@ import type { Failure } from '../analysis/network/reachability.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
+import { describeClient } from '../model/client/client.ts'
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -59,7 +60,9 @@ export function evaluateOutageGate(
   ]
   const keyspaces = [...new Set(pages.flatMap(selectResults).map(({ keyspace }) => keyspace))]
   const passed = reasons.length === 0
-  const notes = pages.flatMap(page => (passed ? listStatedFacts(page, request) : listHints(page)))
+  const notes = pages.flatMap(page =>
+    passed ? [...listStatedFacts(page, request), ...listAssumedLevels(page)] : listHints(page),
+  )
   return { passed, reasons, keyspaces, notes: [...new Set(notes.filter(note => note !== false))] }
 }
 
@@ -76,6 +79,15 @@ function listStatedFacts({ scenario: { snapshot } }: GateInput, { allUp }: Scena
   const ignored = snapshot?.ignored ?? []
   if (ignored.length === 0) return [allUp === true && 'This holds only if all other nodes are up (`--all-up`).']
   return [msg`This does not hold now, because \`--all-up\` ignores that [node|nodes] ${ignored} [is|are] down.`]
+}
+
+function listAssumedLevels({ scenario, filter }: GateInput): Reasons {
+  if (filter.levels) return []
+  return scenario.cluster.keyspaces.flatMap(getWorkloads).flatMap(({ config, levelsAssumed }) => {
+    if (!levelsAssumed || !config?.levelsFrom) return []
+    const client = describeClient(config.levelsFrom.client)
+    return `${config.write} is assumed for ${client}. If its code sets another level, use \`--level\`.`
+  })
 }
 
 function listHints(page: GateInput): Reasons {
