@@ -141,3 +141,13 @@ test('no tool shows the password of a client or of saved output', async () => {
     expect(texts.join()).toContain(expected)
   expect(texts.join()).not.toContain('hunter2')
 })
+
+test('simulate starts from saved output without `lose`, and ignores its down nodes with `allUp`', async () => {
+  const client = await connect(join(root, 'samples/running-cluster'))
+  onTestFinished(() => client.close())
+  const listDown = async (args: object) =>
+    JSON.parse((await callTool(client, 'simulate', { format: 'json', level: 'ONE', ...args })).text).clusters[0].lost
+      .nodes
+  expect(await listDown({})).toEqual(['10.1.0.12'])
+  expect(await listDown({ allUp: true })).toEqual([])
+})

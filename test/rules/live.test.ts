@@ -170,3 +170,27 @@ test('a keyspace that exists is not said to be rejected', () => {
   const fixture = `#- cluster.txt\n${formatStatus(nodes)}${formatDescribeCluster(nodes, { shop: 'DC1=3' })}`
   expect(getMessages('replication/unknown-datacenter', fixture)).toEqual([expect.stringContaining('no replicas there')])
 })
+
+describe('keyspaces that only saved output knows', () => {
+  const nodes = createRunningNodes(['UN', 'UN', 'UN'])
+  const save = (keyspaces: Record<string, string>) =>
+    `#- cluster.txt\n${formatStatus(nodes)}${formatDescribeCluster(nodes, keyspaces)}`
+  const authentication =
+    '#- settings.txt\n name | value\n------+------\n authenticator | PasswordAuthenticator\n\n(1 rows)\n'
+
+  test.each([
+    ['replication/factor-exceeds-nodes', { shop: 'dc1=5' }],
+    ['replication/single-copy', { shop: 'dc1=1' }],
+    ['replication/system-keyspace-not-per-datacenter', { shop: 'dc1=3', system_auth: 'dc1=1' }],
+  ])('get %s', (rule, keyspaces) => {
+    expect(getMessages(rule, save(keyspaces) + authentication)).toEqual([expect.not.stringContaining('by default')])
+    expect(getMessages(rule, save({ shop: 'dc1=3' }) + authentication)).toEqual([])
+  })
+
+  test('are not compared with the schema of another cluster', () => {
+    const schema =
+      "#- schema.cql\nCREATE KEYSPACE other WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
+    expect(getMessages('live/drift-keyspace', `#- cluster: 1x3\n${schema}${save({ shop: 'dc1=3' })}`)).toEqual([])
+    expect(getMessages('live/drift-keyspace', schema + save({ shop: 'dc1=3' }))).toHaveLength(2)
+  })
+})

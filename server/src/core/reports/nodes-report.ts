@@ -72,7 +72,7 @@ export interface ReportedNode {
 export interface ReportedCluster {
   readonly cluster: string
   /**
-   * The saved outputs that belong to the cluster. `unpaired` names the nodes from files that `nodes` lists a second time
+   * The saved outputs that belong to the cluster. `unpaired` names the nodes from files that `nodes` lists again
    * in the form `snapshot`, because it is unknown which member each of them is.
    */
   readonly snapshot?: { readonly files: readonly string[]; readonly unpaired?: readonly string[] }

@@ -260,6 +260,7 @@ function checkNodes({ scenario: { cluster, snapshot }, failure }: GateInput, req
   const unlocated = cluster.nodes.filter(
     ({ location }) => location.datacenter.kind !== 'known' || location.rack.kind !== 'known',
   )
+  const misplaced = cluster.nodes.filter(({ observed }) => observed?.hasDefaultLocation)
   const { assumedUp = request.allUp ? [] : cluster.nodes, changing = [], possibleReplacements = [] } = snapshot ?? {}
   const unsettled = isAnythingDown(failure) ? changing : possibleReplacements
   const missing = snapshot ? listMissingDatacenters(cluster) : []
@@ -274,6 +275,7 @@ function checkNodes({ scenario: { cluster, snapshot }, failure }: GateInput, req
       `The snapshot may be cut off, because it has no node in ${formatList(missing)}. Add \`nodetool describecluster\`.`,
     unlocated.length > 0 &&
       msg`The datacenter or rack of [node|nodes] ${unlocated} is unknown. Add the output of \`nodetool status\`.`,
+    misplaced.length > 0 && msg`The real datacenter of the down [node|nodes] ${misplaced} is unknown.`,
     unsettled.length > 0 &&
       joinSentences(
         msg`Writes may fail while [node|nodes] ${unsettled} [is|are] joining, leaving or moving.`,

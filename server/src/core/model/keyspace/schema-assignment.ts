@@ -10,6 +10,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import { isTestResource } from '../node/node-role.ts'
+import { isSnapshotNode } from '../observed/cluster-membership.ts'
 import { listSchemaDatacenters, sortSchemasByExecutionOrder } from './gather-keyspaces.ts'
 import {
   filterClustersByDatacenters,
@@ -70,7 +71,10 @@ export function assignSchemas(
     if (reason !== undefined) reasons.set(schema, reason)
     else {
       const fit = matchSchemaToClusters(schema, clusters)
-      for (const cluster of fit.clusters) matches.get(schema)!.set(cluster, fit.isGuess)
+      const fitting = fit.clusters.filter(cluster => clusters.length === 1 || !isUnknownToSnapshot(schema, cluster))
+      for (const cluster of fitting) matches.get(schema)!.set(cluster, fit.isGuess)
+      if (fitting.length === 0 && fit.clusters.length > 0)
+        reasons.set(schema, 'the running cluster that it fits has none of its keyspaces')
     }
   }
   const eligible = schemas.filter(schema => !reasons.has(schema))
@@ -130,6 +134,14 @@ export function mergeSchemaAssignments(
 
 const definesKeyspace = (schema: ParsedCql): boolean =>
   listCreatedKeyspaces(schema).length > 0 || listAlteredKeyspaces(schema).length > 0
+
+/** Checks whether only saved output describes the cluster, and shows none of the keyspaces that the schema creates. */
+function isUnknownToSnapshot(schema: ParsedCql, { nodes }: SchemaMatchCluster): boolean {
+  const observed = nodes[0]?.draft.observedCluster
+  if (!observed?.hasAllKeyspaces || !nodes.every(isSnapshotNode)) return false
+  const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
+  return names.size > 0 && !observed.keyspaces.some(({ name }) => names.has(name.value))
+}
 
 function listCandidates(cluster: SchemaMatchCluster, matches: SchemaMatches): readonly CqlSchemaCandidate[] {
   return [...matches].flatMap(([schema, matched]) =>

@@ -10,6 +10,7 @@ import type {
 } from '../../syntax/saved-output/saved-output.ts'
 import { lacksOwners } from '../../syntax/saved-output/status.ts'
 import { listConflictingOutputs } from './conflicting-outputs.ts'
+import { showsDefaultLocation } from './default-location.ts'
 import {
   findOutputClusterName,
   findSettingsAddress,
@@ -163,6 +164,7 @@ function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean,
   ]
   const printedIp = printed.map(toHostKey).find(key => getKeyKind(key) === 'ip')
   const tokens = findTokens(records)
+  const datacenter = findFirst(byTrust, 'datacenter')
   return {
     span: (records[0] ?? settings[0]!).span,
     address: printedIp?.slice('ip '.length) ?? printed[0],
@@ -170,8 +172,9 @@ function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean,
     hostId: findFirst(records, 'hostId'),
     state: (['down', 'up'] as const).find(state => states.includes(state)) ?? 'unknown',
     mode: selectMode(views),
-    datacenter: findFirst(byTrust, 'datacenter'),
+    datacenter,
     rack: findFirst(byTrust, 'rack'),
+    hasDefaultLocation: views.some(view => view.record.datacenter === datacenter && showsDefaultLocation(view)),
     tokenCount: findFirst(records, 'tokenCount') ?? (tokens && located(tokens.value.length, tokens.span)),
     tokens,
     version: findFirst(records, 'version') ?? findFirst(settings, 'version'),

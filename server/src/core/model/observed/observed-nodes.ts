@@ -56,6 +56,13 @@ function observeLocation({ draft: { observed }, location }: Pick<Node, 'draft' |
   }
 }
 
+/** Advice about replication must not count a node in a datacenter that it is not in. */
+function observeReliableLocation(node: Node): NodeLocation {
+  if (!node.draft.observed?.hasDefaultLocation) return observeLocation(node)
+  const missing = unknown('nodetool shows only a default location for the down node')
+  return { datacenter: missing, rack: missing, source: 'unknown' }
+}
+
 /** Fills in the facts that the node's files leave unknown. */
 export function addObservedFacts(node: Node): Node {
   const { observed, observedCluster } = node.draft
@@ -64,7 +71,7 @@ export function addObservedFacts(node: Node): Node {
   const common = { ...node, observed, knownAddresses: [...new Set([...node.knownAddresses, ...addresses])] }
   if (node.files.length === 0 && !node.deployed) return describeSnapshotNode(common)
   const { location, tokens, tokenCount, config } = node
-  const observedLocation = observeLocation(node)
+  const observedLocation = observeReliableLocation(node)
   const hasSameCount = tokenCount.kind !== 'known' || tokenCount.value === observed.tokenCount?.value
   return {
     ...common,
@@ -84,7 +91,7 @@ function describeSnapshotNode(node: Node): Node {
   const orMissing = <T>(fact: Fact<T>) => (fact.kind === 'known' ? fact : missing)
   const address = observed.address && normalizeIpAddress(observed.address)
   const broadcast = address ? known(address, observed.span) : missing
-  const { datacenter, rack, source } = observeLocation(node)
+  const { datacenter, rack, source } = observeReliableLocation(node)
   return {
     ...node,
     span: observed.span,

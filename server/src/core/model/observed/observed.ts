@@ -32,6 +32,8 @@ export interface ObservedNode {
   readonly mode: ObservedMode
   readonly datacenter: Located<string> | undefined
   readonly rack: Located<string> | undefined
+  /** The node is down, and the datacenter is probably the default of a node that has no gossip about it. */
+  readonly hasDefaultLocation: boolean
   readonly tokenCount: Located<number> | undefined
   readonly tokens: Located<readonly bigint[]> | undefined
   readonly version: Located<string> | undefined

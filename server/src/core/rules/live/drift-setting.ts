@@ -129,7 +129,10 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
   const drift = findDrift(node, name, configured)
   if (!drift) return
   const { output, cause } = drift
-  const { command } = getSettingActivation(node.version.series, name)
+  const command =
+    name === 'hinted_handoff_disabled_datacenters' && String(configured.value) === ''
+      ? 'nodetool enablehintsfordc'
+      : getSettingActivation(node.version.series, name).command
   const printed = findPrintedSetting(output, name)!
   const fileName = getNodeSettingName(node, name)
   const fileText = knownValue(getRawNodeSetting(node, name))

@@ -4,7 +4,8 @@ import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import type { NodeRecord } from '../../syntax/saved-output/saved-output.ts'
+import { lacksGossip, showsDefaultLocation } from '../../model/observed/default-location.ts'
+import type { NodeView } from '../../model/observed/observed.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -50,7 +51,7 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
     const records = nodes.flatMap(node => node.observed?.views.map(({ record }) => record) ?? [])
     const realNames = new Set(records.flatMap(record => (lacksGossip(record) ? [] : (record.datacenter?.value ?? []))))
     const misplaced = nodes.flatMap(node => {
-      const record = node.observed?.views.find(view => isMisplaced(node, view.record, realNames))?.record
+      const record = node.observed?.views.find(view => isMisplaced(node, view, realNames))?.record
       return record?.datacenter ? { node, datacenter: record.datacenter } : []
     })
     for (const [name, group] of groupBy(misplaced, ({ datacenter }) => datacenter.value)) {
@@ -71,11 +72,10 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
   },
 })
 
-const lacksGossip = ({ state, loadBytes }: NodeRecord) => state?.value === 'down' && loadBytes === undefined
-
-function isMisplaced({ observed }: Node, record: NodeRecord, realNames: ReadonlySet<string>): boolean {
+function isMisplaced({ observed }: Node, view: NodeView, realNames: ReadonlySet<string>): boolean {
+  const { record } = view
   const name = record.datacenter?.value
   if (name === undefined || !lacksGossip(record) || realNames.has(name)) return false
-  if (name === 'UNKNOWN_DC' || (name === 'DC1' && record.rack?.value === 'r1')) return true
+  if (showsDefaultLocation(view)) return true
   return observed!.views.some(({ record: other }) => other.datacenter && !lacksGossip(other))
 }

@@ -100,7 +100,9 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     const isFailureCertain = workloads.some(
       workload => workload.isDeclared && failing.some(impact => impact.workload === workload),
     )
-    const isHarmless = isKnown && failing.length + uncertain.length + atRisk.length === 0
+    // A request that may fail with all nodes up has no impact, and is no evidence either way.
+    const isHarmless =
+      isKnown && impacts.length === workloads.length && failing.length + uncertain.length + atRisk.length === 0
     const state = first.observed!.views.find(({ record }) => record.state?.value === 'down')?.record.state
     const { isReplacement } = first.observed!
     yield {
