@@ -24,7 +24,7 @@ export function buildChecklist(lines: readonly PlanLine[]): readonly ChecklistIt
     const { label, kind, text } = line
     if (label === 'CQL') items.push({ label: 'Run', status: 'task', text: 'In cqlsh:', commands: [text], diff: [] })
     else if (kind === 'command') items.at(-1)!.commands.push(text)
-    else if (kind === 'change') items.at(-1)!.diff.push(...toDiffLines(text))
+    else if (kind === 'change') items.at(-1)!.diff.push(...toDiffLines(text, items.at(-1)!.text.startsWith('Create ')))
     else items.push({ label, status: getStatus(line), text, commands: [], diff: [] })
   }
   return items.sort((a, b) => Number(b.status === 'fails') - Number(a.status === 'fails'))
@@ -37,11 +37,11 @@ function getStatus({ label, kind }: PlanLine): ChecklistItem['status'] {
 }
 
 /** Converts a line of a diff, a change of the form `key: old → new`, or a line of a new file. */
-function toDiffLines(text: string): readonly DiffLine[] {
+function toDiffLines(text: string, isNewFile: boolean): readonly DiffLine[] {
   if (text.startsWith('- ') || text.startsWith('+ '))
     return [{ kind: text.startsWith('-') ? 'removed' : 'added', text }]
   const [colon, arrow] = [text.indexOf(': '), text.indexOf(' → ')]
-  if (colon < 0 || arrow < colon) return [{ kind: 'context', text }]
+  if (colon < 0 || arrow < colon) return [isNewFile ? { kind: 'added', text: `+ ${text}` } : { kind: 'context', text }]
   const [key, from, to] = [text.slice(0, colon), text.slice(colon + 2, arrow), text.slice(arrow + 3)]
   return [
     ...(from === '(not set)' ? [] : [{ kind: 'removed', text: `- ${key}: ${from}` } as const]),

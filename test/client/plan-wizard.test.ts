@@ -194,6 +194,7 @@ test('the checklist shows settings as a diff, attaches commands to tasks, and pu
   const [port] = await listItems('change-client-port', { to: '9142' })
   expect(port!.flatMap(({ diff }) => diff).at(-1)).toEqual({ kind: 'added', text: '+ native_transport_port: 9142' })
   const lowering = (await listItems('change-factor', { keyspace: 'shop', dc: 'dc1', to: '1' })).flat()
+  expect(lowering.flatMap(({ diff }) => diff).at(-1)?.kind).toBe('added')
   expect(lowering.find(({ text }) => text === 'In cqlsh:')).toMatchObject({
     status: 'task',
     commands: [expect.stringContaining('ALTER KEYSPACE shop')],

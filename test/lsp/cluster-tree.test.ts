@@ -112,7 +112,7 @@ test('lists clients and the workloads of foretell.yaml', async () => {
 }`,
   }
   expect(renderTree(await requestTree(files)).slice(-2)).toEqual([
-    '  client checkout · shop · LOCAL_ONE · dc1',
+    '  client checkout · client of shop · LOCAL_ONE · dc1',
     '  client shop workload · reads ONE · writes QUORUM · dc2',
   ])
 })

@@ -177,7 +177,11 @@ function buildClientItem(client: Client, { cluster, toUri }: ClusterContext): Cl
   return {
     kind: 'client',
     name: variant === undefined ? name : `${name} (${variant})`,
-    detail: joinDetails(knownValue(keyspace), knownValue(consistency), knownValue(loadBalancing.localDatacenter)),
+    detail: joinDetails(
+      keyspace.kind === 'known' ? `client of ${keyspace.value}` : 'client',
+      knownValue(consistency),
+      knownValue(loadBalancing.localDatacenter),
+    ),
     cluster,
     ...toLocationField(span, toUri),
     children: [],

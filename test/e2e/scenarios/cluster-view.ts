@@ -1,6 +1,6 @@
 /** The view in the activity bar: its empty state, its context menus, and the plan wizard that they start. */
 import assert from 'node:assert/strict'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import type { Stage } from './stage-types.ts'
@@ -132,18 +132,17 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     await page.waitForFunction('navigator.clipboard.readText().then(text => text.startsWith("ALTER KEYSPACE shop"))')
   })
   await step('edits are written only after the preview', async () => {
-    const readSchema = () => readFileSync(join(folder, 'schema.cql'), 'utf8')
-    const before = readSchema()
+    const migration = 'schema_001_alter_replication.cql'
     await plan.getByRole('button', { name: 'Preview Edits' }).click()
-    await page.locator('.bulk-edit-panel .monaco-list-row', { hasText: 'schema.cql' }).waitFor()
+    await page.locator('.bulk-edit-panel .monaco-list-row', { hasText: migration }).first().waitFor()
     await picture('preview')
-    assert.equal(readSchema(), before)
+    assert.equal(existsSync(join(folder, migration)), false)
     await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
     await page.locator('.tab', { hasText: 'Plan: change-factor' }).click()
     await plan.getByText('The edits were applied').waitFor()
     await runCommand('File: Save All Files')
     await page.locator('.tab.dirty').waitFor({ state: 'detached' })
-    assert.match(readSchema(), /'frankfurt': 2/)
+    assert.match(readFileSync(join(folder, migration), 'utf8'), /'frankfurt': 2/)
   })
   await step('the checklist keeps its ticks after a reload', async () => {
     await page.reload()
