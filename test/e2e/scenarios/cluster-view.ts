@@ -129,7 +129,9 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     await picture('plan')
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await plan.locator('.command', { hasText: 'ALTER KEYSPACE' }).getByRole('button', { name: 'Copy' }).click()
-    await page.waitForFunction('navigator.clipboard.readText().then(text => text.startsWith("ALTER KEYSPACE shop"))')
+    const readClipboard = () => page.evaluate<string>('navigator.clipboard.readText()')
+    for (let attempt = 0; attempt < 100 && (await readClipboard()) === ''; attempt++) await page.waitForTimeout(100)
+    assert.match(await readClipboard(), /^ALTER KEYSPACE shop/)
   })
   await step('edits are written only after the preview', async () => {
     const migration = 'schema_001_alter_replication.cql'
