@@ -120,5 +120,5 @@ export function describeMissingRingTokens({ topology }: ClusterAnalysisInput): s
   const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
   if (names.length === 0) return 'Foretell cannot compute the token ring for this partitioner'
   const nodes = `${names.length === 1 ? 'node' : 'nodes'} ${formatList(names, 4)}`
-  return `the tokens of ${nodes} are unknown (they come from initial_token or a token file in foretell.yaml)`
+  return `the tokens of ${nodes} are unknown (set initial_token, or name a token file in foretell.yaml)`
 }

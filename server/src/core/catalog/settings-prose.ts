@@ -397,7 +397,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   truncate_request_timeout: ['How long a coordinator waits for `TRUNCATE`, which needs a response from every node.'],
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],
   internode_timeout: [
-    'Whether the timeout of a request starts when the coordinator sends it, not when the replica receives it.',
+    'With `true`, a timeout starts when the coordinator sends the request, not when the replica receives it.',
     'The replica drops requests that have already timed out. The clocks of all nodes must be synchronized for this.',
     'By default, it is on from 4.0 onward.',
   ],
@@ -651,7 +651,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   trace_type_query_ttl: ['How long query traces are kept.'],
   trace_type_repair_ttl: ['How long repair traces are kept.'],
   replica_filtering_protection: [
-    'Limits how many rows a coordinator keeps in memory for a filtered read. It needs them to detect stale results.',
+    'In a filtered read, the coordinator keeps rows in memory to detect stale results. This limits their number.',
   ],
   partition_size_warn_threshold: [
     'Guardrail that logs a warning when a flush or compaction writes a partition larger than this size.',
@@ -672,11 +672,11 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'It makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   repaired_data_tracking_for_partition_reads_enabled: [
-    'Whether single-partition reads compare the repaired data of replicas. They do so only if the responses differ.',
+    'Whether single-partition reads compare the repaired data of replicas when their responses differ.',
     'It makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   report_unconfirmed_repaired_data_mismatches: [
-    'Whether metrics also count unconfirmed differences in repaired data. An unfinished repair may be their cause.',
+    'Whether metrics also count differences in repaired data that an unfinished repair may have caused.',
   ],
   thrift_prepared_statements_cache_size_mb: ['The memory for the cache of statements prepared by Thrift clients.'],
   back_pressure_strategy: ['The class that slows down writes when replicas fall behind. It has no effect since 4.0.'],
@@ -881,7 +881,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   streaming_state_size: ['The memory for the stream statistics in table `system_views.streaming`.'],
   streaming_stats_enabled: ['Whether the node collects stream statistics for table `system_views.streaming`.'],
   tombstone_read_purgeable_metric_granularity: [
-    'Controls a metric for tombstones that compaction could already remove. Reads can count them by row or by cell.',
+    'Reads can count the tombstones that compaction could already remove. This selects counting by row or by cell.',
   ],
   traverse_auth_from_root: [
     'The order in which permissions are looked up.',

@@ -56,5 +56,5 @@ export function describeRepairAfterDowntime(
 export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
-  verify: 'The next repair of each table must finish within gc_grace_seconds of its last one.',
+  verify: 'For each table, the next repair must finish at most gc_grace_seconds after the previous repair.',
 }

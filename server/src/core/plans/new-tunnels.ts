@@ -163,7 +163,7 @@ export function buildTunnelCommands(
       kind: 'run',
       on: newHostsLabel,
       command: `wg-quick up ${name}`,
-      verify: `After you ping each peer from the new host, \`wg show ${name} latest-handshakes\` shows no 0.`,
+      verify: `Ping each peer from the new host. In \`wg show ${name} latest-handshakes\`, no peer may show 0.`,
       undo: `Run \`wg-quick down ${name}\`.`,
     },
   ]

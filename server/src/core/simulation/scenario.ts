@@ -128,7 +128,8 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
   }
 })
 
-const noAuthenticationAssumption = 'Authentication is disabled. The snapshot does not show the `authenticator` setting.'
+const noAuthenticationAssumption =
+  'Authentication is assumed to be disabled, because the snapshot does not show the `authenticator` setting.'
 
 function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
   if (requested?.kind === 'networkTopology') return [...requested.rfByDatacenter.keys()]

@@ -131,7 +131,10 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
         `on storage_port ${knownValue(reference.storagePort) ?? 7000}.`,
       ),
     },
-    checkKeyspacesKnown('with your data', 'With SimpleStrategy, a new node would become a replica while it is empty.'),
+    checkKeyspacesKnown(
+      'that holds your data',
+      'With SimpleStrategy, a new node would become a replica while it is empty.',
+    ),
     { description: `Every driver has its local datacenter set, so that it will not start using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),
   ],

@@ -139,7 +139,7 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   return {
     description: joinSentences(
       `The racks of datacenter ${datacenter} should stay balanced.`,
-      msg`Rack ${rack} will have ${newSize} [node|nodes] (nodes in other racks: ${otherSizes.join(', ') || 'none'}).`,
+      msg`Rack ${rack} will have ${newSize} [node|nodes] (other rack sizes: ${otherSizes.join(', ') || 'none'}).`,
     ),
     isMet: isBalanced,
   }

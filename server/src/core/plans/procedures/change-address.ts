@@ -118,7 +118,7 @@ function draftAddress(state: PlanClusterState, { node: { name }, to }: AddressCh
 const listPreconditions = (state: PlanClusterState, { node, to }: AddressChange) => [
   stableRingPrecondition,
   buildOutagePrecondition(state, `node ${node.name}`, [`node:${node.name}`]),
-  { description: `Firewalls, certificates and client contact points that name the old address also cover ${to}.` },
+  { description: `You have added ${to} wherever firewalls, certificates and clients use the old address.` },
 ]
 
 const describeRingCheck = ({ from, to }: AddressChange) =>

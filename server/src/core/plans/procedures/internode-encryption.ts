@@ -80,7 +80,7 @@ export const internodeEncryptionProcedure: Procedure = {
       title: mode === 'none' ? 'Disable TLS between nodes' : `Enable TLS between nodes (${mode})`,
       rationale: joinSentences(
         'Restarted nodes must stay connected to the nodes that have not restarted yet.',
-        'So all nodes must first accept a kind of connection, before any node starts to use it.',
+        'So all nodes first accept connections with and without TLS. Only then do they change how they connect.',
       ),
       steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, nodes),
     })

@@ -95,8 +95,8 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
       pointOfNoReturn,
       {
         description:
-          'The Service State is GOSSIP. Any other state means that the service is already initialized. ' +
-          'In that case, skip the first command.',
+          '`nodetool cms describe` shows the Service State GOSSIP. ' +
+          'If it shows another state, the service is already initialized, so skip the first command.',
         verifyWith: 'nodetool cms describe',
       },
     ],

@@ -30,11 +30,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'storage compatibility mode that skips UPGRADING',
-  description:
-    'Reports a cluster of two or more nodes that skips a step of storage_compatibility_mode. One case is a change ' +
-    'from a mode such as CASSANDRA_4 directly to NONE. The other is an upgrade that starts the new version in mode ' +
-    'UPGRADING or NONE. Note that NONE is the default in 6.0. With cass-operator and K8ssandra, it is also the ' +
-    'default in 5.0.',
+  description: joinSentences(
+    'Reports a cluster of two or more nodes that skips a step of storage_compatibility_mode.',
+    'The order is the old mode (such as CASSANDRA_4), then UPGRADING, then NONE.',
+    'It is a mistake to go from the old mode directly to NONE.',
+    'It is also a mistake to upgrade directly into UPGRADING or NONE.',
+    'This can happen by default: 6.0 uses NONE, and so does 5.0 with cass-operator or K8ssandra.',
+  ),
   rationale:
     'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
     'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +

@@ -19,8 +19,9 @@ export default defineRule({
   description: joinSentences(
     'Reports a new statement that drops a keyspace, table, materialized view or column, or that truncates a table.',
     'The finding is usually an error.',
-    'It is a warning for a view, in a cleanup script, or on a single development node.',
-    'The rule skips rollback scripts, and objects that were created in the same edit.',
+    'It is only a warning for a view, a cleanup script or a single development node.',
+    'Rollback scripts are not reported.',
+    'Neither are objects that the same edit creates.',
   ),
   rationale: joinSentences(
     'These statements take effect on all replicas in all datacenters at once, and no statement undoes them.',

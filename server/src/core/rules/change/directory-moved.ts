@@ -19,10 +19,13 @@ export default defineRule({
   description:
     'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
     'hints_directory.',
-  rationale:
-    'Without its data, a node acts like a new node. It will not start if a running node still knows its address. ' +
-    'Otherwise, it can start empty. Writes that are only in the old commit log are lost unless the node was shut ' +
-    'down cleanly. Hints in the old directory are never delivered.',
+  rationale: joinSentences(
+    'Cassandra does not move files to a new directory.',
+    'Without its data, a node acts like a new node.',
+    'It will not start if a running node knows its address, and otherwise it can start empty.',
+    'Without its commit log, a node loses unflushed writes, unless it was shut down cleanly.',
+    'Hints in the old directory are never delivered.',
+  ),
   remedy:
     'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
     'node.',

@@ -27,11 +27,13 @@ export default defineRule({
   description:
     'Reports a change of internode encryption that breaks a rolling restart. Restarted nodes and nodes with the old ' +
     'settings cannot connect to each other.',
-  rationale:
-    'A node that restarts with encryption connects to its peers with TLS, and peers that still run with the old ' +
-    'settings reject the connection. The node finds no peer and will not start. Before 5.0, `optional: true` ' +
-    'affects only incoming connections. In 5.0 and later, a node with that setting also retries outgoing ' +
-    'connections without TLS.',
+  rationale: joinSentences(
+    'A node that restarts with encryption connects to its peers with TLS,',
+    'and peers that still run with the old settings reject the connection.',
+    'The node finds no peer and will not start.',
+    'Before 5.0, setting `optional: true` on that node does not help, because it affects only incoming connections.',
+    'From 5.0, it also makes the node retry without TLS.',
+  ),
   remedy:
     'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +
     '`internode_encryption: none`. Second, set `internode_encryption: all` and `optional: true`. Third, set ' +

@@ -17,8 +17,9 @@ export default defineRule({
   title: 'lowered gc_grace_seconds',
   description: 'Reports an existing table or materialized view whose gc_grace_seconds is lowered.',
   rationale: joinSentences(
-    'The new value also applies to existing tombstones, so the next compaction can purge those that are older.',
-    'If a replica has missed such a deletion, the deleted data comes back.',
+    'The new value also applies to existing tombstones.',
+    'The next compaction can purge all tombstones that are older than the new value.',
+    'If a replica has missed one of these deletions, the deleted data comes back.',
   ),
   remedy: joinSentences(
     'Run a full repair of the table right before the change.',

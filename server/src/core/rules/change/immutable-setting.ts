@@ -26,10 +26,13 @@ export default defineRule({
     'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins, and checks ' +
     'them at every start. It will not start if the configuration differs. The exception is a different ' +
     'partitioner in Cassandra 5.0. In that case, the node skips all its SSTables and acts as a new, empty node.',
-  remedy:
-    'Restore the old value. For another number of tokens, datacenter or rack, you need new nodes. Either ' +
-    'decommission and add the nodes again, one at a time, or add a new datacenter. Neither method works for ' +
-    'cluster_name or partitioner, because nodes with different values ignore each other.',
+  remedy: joinSentences(
+    'Restore the old value.',
+    'To change the number of tokens, the datacenter or the rack, you need new nodes.',
+    'Decommission each node and add it again, one at a time.',
+    'Or add a new datacenter.',
+    'You cannot change cluster_name or partitioner this way, because nodes with different values ignore each other.',
+  ),
   errorMessages: [
     'Saved cluster name … != configured name …',
     'Cannot change the number of tokens from … to …',

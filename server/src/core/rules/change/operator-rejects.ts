@@ -26,7 +26,7 @@ export default defineRule({
     'Reports an edit that the Kubernetes operator does not allow.',
     'You cannot rename, reorder or remove racks, or add a rack without enough nodes.',
     'You cannot change the data volume claim or fixed fields, such as the cluster or datacenter name.',
-    'K8ssandra also rejects a new num_tokens, and adding one datacenter while removing another.',
+    'In K8ssandra, you also cannot change num_tokens, or add and remove datacenters in the same edit.',
     `The finding is only a warning if you turn off validation with the annotation ${code(bypassAnnotation)}.`,
   ),
   rationale: joinSentences(

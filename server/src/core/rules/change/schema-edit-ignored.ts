@@ -22,7 +22,7 @@ export default defineRule({
     'Reports a schema edit that an existing cluster will never apply.',
     'There are three cases.',
     'You edit `CREATE … IF NOT EXISTS` for an existing object.',
-    'You edit a numbered migration that already exists in the base revision.',
+    'You edit a numbered migration script that existed before this edit.',
     'Or you change a primary key, clustering order or column type in a CREATE statement.',
     'A CREATE statement is not reported if you also add the matching ALTER statement.',
   ),

@@ -20,9 +20,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed list with every seed replaced',
-  description:
-    'Reports a node whose new seed list keeps none of the old seeds. The finding is an error if the node has ' +
-    'nobody left to contact: no known seed and no other node. That error applies only before Cassandra 6.0.',
+  description: joinSentences(
+    'Reports a node whose new seed list keeps none of the old seeds.',
+    'Before Cassandra 6.0, the finding is an error if the node has no known seed and no other node to contact.',
+  ),
   rationale:
     'After every seed is replaced, a restarting node depends on the new seeds. ' +
     'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +

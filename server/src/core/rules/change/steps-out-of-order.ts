@@ -18,7 +18,7 @@ export default defineRule({
     'Each step of a procedure is safe only once the previous step is finished on all nodes.',
     'If one edit contains several steps, they reach each node together.',
   ),
-  remedy: 'Run `foretell plan` on the base revision, and make one edit for each step.',
+  remedy: 'Run `foretell plan` on the files as they were before this edit. Then make one edit for each step.',
   sources: ['Foretell: comparison of the edit with the steps of each procedure'],
   supersededBy: [
     { rule: 'change/*', sharing: 'node', minSeverity: 'warning' },

@@ -21,9 +21,12 @@ export default defineRule({
     'During a rolling restart, restarted nodes listen on the new port while the others still connect to the old ' +
     'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
-  remedy:
-    'Stop all nodes for this change. From Cassandra 4.0, you can instead migrate to a new datacenter that uses the ' +
-    'new port. From 4.0, both methods also need the new port in the seed lists, as `address:port`.',
+  remedy: joinSentences(
+    'Stop all nodes for this change.',
+    'From Cassandra 4.0, also put the new port in the seed lists, as `address:port`.',
+    'From 4.0, you can avoid the shutdown by migrating to a new datacenter that uses the new port.',
+    'That method also needs the port in the seed lists.',
+  ),
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
   invalid: `

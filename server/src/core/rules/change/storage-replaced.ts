@@ -22,8 +22,8 @@ export default defineRule({
   description: joinSentences(
     'Reports a container that will no longer find its data or commit log, because its volume changes or is removed.',
     'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
-    'The finding is only a warning in three cases: only the commit log moves, the old storage was not persistent,',
-    'or the cluster is a single development node.',
+    'The finding is only a warning if just the commit log moves, or if the old storage was not persistent.',
+    'The same applies to a single development node.',
   ),
   rationale: joinSentences(
     'Neither Docker nor Kubernetes copies data to a new volume. A node without its data counts as a new node, and will',
@@ -31,8 +31,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Restore the old volume.',
-    'To rename a Compose project or volume key safely, set `name:` under the top-level `volumes` to the name of the',
-    'existing volume.',
+    'In Compose, you can rename the project or a volume and keep the data.',
+    'To do so, set `name:` in the top-level `volumes` section to the name of the existing volume.',
     'To move to new storage, take one node at a time: drain and stop it, copy its files, and start it.',
   ),
   errorMessages: ['A node with address … already exists, cancelling join'],

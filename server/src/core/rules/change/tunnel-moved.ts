@@ -78,8 +78,8 @@ PersistentKeepalive = 25
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
           'Its tunnels will be down until both ends have loaded the new WireGuard configuration.',
           keepalive > 0
-            ? `They also recover when this host sends a keepalive (within ${keepalive} s).`
-            : 'They also recover when this host sends a packet.',
+            ? `They recover sooner if this host sends a keepalive (within ${keepalive} s).`
+            : 'They recover sooner if this host sends a packet.',
           'Open the new port in the firewall first.',
         ),
         entities: [hostEntity(after)],

@@ -14,10 +14,10 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'credentials that contradict the nodes',
+  title: 'client and nodes that disagree about authentication',
   description: joinSentences(
-    'Reports a client without credentials for nodes that require a password, or with credentials for nodes that',
-    'do not check them.',
+    'Reports a client that has no credentials, although the nodes require a password.',
+    'Also reports a client that has credentials, although the nodes do not check them.',
   ),
   rationale: joinSentences(
     'A node with PasswordAuthenticator rejects a client without credentials. A node with AllowAllAuthenticator',

@@ -12,10 +12,10 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'default SERIAL across datacenters',
+  title: 'lightweight transactions that cross datacenters by default',
   description: joinSentences(
-    'Reports a client that uses a local consistency level but sets no serial consistency level, if its keyspace',
-    'has replicas in several datacenters.',
+    'Reports a client that uses a level such as LOCAL_QUORUM, but sets no serial consistency level.',
+    'Applies only if its keyspace has replicas in several datacenters.',
   ),
   rationale: joinSentences(
     'The serial consistency level is separate from the normal one, and its default is SERIAL. Lightweight',
@@ -72,7 +72,8 @@ datastax-java-driver {
         message: joinSentences(
           `${name} uses ${consistency.value}, but its lightweight transactions use the default SERIAL.`,
           msg`They need a majority of the replicas of keyspace ${code(keyspace)} across datacenters ${datacenters}.`,
-          'If it runs any, and only one datacenter updates each row, set `serial-consistency` to LOCAL_SERIAL.',
+          'If only one datacenter updates each row, set `serial-consistency` to LOCAL_SERIAL.',
+          'Ignore this finding if the client runs no lightweight transactions.',
         ),
       }
     }),

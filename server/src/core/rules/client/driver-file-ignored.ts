@@ -10,14 +10,15 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'driver file that Spring Boot ignores',
+  title: 'application.conf that Spring Boot ignores',
   description: joinSentences(
-    'Reports an application.conf with driver settings in a Spring Boot application that does not set',
-    '`spring.cassandra.config`.',
+    'Reports driver settings in application.conf that Spring Boot will not load.',
+    'This happens when `spring.cassandra.config` is not set.',
   ),
   rationale: joinSentences(
-    "The driver loads application.conf by itself, but Spring Boot builds the driver's configuration from its",
-    'own properties. It reads a HOCON file only if `spring.cassandra.config` names it.',
+    'Without Spring Boot, the driver loads application.conf automatically.',
+    'Spring Boot configures the driver from its own properties instead.',
+    'It reads application.conf only if `spring.cassandra.config` names that file.',
   ),
   remedy: joinSentences(
     "Set `spring.cassandra.config` to `classpath:application.conf`. Spring's properties take precedence over",

@@ -17,18 +17,22 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'contact points that one failure takes down',
+  title: 'contact points that can all be down at once',
   description: joinSentences(
-    'Reports a client whose contact points are a single node, are all outside its local datacenter, or are all',
-    'in the datacenter that it is meant to fail over from.',
+    'Reports a client whose contact points can all be down at once.',
+    'There are three cases.',
+    'The client has only one contact point.',
+    'It has none in its local datacenter.',
+    'Or it should fail over, but has contact points only in its local datacenter.',
   ),
   rationale: joinSentences(
     'The driver needs one contact point to open a session, and then discovers the other nodes. A running',
     'application survives the failure of its contact points, but it cannot restart until one of them is back.',
   ),
   remedy: joinSentences(
-    'List two or three nodes of the local datacenter, in different racks. If the client fails over, add a node',
-    'of the other datacenter. The driver then logs a warning about it, but works.',
+    'List two or three nodes of the local datacenter, in different racks.',
+    'If the client fails over, add a node of the other datacenter.',
+    'The driver logs a warning about that remote node, but still works.',
   ),
   errorMessages: [
     'Could not reach any contact point',

@@ -14,9 +14,9 @@ export default defineRule({
   title: 'client setting that is rejected',
   description: 'Reports a consistency level, timeout, port, number or list that the driver or Spring Boot rejects.',
   rationale: joinSentences(
-    "Spring Boot accepts any spelling of a consistency level, such as `local-quorum`. In the driver's own file,",
-    'only the exact name in upper case works. A value that cannot be converted stops the application at',
-    'startup, or fails its requests.',
+    'With an invalid value, the application does not start, or its requests fail.',
+    'In application.conf, a consistency level must be spelled exactly, such as `LOCAL_QUORUM`.',
+    'Spring Boot properties also accept other spellings, such as `local-quorum`.',
   ),
   remedy: 'Correct the value.',
   sources: ['Java driver: DefaultConsistencyLevelRegistry.nameToLevel'],

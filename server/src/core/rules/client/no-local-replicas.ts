@@ -17,9 +17,10 @@ export default defineRule({
   title: 'no replicas in the local datacenter of a client',
   description: 'Reports a client whose keyspace has no replicas in its local datacenter.',
   rationale: joinSentences(
-    'LOCAL_ONE and LOCAL_QUORUM count only the replicas in the datacenter of the coordinator, so without any',
-    'they always fail. Failover does not help, because the driver tries the local nodes first and retries only',
-    'once. At other consistency levels, every request waits for another datacenter.',
+    'LOCAL_ONE and LOCAL_QUORUM count only the replicas in the datacenter of the coordinator.',
+    'If it has no replicas, these requests always fail.',
+    'Failover does not help, because the driver tries the local nodes first and retries only once.',
+    'At other consistency levels, every request waits for another datacenter.',
   ),
   remedy: joinSentences(
     'Point the client at a datacenter with replicas. To add replicas instead, follow `foretell plan',

@@ -19,10 +19,12 @@ export default defineRule({
   title: 'stale reads after a failover of the driver',
   description: 'Reports a client that fails over to another datacenter at LOCAL_ONE or LOCAL_QUORUM.',
   rationale: joinSentences(
-    'Only local replicas acknowledge a write at a local consistency level, so the other datacenter may not have',
-    'it yet when the driver fails over. The driver also returns to the local nodes as soon as they accept',
-    'connections. They then lack the writes of the outage until hints are delivered. After an outage that is',
-    'longer than the hint window, only a repair restores those writes.',
+    'At a level such as LOCAL_QUORUM, a write waits only for local replicas.',
+    'After a failover, the other datacenter may not have that write yet.',
+    'Reads can be stale again after the outage,',
+    'because the driver returns as soon as the local nodes accept connections.',
+    'These nodes lack the writes that they missed until hints are delivered.',
+    'If the outage was longer than the hint window, they need a repair.',
   ),
   remedy: joinSentences(
     'After an outage, start the nodes with `-Dcassandra.start_native_transport=false`. Run `nodetool',
@@ -77,8 +79,8 @@ datastax-java-driver {
         message: joinSentences(
           `${name} may read stale data at ${level} after it fails over to ${formatDatacenters(remote, 3)},`,
           `and again when it returns to ${local}. The driver returns as soon as the nodes accept connections.`,
-          'Keep their client port closed until hints are delivered,',
-          msg`or until a repair has finished if the outage was longer than the hint window${window}.`,
+          'After an outage, keep their client port closed until hints are delivered.',
+          msg`If the outage was longer than the hint window${window}, keep it closed until a repair has finished.`,
         ),
       }
     }),

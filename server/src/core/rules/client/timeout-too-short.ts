@@ -23,8 +23,9 @@ export default defineRule({
   versions: 'all',
   title: 'client timeout below the minimum latency',
   description: joinSentences(
-    'Reports a client whose request timeout is below, or less than twice, the time that its consistency level',
-    'needs for cross-datacenter round trips. Uses the round-trip times (`network.links`) in foretell.yaml.',
+    'Reports a client whose request timeout is too short for requests to another datacenter.',
+    'The timeout should be at least twice the time that the round trips take.',
+    'Uses the round-trip times (`network.links`) in foretell.yaml.',
   ),
   rationale: joinSentences(
     'A request that waits for replicas in another datacenter takes at least one round trip, and a lightweight',

@@ -13,10 +13,10 @@ export default defineRule({
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'TLS setting that contradicts the nodes',
+  title: 'client and nodes that disagree about TLS',
   description: joinSentences(
-    'Reports a client that uses TLS with nodes that do not offer it, or that does not use TLS with nodes that',
-    'require it.',
+    'Reports a client that uses TLS, although the nodes do not offer it.',
+    'Also reports a client without TLS, although the nodes require it.',
   ),
   rationale: joinSentences(
     'The driver does not negotiate TLS. If one side expects a TLS handshake and the other does not, every',

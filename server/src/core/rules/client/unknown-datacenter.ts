@@ -23,11 +23,12 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'local datacenter that does not exist',
-  description: 'Reports a client whose `local-datacenter` is not the datacenter of any node, or that has none.',
+  description: 'Reports a client whose `local-datacenter` is not set, or names a datacenter that has no nodes.',
   rationale: joinSentences(
-    'The driver ignores all nodes outside its local datacenter, and compares the names with their case. If no',
-    'node matches, the session opens, but every request fails. Examples often use `datacenter1`, which is only',
-    'the name that SimpleSnitch gives.',
+    'The driver ignores all nodes outside its local datacenter.',
+    'The name is case-sensitive.',
+    'If no node matches, the session opens, but every request fails.',
+    'Examples often use `datacenter1`, but that is only the name that nodes get with SimpleSnitch.',
   ),
   remedy: 'Set `local-datacenter` to the name that `nodetool status` prints for the nodes near the application.',
   errorMessages: [

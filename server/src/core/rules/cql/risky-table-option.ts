@@ -14,12 +14,12 @@ export default defineRule({
   title: 'table option that is rarely a good choice',
   description: joinSentences(
     'Reports table options that make a table slow or unsafe.',
-    'For compaction, it reports `enabled: false` and leveled SSTables of 16 MiB or less.',
-    'It reports TimeWindowCompactionStrategy with more than 100 windows or without a default TTL.',
-    'For caching, it reports a row cache for whole partitions and a disabled key cache.',
-    'It reports disabled compression, chunks above 64 KiB and `crc_check_chance = 0`.',
-    "It also reports `speculative_retry = 'ALWAYS'`, a read_repair_chance above 0, and a bloom_filter_fp_chance",
-    'outside 0.001 to 0.1.',
+    'Compaction: `enabled: false`, or leveled SSTables of 16 MiB or less.',
+    'TimeWindowCompactionStrategy: more than 100 windows, or no default TTL.',
+    'Caching: a row cache for whole partitions, or a disabled key cache.',
+    'Compression: disabled, chunks above 64 KiB, or `crc_check_chance = 0`.',
+    "Reads: `speculative_retry = 'ALWAYS'`, a read_repair_chance above 0,",
+    'or a bloom_filter_fp_chance outside 0.001 to 0.1.',
   ),
   rationale: joinSentences(
     'Each of these values suits a rare workload, and is often copied from another table or left over from an',

@@ -42,8 +42,10 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Lower the TTL, or set it to 0 if the data need not expire.',
-    'From 5.0 on, moving storage_compatibility_mode through UPGRADING to NONE extends the limit to 2106.',
-    'With `-Dcassandra.expiration_date_overflow_policy=CAP`, the writes succeed and their data expires on 2038-01-19.',
+    'From Cassandra 5.0, you can extend the limit to 2106.',
+    'To do so, set storage_compatibility_mode to UPGRADING, and then to NONE.',
+    'Another option is `-Dcassandra.expiration_date_overflow_policy=CAP`.',
+    'The writes then succeed, but their data expires on 2038-01-19.',
   ),
   errorMessages: ['Request on table … with default ttl of … seconds exceeds maximum supported expiration date of …'],
   sources: [

@@ -9,7 +9,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'operator option for a Java version that the pods do not run',
+  title: 'Java 11 option for pods that run a later Java',
   description: joinSentences(
     'Reports Java 11 options that have no effect with Cassandra 5.0 or later.',
     'In a K8ssandraCluster, these are `gc`, `gc_g1_*` and `additionalJvm11ServerOptions`.',

@@ -18,7 +18,7 @@ export default defineRule({
   rationale: joinSentences(
     'The password seeder is the container with CASSANDRA_PASSWORD_SEEDER=yes.',
     'Only this container creates the user or sets its password, and only on its first start.',
-    'On their first start, the other containers wait for that login, and exit if it never works.',
+    'Without a seeder, the containers wait for a login that never works, and exit.',
     'After a restart, they run with the default user `cassandra` and the default password.',
   ),
   remedy: joinSentences(

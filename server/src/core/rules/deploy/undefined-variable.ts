@@ -14,12 +14,12 @@ export default defineRule({
   versions: 'all',
   title: 'undefined Ansible variable',
   description: joinSentences(
-    'Reports an Ansible variable that a Cassandra or WireGuard file needs, but that is undefined for at least one',
-    'host.',
-    'The rule skips variables that have a default.',
-    'It also skips variables that may come from a vault, a fact, a dynamic inventory or a missing role.',
-    'If no host has the variable, you may be passing it with `--extra-vars`.',
-    'The rule skips it if a script, Makefile or README does so, or if a task checks for it.',
+    'Reports an Ansible variable that a Cassandra or WireGuard file needs,',
+    'but that is undefined for at least one host.',
+    'Variables with a default are not reported.',
+    'Neither are variables that may come from a vault, a fact, a dynamic inventory or a missing role.',
+    'A variable that no host has may come from `--extra-vars`.',
+    'It is not reported if a script, Makefile or README passes it that way, or if a task checks for it.',
   ),
   rationale: joinSentences(
     'Ansible stops the play on each host that needs the variable, so those hosts keep their old configuration or get none.',

@@ -15,15 +15,20 @@ export default defineRule({
     'configuration file.',
     'Either the value changes, or the file becomes invalid.',
   ),
-  rationale:
-    'The entrypoint script copies the values of its variables into configuration files with sed, and does not ' +
-    'escape them. In sed, `&` and `\\` are special, and so is `/` in the official image. In YAML, ` #`, `: ` and ' +
-    'quotes can be special. Such characters change the value or make the container exit.',
-  remedy:
-    'Remove the special characters. In a name, use only letters, digits, spaces, dots, hyphens and underscores. ' +
-    'With the official image, inner single quotes let you keep ` #` or `: ` in the cluster name. In a Compose ' +
-    'file, write `"\'Shop #2\'"`. This does not work for `&`, `/` or `\\`. Do not use inner quotes in ' +
-    'CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK, because they become part of the value.',
+  rationale: joinSentences(
+    'The entrypoint script copies its variables into configuration files with sed, without escaping them.',
+    'Some characters then change the value or make the container exit.',
+    'For sed, these are `&` and `\\`, and also `/` in the official image.',
+    'For YAML, they are ` #`, `: ` and quotes.',
+  ),
+  remedy: joinSentences(
+    'Remove the special characters.',
+    'In a name, use only letters, digits, spaces, dots, hyphens and underscores.',
+    'With the official image, you can keep ` #` or `: ` in the cluster name by adding single quotes inside the value.',
+    'In a Compose file, write `"\'Shop #2\'"`.',
+    'Such quotes do not help with `&`, `/` or `\\`.',
+    'Do not use them in CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK, where they become part of the value.',
+  ),
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',

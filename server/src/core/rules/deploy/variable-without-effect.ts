@@ -28,7 +28,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use the variable name that this image reads, or set the value in the mounted file.',
-    'With the Bitnami image, a CASSANDRA_CFG_YAML_ variable for each setting can replace the mounted file.',
+    'With the Bitnami image, you can also stop mounting the file.',
+    'Then pass each setting in a variable whose name starts with CASSANDRA_CFG_YAML_.',
   ),
   sources: [
     'Measured: docker-entrypoint.sh with CASSANDRA_DATACENTER=ams leaves dc=dc1',

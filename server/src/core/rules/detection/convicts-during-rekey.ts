@@ -22,7 +22,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'failure detection faster than tunnel recovery',
+  title: 'nodes marked down while a tunnel reconnects',
   description: 'Reports a phi_convict_threshold below 7 when nodes have WireGuard peers without PersistentKeepalive.',
   rationale: joinSentences(
     'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',

@@ -44,10 +44,9 @@ export default defineRule({
     'The node also cannot be recreated from the repository.',
   ),
   remedy: joinSentences(
-    'Add the missing file.',
-    'Or put the missing facts in foretell.yaml.',
-    "For cassandra-rackdc.properties, these are the node's datacenter and rack.",
-    "For the WireGuard file, it is the node's address.",
+    'Add the missing file, or put its facts in foretell.yaml.',
+    "In place of cassandra-rackdc.properties, give the node's datacenter and rack.",
+    "In place of the WireGuard file, give the node's address.",
   ),
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',

@@ -32,8 +32,8 @@ export default defineRule({
     'If a consistency level needs every replica, a request fails while one of its replicas is down.',
     'Even a restart of one node then causes errors.',
     'ALL always needs every replica.',
-    'A quorum needs every replica with RF 1 or 2.',
-    'So do TWO with RF 2 and THREE with RF 3.',
+    'With RF 1 or 2, a quorum does too.',
+    'The same is true for level TWO with RF 2, and for level THREE with RF 3.',
   ),
   remedy: joinSentences(
     'For a quorum or TWO, use RF 3 and at least 3 nodes.',

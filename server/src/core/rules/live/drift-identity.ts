@@ -19,8 +19,9 @@ export default defineRule({
   versions: 'all',
   title: 'running node that will fail its next restart',
   description: joinSentences(
-    'Reports a node whose files have another cluster name, partitioner, number of tokens, datacenter or rack than',
-    'saved output shows for the running node.',
+    'Reports a running node whose files no longer match its identity.',
+    'Compares the cluster name, partitioner, number of tokens, datacenter and rack with saved output,',
+    'such as that of nodetool.',
   ),
   rationale: joinSentences(
     'A node saves these values when it joins, and checks them at every start.',

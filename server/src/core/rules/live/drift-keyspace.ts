@@ -16,12 +16,14 @@ export default defineRule({
   versions: 'all',
   title: 'keyspace that differs from the running cluster',
   description: joinSentences(
-    'Reports a keyspace whose replication in the CQL files differs from saved output,',
-    'and a keyspace that exists only in the files or only in the cluster.',
+    'Reports a keyspace whose replication in the CQL files differs from the running cluster.',
+    'Also reports a keyspace that exists only in the files or only in the cluster.',
+    'Uses output that you saved from the cluster.',
   ),
   rationale: joinSentences(
-    'The cluster tolerates other failures than the files suggest, and a cluster that is rebuilt from the files will',
-    'differ from this one. Editing `CREATE KEYSPACE IF NOT EXISTS` does not change an existing keyspace.',
+    'The files give a wrong picture of which failures the cluster tolerates.',
+    'A new cluster that is built from the files will differ from this one.',
+    'Editing `CREATE KEYSPACE IF NOT EXISTS` does not change an existing keyspace.',
   ),
   remedy: joinSentences(
     'If the cluster is right, put its replication in the file.',

@@ -11,7 +11,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'configured node that is not a member of the running cluster',
-  description: 'Reports a node that has files, but is missing from saved output that lists all members of its cluster.',
+  description: joinSentences(
+    'Reports a node that has configuration files, but is not in the running cluster.',
+    'Uses saved output that lists all nodes, such as that of `nodetool status`.',
+  ),
   rationale: joinSentences(
     'The node holds no replicas, so the cluster tolerates fewer failures than the files suggest.',
     'It has not joined yet, was removed, or has formed a cluster of its own. If it is a seed, it cannot serve as one.',
@@ -61,7 +64,7 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         message: joinSentences(
           msg`Node ${node} is not a member of the running cluster, so it holds no replicas.`,
           isSeed && 'It is also listed as a seed, and a seed joins without streaming its data.',
-          'Delete its files if it was removed, or give it `state: new` in foretell.yaml if it is about to join.',
+          'If it was removed, delete its files. If it is about to join, give it `state: new` in foretell.yaml.',
         ),
         entities: [node],
       }

@@ -11,8 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'running node without configuration files',
   description: joinSentences(
-    'Reports members of the running cluster that have no files, in a workspace that has files for other members.',
-    'It is a warning if most members have files.',
+    'Reports nodes of the running cluster that have no configuration files, although other nodes have them.',
+    'The finding is a warning if most nodes have files.',
   ),
   rationale: joinSentences(
     'The settings of such a node are not checked, and a change that is rolled out from these files will miss it.',

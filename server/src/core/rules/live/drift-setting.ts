@@ -25,9 +25,12 @@ export default defineRule({
   versions: 'all',
   title: 'setting that differs on the running node',
   description: joinSentences(
-    'Reports a setting whose value in cassandra.yaml differs from the saved `system_views.settings` or',
-    '`Node configuration` log line of the node, or from a command such as `nodetool gettimeout`.',
-    'Values that Cassandra computes at startup are not reported, and other seeds are only an info.',
+    'Reports a setting whose value in cassandra.yaml differs from the running node.',
+    'The running value comes from output that you saved.',
+    'This can be `system_views.settings`, the `Node configuration` log line,',
+    'or a command such as `nodetool gettimeout`.',
+    'Values that Cassandra computes at startup are not reported.',
+    'A different seed list is only informational.',
   ),
   rationale: joinSentences(
     'Either the setting was changed with nodetool or JMX, or the file was edited after the node started.',

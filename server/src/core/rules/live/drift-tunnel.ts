@@ -22,8 +22,8 @@ export default defineRule({
   versions: 'all',
   title: 'running WireGuard interface that differs from its file',
   description: joinSentences(
-    'Reports a difference between a WireGuard file and saved `wg show` output in the peers, the allowed IPs, the',
-    'listen port, the keepalive or the use of a preshared key.',
+    'Reports a WireGuard file that differs from saved `wg show` output.',
+    'Compares the peers, allowed IPs, listen port and keepalive, and whether a preshared key is used.',
   ),
   rationale: joinSentences(
     'Either someone changed the interface with `wg set`, or the file was edited and not applied.',
@@ -232,7 +232,7 @@ function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGu
   const [missing, extra] = [subtract(declared, running), subtract(running, declared)]
   const parts = [
     ...(missing.length > 0 ? [`lacks the allowed IPs ${formatPrefixes(missing)} of this file`] : []),
-    ...(extra.length > 0 ? [`has the allowed IPs ${formatPrefixes(extra)}, which this file does not give it`] : []),
+    ...(extra.length > 0 ? [`has the allowed IPs ${formatPrefixes(extra)}, which this file does not list`] : []),
   ]
   return parts.length > 0 ? parts.join(', and ') : undefined
 }

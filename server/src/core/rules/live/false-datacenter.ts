@@ -16,13 +16,16 @@ export default defineRule({
   versions: 'all',
   title: 'down node that is shown in the wrong datacenter',
   description: joinSentences(
-    'Reports down nodes without a load that `nodetool status` shows in `UNKNOWN_DC`, in `DC1` and rack `r1`,',
-    'or in another datacenter than the rest of the output does.',
+    'Reports a down node that `nodetool status` shows in the wrong datacenter.',
+    'Typical signs are `UNKNOWN_DC`, or `DC1` with rack `r1`.',
+    'Another sign is that other saved output shows a different datacenter.',
+    'Only nodes with an unknown Load are checked.',
   ),
   rationale: joinSentences(
     'After a restart of the whole cluster, a node has no gossip about the nodes that are still down.',
-    'If a cassandra-topology.properties is left over, GossipingPropertyFileSnitch places them in the default of that',
-    'file. The node then computes replicas from the wrong topology until the others return.',
+    'If an old cassandra-topology.properties exists,',
+    'GossipingPropertyFileSnitch puts them in the default datacenter of that file.',
+    'The node then chooses the wrong replicas until the down nodes return.',
   ),
   remedy: joinSentences(
     'Start the down nodes. If the cluster uses GossipingPropertyFileSnitch, delete cassandra-topology.properties.',
@@ -59,9 +62,9 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
       yield {
         span: group[0]!.datacenter.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably a default location.`,
-          'The node that printed this has no gossip about the down nodes,',
-          'and computes replicas from the wrong topology.',
+          msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably not the real one.`,
+          'The node that printed this output has no gossip about the down nodes.',
+          'It uses a default location for them, so it chooses the wrong replicas.',
           'Start the down nodes, and check for a leftover cassandra-topology.properties.',
         ),
         entities: [members[0]!],

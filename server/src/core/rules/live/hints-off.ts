@@ -14,11 +14,12 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'running node that stores no hints',
   description: joinSentences(
-    'Reports `hinted_handoff_enabled` as false in the saved settings of a node that has no cassandra.yaml in the',
-    'workspace.',
+    'Reports a running node whose saved settings show `hinted_handoff_enabled` as false.',
+    'Applies only if the workspace has no cassandra.yaml for that node.',
   ),
   rationale: joinSentences(
-    'A replica that is down, even for a restart, misses the writes that this node coordinates until the next repair.',
+    'While a replica is down, even for a restart, it misses the writes that this node coordinates.',
+    'Only a repair restores them.',
     '`nodetool disablehandoff` is often run during an incident and then forgotten.',
   ),
   remedy: 'Run `nodetool enablehandoff`, check cassandra.yaml, and repair the nodes that were down in the meantime.',

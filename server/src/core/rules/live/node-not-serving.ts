@@ -18,8 +18,10 @@ export default defineRule({
     'although every node shows it as up.',
   ),
   remedy: joinSentences(
-    'Check the log first, because a disk failure or `nodetool drain` disables both, and the node then needs a restart.',
-    'Otherwise run `nodetool enablegossip` or `nodetool enablebinary`.',
+    'Check the log first.',
+    'A disk failure or `nodetool drain` disables both gossip and the native transport.',
+    'In that case, the node needs a restart.',
+    'Otherwise, run `nodetool enablegossip` or `nodetool enablebinary`.',
   ),
   sources: ['Measured: nodetool disablegossip and disablebinary on 4.1.10'],
   invalid: `

@@ -22,7 +22,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Make no schema changes, and run `nodetool describecluster` again.',
-    'If the difference remains, restart the nodes of the minority one at a time.',
+    'If the difference remains, find the nodes whose schema version differs from the majority.',
+    'Restart them one at a time.',
   ),
   sources: ['Measured: nodetool describecluster with one node of 5.0.9 among nodes of 4.1.10'],
   invalid: `

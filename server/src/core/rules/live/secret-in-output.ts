@@ -27,8 +27,10 @@ export default defineRule({
     '`system_views.settings`.',
   ),
   remedy: joinSentences(
-    'Remove the secret from the file, and replace the secret if the file was committed or shared.',
-    'Save plain `wg show`, which hides the keys, and give nodetool its password with `-pwf FILE`.',
+    'Remove the secret from the file.',
+    'If the file was committed or shared, change the key or password.',
+    'Next time, save `wg show` without `dump`, which hides the secret keys.',
+    'Give nodetool its password with `-pwf FILE`.',
   ),
   sources: ['wireguard-tools: src/man/wg.8, dump and WG_HIDE_KEYS', 'Measured: system_views.settings of 4.1.10'],
   invalid: `
@@ -56,7 +58,7 @@ ReleaseVersion: 5.0.9
       message: joinSentences(
         msg`This saved output contains ${contents}.`,
         `Everyone who can read the file knows ${others.length > 0 ? 'them' : 'it'}.`,
-        'Remove each secret from the file, and replace it if the file was committed or shared.',
+        'Remove each secret from the file. If the file was committed or shared, also change each secret.',
       ),
       related: others.slice(0, 20).map(({ span }) => ({ span, message: 'another secret' })),
       entities: [settingEntity(parsed, 'secrets')],

@@ -11,8 +11,9 @@ export default defineRule({
   versions: 'all',
   title: 'node that forms a cluster of its own',
   description: joinSentences(
-    'Reports saved outputs that have no member in common, although the files declare their nodes as one cluster.',
-    'Without files, it reports a node that lists only itself and has the datacenter and subnet of another ring.',
+    'Reports nodes that should be one cluster according to your files, but whose saved outputs have no node in common.',
+    'Without configuration files, it reports a node that lists only itself.',
+    'That node must be in the same datacenter and subnet as another ring.',
   ),
   rationale: joinSentences(
     'A node that is its own seed and reaches no other seed starts a new cluster without any error.',
@@ -20,8 +21,10 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Give all nodes the same seeds, and check that they reach each other on the storage port.',
-    'Do not just connect a node that has accepted writes, because it would own ranges whose data it lacks.',
-    'Save its data, empty it, and let it join as a new node that is not a seed.',
+    'If the separate node has accepted writes, do not just connect it.',
+    'It would own token ranges without having their data.',
+    'Back up its data, and then empty the node.',
+    'Let it join as a new node that is not a seed.',
   ),
   sources: ['Cassandra: Gossiper.doShadowRound', 'Cassandra: StorageService.shouldBootstrap'],
   invalid: `
@@ -56,8 +59,9 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
       span: first.views[0]?.record.address?.span ?? first.span,
       message: joinSentences(
         msg`[Node|Nodes] ${separated.map(({ address }) => address!)} [is|are] not in the same ring as ${members}.`,
-        'If these nodes are meant to be one cluster, they have formed separate ones, each with its own data.',
-        'Check their seeds and the network, but do not connect rings that have both accepted writes.',
+        'They form separate clusters, each with its own data.',
+        'If they should be one cluster, check their seeds and the network.',
+        'Do not connect the rings if both have accepted writes.',
       ),
       entities: [cluster],
     }

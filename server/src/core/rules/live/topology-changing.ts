@@ -17,12 +17,14 @@ export default defineRule({
     'It is a warning if the node is down or replaces a dead node.',
   ),
   rationale: joinSentences(
-    'A restart of a node that streams data for the change makes the change fail.',
+    'The topology change fails if you restart a node that streams data for it.',
     'During a replacement, `nodetool status` may hide the dead node, although its replicas are still unavailable.',
-    'A change whose node has died blocks other changes until it is finished or aborted.',
+    'If the joining, leaving or moving node dies, other changes are blocked until you finish or abort this one.',
   ),
-  remedy:
-    'Wait until the node is `UN` or gone before you restart or add nodes. `nodetool netstats` shows the progress.',
+  remedy: joinSentences(
+    'Do not restart or add nodes until `nodetool status` shows the node as `UN`, or no longer lists it.',
+    '`nodetool netstats` shows the progress.',
+  ),
   sources: [
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
     'Measured: a replacement on 4.1.10, and an abandoned join on 6.0-alpha2',
@@ -84,7 +86,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
           effect: 'informs',
           message: joinSentences(
             msg`Node ${node} is ${observed.mode}.`,
-            'Restarting a node that streams data for this change will make it fail, so wait until it has finished.',
+            'This change will fail if you restart a node that streams data for it. Wait until it has finished.',
           ),
         }
     }

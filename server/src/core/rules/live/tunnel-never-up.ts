@@ -17,8 +17,9 @@ export default defineRule({
     'A peer to which nothing was sent is not reported, because WireGuard starts a handshake only when it is needed.',
   ),
   remedy: joinSentences(
-    'Check that the endpoint and its UDP port are reachable, that each side has the public key of the other,',
-    'and that both have the same preshared key or none.',
+    'Check that the endpoint and its UDP port are reachable.',
+    'Check that each side has the public key of the other.',
+    'If you use a preshared key, it must be the same on both sides.',
   ),
   sources: ['wireguard-tools: src/show.c', 'Measured with three hosts: a preshared key on one side only'],
   invalid: `

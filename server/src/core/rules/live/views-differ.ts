@@ -11,12 +11,13 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'node that is up in one view and down in another',
+  title: 'nodes that disagree about whether a node is up',
   description: 'Reports a node that is up in one saved `nodetool status` and down in another.',
   rationale: joinSentences(
-    'Each coordinator acts on its own view, so the same request can succeed through one node and fail through another.',
+    'Each coordinator decides for itself which nodes are up.',
+    'So the same request can succeed through one node and fail through another.',
     'A node that is drained or has gossip disabled shows itself and all others as up.',
-    'Foretell counts a node as down if any view says so.',
+    'Foretell counts a node as down if any saved output says so.',
   ),
   remedy: joinSentences(
     'Save the outputs again at the same time.',
@@ -58,8 +59,8 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         message: joinSentences(
           msg`Node ${node} is down according to ${downIn}, but up according to ${upIn}.`,
           'The same request can succeed through one coordinator and fail through another.',
-          'Unless the outputs are from different times, check gossip on that node with `nodetool info`,',
-          'and check its network.',
+          'If the outputs were saved at the same time, check the network of that node.',
+          'Also run `nodetool info` on it to see whether gossip is active.',
         ),
         related: up.slice(0, 20).map(({ record }) => ({ span: record.span, message: 'the node is up in this view' })),
         entities: [node],

@@ -20,7 +20,7 @@ export default defineRule({
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinSentences(
     "Reports an Endpoint that works only inside the peer's own network.",
-    'It is a container bridge address, or a private address in another datacenter.',
+    'This can be a container bridge address, or a private address in another datacenter.',
     'The rule applies only if another host uses a public address for the same peer.',
   ),
   rationale: joinSentences(

@@ -17,10 +17,10 @@ export default defineRule({
   title: 'nodes of one cluster on different Cassandra versions',
   description: joinSentences(
     'Reports a cluster whose nodes run different Cassandra versions.',
-    'Foretell takes the version of each node from sources such as foretell.yaml.',
+    'The versions come from your files, such as foretell.yaml.',
     'The finding is usually informational.',
-    'It is a warning if an upgraded node uses `storage_compatibility_mode: NONE` while other nodes still run a',
-    'version before 5.0.',
+    'It is a warning if some nodes are older than 5.0 and an upgraded node already has',
+    '`storage_compatibility_mode: NONE`.',
   ),
   rationale: joinSentences(
     'Schema changes, repairs and adding nodes may fail between nodes of different versions.',

@@ -28,9 +28,10 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'To keep the clamp instead, calculate `--set-mss` from that MTU.',
-    'Round it down to a multiple of 16, then subtract 40 (60 for IPv6 inside the tunnel).',
-    'For example, MTU 1420 gives 1408 minus 40, which is 1368.',
+    'If you prefer to keep the clamp, round that MTU down to a multiple of 16 and subtract 40.',
+    'Use the result for `--set-mss`.',
+    'For example, MTU 1420 rounds down to 1408, so the MSS is 1368.',
+    'With IPv6 inside the tunnel, subtract 60 instead of 40.',
   ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
@@ -109,7 +110,7 @@ function* checkClamps(
         message: joinSentences(
           msg`With a TCP MSS of ${size}, encrypted packets from host ${formatInterfaceName(iface)} will be larger than`,
           msg`the network MTU of ${String(underlayMtu)}.`,
-          'This includes the padding that WireGuard adds (to a multiple of 16 bytes).',
+          'Note that WireGuard pads each packet to a multiple of 16 bytes.',
           isConfigured
             ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
             : 'Instead of clamping the MSS, lower the MTU setting to fit the path.',

@@ -24,8 +24,9 @@ export default defineRule({
   rationale: joinSentences(
     'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
     'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
-    'On a host with several cards, upgrading wg-quick can change the MTU, because versions from 2026 choose a',
-    'different card. systemd-networkd and netplan always use 1420.',
+    'On a host with several cards, wg-quick versions from 2026 choose a different card.',
+    'An upgrade can therefore change the MTU.',
+    'systemd-networkd and netplan always use 1420.',
   ),
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',

@@ -22,8 +22,8 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra listens only on listen_address, unless listen_on_broadcast_address is true.',
     'Other nodes connect to the broadcast address.',
-    'Behind NAT, a router forwards those connections to listen_address.',
-    "Nothing does that for the host's own tunnel address, so every connection is refused.",
+    'If that is the tunnel address, nothing listens there, so every connection is refused.',
+    'The same settings work behind NAT only because the router forwards connections to listen_address.',
   ),
   remedy: 'Set `listen_on_broadcast_address: true`, or set listen_address to the tunnel address.',
   sources: [

@@ -26,9 +26,10 @@ export default defineRule({
     'Also reports an invalid primary key, clustering order, static column or table name.',
   ),
   rationale: joinSentences(
-    'Cassandra rejects a table statement with an unknown option or an invalid value,',
-    'including those inside compaction, compression and caching.',
-    'The table is then not created, or keeps its old options. The valid options depend on the version.',
+    'Cassandra rejects a table statement with an unknown option or an invalid value.',
+    'It also checks the options inside compaction, compression and caching.',
+    'The table is then not created, or keeps its old options.',
+    'The valid options depend on the version.',
     'Cassandra 4.0 removed read_repair_chance and dclocal_read_repair_chance,',
     'and 5.0 removed the old option names in compression.',
   ),

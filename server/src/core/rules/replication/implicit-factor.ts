@@ -29,7 +29,7 @@ export default defineRule({
   title: 'replication factor that is not set per datacenter',
   description: joinSentences(
     'Reports a keyspace that uses NetworkTopologyStrategy with the replication_factor option.',
-    'Also reports such a keyspace with no replication factor at all, if default_keyspace_rf is 1.',
+    'If default_keyspace_rf is 1, it also reports such a keyspace that sets no replication factor.',
   ),
   rationale: joinSentences(
     'Cassandra applies replication_factor or default_keyspace_rf only to the datacenters that exist when the',

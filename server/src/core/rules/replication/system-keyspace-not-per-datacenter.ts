@@ -56,8 +56,8 @@ export default defineRule({
     'With authentication enabled, every login reads its role from `system_auth`.',
     'If too few replicas are up for that read, the user cannot log in.',
     'By default, the keyspace has SimpleStrategy and RF 1, so each role is stored on only one node.',
-    'The read uses auth_read_consistency_level, which is LOCAL_QUORUM by default (LOCAL_ONE before Cassandra 4.1).',
-    'The role of the default superuser `cassandra` is always read at QUORUM.',
+    'Logins read at LOCAL_QUORUM by default (auth_read_consistency_level), or at LOCAL_ONE before Cassandra 4.1.',
+    'The default superuser `cassandra` always needs QUORUM.',
   ),
   remedy: joinSentences(
     'Use ALTER KEYSPACE to give `system_auth` NetworkTopologyStrategy with RF 3 in every datacenter, then repair it.',

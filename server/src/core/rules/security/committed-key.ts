@@ -25,10 +25,12 @@ export default defineRule({
     'line.',
   ),
   remedy: joinSentences(
-    'Generate a new key on the host and keep it there. With wg-quick, load it with',
-    '`PostUp = wg set %i private-key FILE`, and a preshared key with `PostUp = wg set %i peer KEY preshared-key FILE`.',
-    'FILE is the path of the key file on the host, and KEY is the public key of the peer.',
-    'With systemd-networkd, use `PrivateKeyFile=` and `PresharedKeyFile=`. With netplan, write the path as the key.',
+    'Generate a new key on the host and keep it there, in a file (FILE below).',
+    'With wg-quick, load it with `PostUp = wg set %i private-key FILE`.',
+    'For a preshared key, use `PostUp = wg set %i peer KEY preshared-key FILE`,',
+    'where KEY is the public key of the peer.',
+    'With systemd-networkd, use `PrivateKeyFile=` and `PresharedKeyFile=`.',
+    'With netplan, put the path of the file in place of the key.',
   ),
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',

@@ -27,9 +27,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A node cannot contact a seed on the wrong port.',
-    'Since Cassandra 4.0, if an entry has no port, a node assumes that the seed uses the same storage_port as itself.',
-    'Before Cassandra 4.0, a node looks up the whole entry as a host name, including the port.',
-    'The node skips the entry when the lookup fails.',
+    'If an entry has no port, the node uses its own storage_port.',
+    'Before Cassandra 4.0, entries cannot have a port.',
+    'The node reads `address:port` as a host name, fails to resolve it, and skips the entry.',
   ),
   remedy: 'Use the storage_port of the seed in the entry. Before Cassandra 4.0, remove the port.',
   errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],

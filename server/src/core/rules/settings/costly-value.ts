@@ -14,10 +14,9 @@ export default defineRule({
   title: 'value that costs throughput, memory or disk space',
   description: joinSentences(
     'Reports values that make a node slow or waste its resources.',
-    'Thread limits are too low below 8 for concurrent_reads and concurrent_writes, and below 16 for',
-    'native_transport_max_threads.',
-    'The rule also reports `snapshot_before_compaction: true`, disabled authentication caches and an enabled row',
-    'cache.',
+    'These are concurrent_reads or concurrent_writes below 8, and native_transport_max_threads below 16.',
+    'The rule also reports `snapshot_before_compaction: true`,',
+    'disabled authentication caches and an enabled row cache.',
   ),
   rationale: joinSentences(
     'These values usually come from a test setup or a debugging session.',

@@ -28,9 +28,8 @@ export default defineRule({
   description: joinSentences(
     'Reports datacenter and rack names that the snitch does not read.',
     'The names can be in cassandra-rackdc.properties or in the environment variables of a container.',
-    "Also reports an entry in cassandra-topology.properties that disagrees with the node's own",
-    'cassandra-rackdc.properties.',
-    'That second check applies only before Cassandra 6.0.',
+    'Before Cassandra 6.0, it also reports a node whose location differs between',
+    'cassandra-topology.properties and cassandra-rackdc.properties.',
   ),
   rationale: joinSentences(
     'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties.',

@@ -24,8 +24,7 @@ export default defineRule({
   title: 'SimpleSnitch in a multi-datacenter cluster',
   description: joinSentences(
     'Reports SimpleSnitch in a cluster that needs a datacenter other than datacenter1.',
-    'For example, a keyspace has replicas in dc2.',
-    'Or foretell.yaml and the cassandra-rackdc.properties files name more than one datacenter.',
+    'For example, a keyspace has replicas in dc2, or your files name more than one datacenter.',
   ),
   rationale: joinSentences(
     'SimpleSnitch puts every node in datacenter datacenter1, rack rack1. It ignores cassandra-rackdc.properties.',

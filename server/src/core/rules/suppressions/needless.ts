@@ -18,8 +18,8 @@ export default defineRule({
   title: 'unused suppression',
   description: joinSentences(
     'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
-    'Also reports an entry whose `entity` is ambiguous.',
-    'That field must name exactly one node, keyspace or other object.',
+    'Also reports an entry whose `entity` field matches several objects.',
+    'It must name exactly one, such as one node or one keyspace.',
   ),
   rationale: joinSentences(
     'The original finding is gone.',

@@ -27,10 +27,9 @@ export default defineRule({
     'Uses the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),
   rationale: joinSentences(
-    'A lightweight transaction (LWT) at SERIAL needs several round trips, and one timeout covers them together.',
-    'Paxos v1 needs four round trips, and v2 needs three.',
-    'With v1, the whole transaction must finish within write_request_timeout.',
-    'With v2, the prepare and propose phases must finish within cas_contention_timeout.',
+    'A lightweight transaction at SERIAL needs several round trips.',
+    'Paxos v1 needs four, which must all fit in write_request_timeout.',
+    'Paxos v2 needs three, and its prepare and propose phases must fit in cas_contention_timeout.',
     'After a timeout, the client does not know whether the update was applied.',
   ),
   remedy: joinSentences(

@@ -21,7 +21,7 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
-  title: 'new nodes whose join order matters for token allocation',
+  title: 'new nodes that must join in a certain order',
   description: joinSentences(
     'Reports a datacenter whose new nodes must join in a certain order.',
     'Token allocation fails if the nodes join before the ring has enough racks.',
@@ -92,7 +92,7 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
       message: joinSentences(
         msg`New nodes of datacenter ${datacenter.name} can fail to join if they start in the wrong order.`,
         msg`Token allocation for RF ${rf} needs ${rf} racks.`,
-        msg`While the ring has only ${rackRange}, another node in one of them will fail to join.`,
+        msg`While the ring has only ${rackRange}, no further node can join a rack that is already in the ring.`,
         msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
       ),
       entities: [datacenter],

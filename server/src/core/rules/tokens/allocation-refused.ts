@@ -31,8 +31,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'With allocate_tokens_for_local_replication_factor, Cassandra allocates tokens rack by rack.',
-    'With two racks and a replication factor of 3, allocation fails,',
-    'and the next node in one of those racks cannot join.',
+    'If the value is 3 and there are only two racks, allocation fails.',
+    'No further node can then join either of these racks.',
   ),
   remedy: joinSentences(
     'Check the replication factors of all keyspaces in the datacenter.',

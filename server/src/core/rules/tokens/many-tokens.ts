@@ -54,7 +54,7 @@ cassandra: "4.1"
       span: first.span,
       message: joinSentences(
         msg`With ${tokens} tokens per node, a node shares data with up to ${maxNeighbors} other nodes.`,
-        'The more nodes share data, the more likely it is that two failures take down two replicas of the same data.',
+        'With more such nodes, two failures are more likely to take down two replicas of the same data.',
         'You can change num_tokens only by migrating to a new datacenter.',
       ),
       related: rest

@@ -26,7 +26,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',
-    'A different number of racks, or less than half as many nodes, makes one of them weaker.',
+    'A datacenter is weaker if it has fewer racks than the other, or less than half as many nodes.',
   ),
   remedy: joinSentences(
     'Give the datacenters that serve your applications the same number of racks and about the same number of nodes.',

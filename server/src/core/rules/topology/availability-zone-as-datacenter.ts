@@ -16,9 +16,10 @@ export default defineRule({
   description:
     'Reports datacenters whose names look like availability zones of one region, such as us-east-1a and us-east-1b.',
   rationale: joinSentences(
-    'If each zone is a datacenter, each zone needs its own quorum, and LOCAL_QUORUM fails when the zone is down.',
-    'If three zones are racks of one datacenter, each zone holds one replica,',
-    'and LOCAL_QUORUM tolerates one zone down.',
+    'If each zone is a datacenter, each zone needs its own quorum.',
+    'LOCAL_QUORUM then fails when the zone is down.',
+    'It is better to make three zones the racks of one datacenter.',
+    'Each zone then holds one replica, and LOCAL_QUORUM tolerates one zone down.',
   ),
   remedy: 'Use the region as the datacenter and the zone as the rack. Do this only in a cluster that has no data yet.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],

@@ -19,7 +19,7 @@ export default defineRule({
     'If no DNS server responds at that time, wg retries for 72 seconds.',
     'Then the whole interface fails, including all other peers.',
     'If the address changes later, wg does not resolve the name again.',
-    'systemd-networkd keeps retrying in the background, but also stops after the first success.',
+    'systemd-networkd retries until the name resolves, but does not notice later changes either.',
   ),
   remedy: 'Use the IP address of the peer in Endpoint.',
   errorMessages: ['Temporary failure in name resolution: …', 'Name or service not known: …'],

@@ -15,9 +15,9 @@ export default defineRule({
   title: 'WireGuard line that needs newer wireguard-tools',
   description: joinSentences(
     'Reports syntax that older wireguard-tools do not support.',
-    'There are three cases: `+` or `-` before a prefix, a quoted `#` in a hook, and a private key that is set in',
-    'PreUp.',
-    'If your version supports them, state it with `wireguardTools` in foretell.yaml.',
+    'There are three cases: `+` or `-` before a prefix, a quoted `#` in a hook,',
+    'and a private key that is set in PreUp.',
+    'If your version is new enough, state it with `wireguardTools` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',

@@ -22,8 +22,8 @@ export default defineRule({
   title: 'very long line in a WireGuard file',
   description: joinSentences(
     'Reports a line with thousands of characters, which wg-quick is slow to parse.',
-    'Normally, only AllowedIPs lines are checked.',
-    'If `wireguardTools` in foretell.yaml is 1.0.20260223 or later, all lines are checked.',
+    'Checks AllowedIPs lines.',
+    'With wireguard-tools 1.0.20260223 or later (`wireguardTools` in foretell.yaml), it checks all lines.',
   ),
   rationale: joinSentences(
     'wg-quick is slow to read long lines.',

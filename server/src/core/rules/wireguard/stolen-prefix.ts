@@ -28,10 +28,11 @@ export default defineRule({
     'Host bits are ignored, so 10.0.0.2/24 and 10.0.0.3/24 count as the same prefix.',
   ),
   rationale: joinSentences(
-    'wg assigns a prefix to only one peer, the last one in the file that lists it.',
-    'With systemd-networkd and netplan, it is the first one.',
-    'For the other peers, traffic to and from that prefix does not work. wg ignores host bits, so 10.0.0.2/24 and',
-    '10.0.0.3/24 are the same prefix.',
+    'A prefix can belong to only one peer.',
+    'The other peers cannot send or receive traffic for it.',
+    'wg gives the prefix to the last peer that lists it.',
+    'systemd-networkd and netplan give it to the first.',
+    'wg ignores host bits, so 10.0.0.2/24 and 10.0.0.3/24 are the same prefix.',
   ),
   remedy: joinSentences(
     'Give each peer its own prefixes. For a single host, use its address with /32 (/128 for IPv6).',
