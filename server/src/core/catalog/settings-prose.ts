@@ -248,7 +248,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   hints_directory: ['The directory in which hints are stored.', 'It must differ from the other Cassandra directories.'],
   hints_flush_period: [
     'How often buffered hints are written to disk.',
-    'If the coordinator crashes, it loses the hints from up to one such period.',
+    'If the coordinator crashes, it loses the hints that it has not written yet.',
   ],
   max_hints_file_size: ['The maximum size of one hints file.'],
   max_hints_size_per_host: [
@@ -273,7 +273,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   commitlog_sync_period: [
     'How often the commit log is synced to disk when commitlog_sync is `periodic`.',
-    'In a power failure, this node loses the writes from up to one such period.',
+    'In a power failure, this node loses the writes that arrived since the last sync.',
   ],
   commitlog_sync_group_window: [
     'How long writes are collected before they are synced and acknowledged when commitlog_sync is `group`.',

@@ -27,9 +27,10 @@ export default defineRule({
     'If the outage was longer than the hint window, they need a repair.',
   ),
   remedy: joinSentences(
-    'After an outage, start the nodes with `-Dcassandra.start_native_transport=false`. Run `nodetool',
-    'enablebinary` when hints are delivered or the repair has finished. If reads must never be stale, remove',
-    '`allow-for-local-consistency-levels`.',
+    'After an outage, keep clients away: start the nodes with `-Dcassandra.start_native_transport=false`.',
+    'Wait until all hints have been delivered. If the outage was longer than the hint window, run a repair.',
+    'Then run `nodetool enablebinary`.',
+    "If reads must never be stale, remove `allow-for-local-consistency-levels` from the driver's configuration.",
   ),
   sources: ['Java driver: BasicLoadBalancingPolicy.onUp', 'cassandra.yaml: max_hint_window'],
   invalid: `

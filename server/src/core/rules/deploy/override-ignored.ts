@@ -16,7 +16,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'k8ssandra-operator merges the cluster-level settings with those of each datacenter.',
-    'It treats false, 0 and an empty string in a datacenter as not set, and keeps the cluster-level value.',
+    "If a datacenter's value is `false`, `0` or empty, the operator ignores it and keeps the cluster-level value.",
   ),
   remedy: 'Remove the setting at the cluster level, and set it in each datacenter.',
   sources: [

@@ -27,7 +27,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Correct the name, or define the variable in the inventory, `group_vars` or `host_vars`.',
-    'If you pass it with `--extra-vars`, add the `mandatory` filter where it is used.',
+    'If the variable comes from `--extra-vars`, write `{{ name | mandatory }}` to tell Foretell that it is set elsewhere.',
   ),
   errorMessages: ["AnsibleUndefinedVariable: '…' is undefined"],
   sources: ['Measured: ansible-core 2.19 fails a template task that reads an undefined variable'],

@@ -22,8 +22,8 @@ export default defineRule({
     'rejects the settings that were added in 3.11.',
   ),
   remedy: joinSentences(
-    'Remember that results for individual settings are based on 3.11 and may be wrong for 3.0.',
-    'Alternatively, upgrade to 3.11, which can read the data of 3.0.',
+    'Compare each finding about a setting with the documentation of 3.0 before you act on it.',
+    'For exact findings, upgrade to 3.11, which can read the data of 3.0.',
   ),
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
   invalid: `

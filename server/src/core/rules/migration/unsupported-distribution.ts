@@ -22,9 +22,9 @@ export default defineRule({
     'Foretell cannot tell which settings they would reject, so it does not check the settings in this cassandra.yaml.',
   ),
   remedy: joinSentences(
-    'No action is needed. Foretell skips the settings in this cassandra.yaml, but still checks addresses, seeds,',
+    'Foretell skips the settings in this cassandra.yaml, but still checks addresses, seeds,',
     'topology and tunnels.',
-    'To check the settings against Apache Cassandra, set `cassandra` in foretell.yaml to a version.',
+    'To check the settings anyway, name the closest supported version in foretell.yaml, such as `cassandra: "4.0"`.',
   ),
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
