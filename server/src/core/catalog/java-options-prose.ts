@@ -18,7 +18,8 @@ export const javaFlagDescriptions: { readonly [name: string]: string } = {
   ConcGCThreads: 'The number of GC threads that run concurrently with Cassandra. By default, the JVM chooses it.',
   G1HeapRegionSize: 'The size of the regions into which G1 divides the heap.',
   AlwaysPreTouch:
-    'Touches every page of the heap when it is allocated. Startup is slower, but there are no page faults later.',
+    'Writes to every heap page as soon as the heap is allocated. ' +
+    'Startup is slower, but there are no page faults later.',
   HeapDumpOnOutOfMemoryError: 'Writes a heap dump when an OutOfMemoryError occurs.',
   HeapDumpPath: 'The file or directory for the heap dump that is written after an OutOfMemoryError.',
   ExitOnOutOfMemoryError: 'Exits the JVM at the first OutOfMemoryError.',

@@ -15,7 +15,7 @@ export const rackdcKeys: readonly RackdcKeyDoc[] = [
   {
     key: 'dc',
     description:
-      'The datacenter of this node, as keyspaces name it in their replication settings. It is case-sensitive.',
+      'The datacenter of this node. Keyspaces use this name in their replication settings. It is case-sensitive.',
     source: 'GossipingPropertyFileSnitch',
   },
   {
@@ -33,7 +33,8 @@ export const rackdcKeys: readonly RackdcKeyDoc[] = [
   {
     key: 'dc_suffix',
     description:
-      'A suffix that cloud snitches append to the datacenter name from the cloud provider. Other snitches ignore it.',
+      'Cloud snitches get the datacenter name from the cloud provider and append this suffix. ' +
+      'Other snitches ignore it.',
     source: 'SnitchProperties, Ec2Snitch',
   },
   {

@@ -78,8 +78,8 @@ const defaultSource = 'Apache Cassandra documentation: cassandra.yaml; class Dat
 const settingDocs: { readonly [name: string]: readonly [description: string, ...advice: string[]] } = {
   cluster_name: [
     'The name of the cluster. A node ignores gossip from nodes that have a different cluster name.',
-    'It cannot be changed once the node has data.',
-    'Give each cluster its own name, because two clusters with the default name will merge if they meet.',
+    'The name cannot be changed once the node has data.',
+    'Give each cluster its own name. Two clusters with the default name will merge if their nodes contact each other.',
   ],
   num_tokens: [
     'The number of tokens (vnodes) of this node. More tokens give it more token ranges and a larger share of the data.',
@@ -94,11 +94,11 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   allocate_tokens_for_local_replication_factor: [
     'A new node chooses its tokens so that data is spread evenly for this replication factor (RF).',
     'Set it to the RF that most keyspaces have in this datacenter.',
-    'The datacenter needs either exactly one rack or at least as many racks as the RF.',
+    'The number of racks in the datacenter must be either exactly one, or equal to or higher than the RF.',
   ],
   allocate_tokens_for_keyspace: [
     'Makes a new node choose tokens that balance the data of this keyspace across the nodes.',
-    'The keyspace must already exist. allocate_tokens_for_local_replication_factor is easier to use.',
+    'The keyspace must already exist. An easier alternative is allocate_tokens_for_local_replication_factor.',
   ],
   partitioner: [
     'The class that maps each partition key to a token on the ring.',
@@ -108,7 +108,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The snitch, which tells Cassandra the datacenter and rack of each node.',
     'Replica placement and the LOCAL consistency levels depend on it.',
     'With several datacenters, use `GossipingPropertyFileSnitch` and a cassandra-rackdc.properties on each node.',
-    'If the datacenter or rack of a node with data changes, reads can miss data.',
+    'If a node already has data and you change its datacenter or rack, reads can miss data.',
   ],
   initial_location_provider: [
     'The class that gives a node its own datacenter and rack when it joins the cluster.',
@@ -135,7 +135,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   broadcast_address: [
     'The address that this node advertises to other nodes, if it differs from listen_address.',
-    'Set it behind NAT, or if other datacenters reach this node at a different address.',
+    'Set it if this node is behind NAT, or if other datacenters reach this node at a different address.',
     'Every node must be able to connect to it.',
   ],
   listen_on_broadcast_address: [
@@ -167,7 +167,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   native_transport_port_ssl: [
     'A separate port for CQL clients that use TLS.',
-    'It is gone in 6.0, where native_transport_port serves clients with and without TLS.',
+    'This setting is gone in 6.0, where native_transport_port serves both TLS clients and unencrypted clients.',
   ],
   start_native_transport: ['Whether this node accepts CQL clients.'],
   native_transport_max_threads: ['The maximum number of client requests that this node processes at the same time.'],
@@ -190,8 +190,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   authenticator: [
     'The class that authenticates clients, by password or by certificate.',
     '`AllowAllAuthenticator` lets anyone connect without logging in.',
-    'Switch to `PasswordAuthenticator` before a node is reachable from outside.',
-    'Replicate keyspace `system_auth` to every datacenter first.',
+    'Switch to `PasswordAuthenticator` before a node is reachable from outside your network.',
+    'Before you switch, replicate keyspace `system_auth` to every datacenter.',
   ],
   authorizer: [
     'The class that checks the permissions of roles.',
@@ -201,7 +201,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   role_manager: ['The class that stores roles.', 'Password authentication works only with `CassandraRoleManager`.'],
   network_authorizer: [
     'The class that decides which datacenters a role may connect to.',
-    'For example, `CassandraNetworkAuthorizer` can keep analytics users out of the datacenter for live traffic.',
+    'For example, `CassandraNetworkAuthorizer` can block analytics users from the datacenter that serves live traffic.',
   ],
   cidr_authorizer: ['The class that decides from which IP address ranges a role may connect.'],
   internode_authenticator: ['The class that decides which other nodes may connect to this node.'],
@@ -239,7 +239,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Limits how fast a node receives hints after an outage, from all other nodes together.',
     'The sending nodes share this limit equally, so each one sends more slowly in a larger cluster.',
     'With many writes, delivery can take longer than the outage itself.',
-    'In that case, raise the limit before the nodes return.',
+    'To speed up delivery, raise the limit before the nodes that are down come back.',
   ],
   max_hints_delivery_threads: [
     'The number of nodes to which this node delivers hints at the same time.',
@@ -269,14 +269,14 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Controls when the commit log is synced to disk, which makes a write durable on this node.',
     '`periodic` syncs at a fixed interval and does not make writes wait.',
     '`batch` syncs each write before acknowledging it. `group` syncs several writes together before acknowledging them.',
-    'Use `periodic` with replicas in several racks, and `batch` if one power failure can hit all replicas.',
+    'Use `periodic` if replicas are in several racks. Use `batch` if one power failure can hit all replicas.',
   ],
   commitlog_sync_period: [
     'How often the commit log is synced to disk when commitlog_sync is `periodic`.',
     'In a power failure, this node loses the writes that arrived since the last sync.',
   ],
   commitlog_sync_group_window: [
-    'How long writes are collected before they are synced and acknowledged when commitlog_sync is `group`.',
+    'How long writes are collected before they are synced and acknowledged. Applies when commitlog_sync is `group`.',
   ],
   commitlog_sync_batch_window_in_ms: [
     'The maximum time between commit log syncs when commitlog_sync is `batch`.',
@@ -287,7 +287,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'A single write (mutation) can be at most half this size.',
   ],
   commitlog_total_space: [
-    'The disk space for all commit log files. When it is used up, memtables are flushed to free old files.',
+    'The disk space for all commit log files. ' +
+      'When it is used up, Cassandra flushes memtables so that it can delete old commit log files.',
   ],
   commitlog_directory: [
     'The directory in which the commit log is stored.',
@@ -299,7 +300,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   commit_failure_policy: [
     'What the node does when it cannot write the commit log.',
-    '`stop` and `die` keep a broken node from serving requests. With `ignore`, acknowledged writes can be lost.',
+    'With `stop` or `die`, the broken node stops serving requests. With `ignore`, acknowledged writes can be lost.',
   ],
   disk_failure_policy: [
     'What the node does when a data disk fails.',
@@ -368,19 +369,20 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The maximum rate at which this node streams entire SSTables (zero-copy streaming) to other datacenters.',
   ],
   streaming_keep_alive_period: [
-    'How often a streaming session sends a keep-alive message. A session that stalls for two periods fails.',
+    'How often a streaming session sends a keep-alive message. A session fails if it stalls for twice this time.',
     'A tunnel can pause while it renews its keys, so choose a period longer than that pause.',
   ],
   streaming_connections_per_host: [
     'The number of streaming connections to each other node.',
-    'Several connections help to fill a link that has a long round-trip time.',
+    'On a link with a long round-trip time, several connections help to use the full bandwidth.',
   ],
   stream_entire_sstables: [
     'Whether SSTables are streamed as whole files where possible, without being deserialized (zero-copy streaming).',
   ],
   read_request_timeout: [
     'How long a coordinator waits for the replicas in a read of one partition.',
-    'It must be longer than the slowest round trip that the consistency level needs, with a margin for pauses.',
+    'It must be longer than the round-trip time to the slowest replica that the consistency level needs.',
+    'Add a margin for pauses.',
   ],
   range_request_timeout: ['How long a coordinator waits for the replicas in a range scan.'],
   write_request_timeout: [
@@ -390,7 +392,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   counter_write_request_timeout: ['How long a coordinator waits for the replicas to acknowledge a counter write.'],
   cas_contention_timeout: [
-    'How long a lightweight transaction retries while others are updating the same partition.',
+    'How long a lightweight transaction retries while other transactions are updating the same partition.',
     'With paxos_variant `v2`, the prepare and propose phases must finish within this time.',
     'With paxos_variant `v1`, write_request_timeout limits the whole transaction.',
   ],
@@ -398,7 +400,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],
   internode_timeout: [
     'With `true`, a timeout starts when the coordinator sends the request, not when the replica receives it.',
-    'The replica drops requests that have already timed out. The clocks of all nodes must be synchronized for this.',
+    'The replica drops requests that have already timed out.',
+    'This works only if the clocks of all nodes are synchronized.',
     'By default, it is on from 4.0 onward.',
   ],
   slow_query_log_timeout: ['How long a query may take before it is logged as slow, or 0 to log no slow queries.'],
@@ -413,11 +416,11 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   inter_dc_tcp_nodelay: [
     'Whether small packets to other datacenters are sent immediately (TCP_NODELAY).',
-    'Disabling it sends fewer packets over a slow link, but adds latency.',
+    'With `false`, the node sends fewer packets over a slow link, but latency is higher.',
   ],
   internode_tcp_connect_timeout: [
     'How long this node waits for a TCP connection to another node to open.',
-    'Set it higher than a few round trips.',
+    'Set it to more than a few times the round-trip time.',
   ],
   internode_tcp_user_timeout: [
     'How long data sent to another node may stay unacknowledged before the TCP connection is closed.',
@@ -427,22 +430,24 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'With 0, the operating system decides when to close it.',
   ],
   internode_application_send_queue_capacity: [
-    'The queue size for outgoing messages on one connection to another node. A full queue uses reserve memory.',
+    'The queue size for outgoing messages on one connection to another node. ' +
+      'When the queue is full, further messages use reserve memory.',
   ],
   internode_application_receive_queue_capacity: [
-    'The queue size for incoming messages on one connection from another node. A full queue uses reserve memory.',
+    'The queue size for incoming messages on one connection from another node. ' +
+      'When the queue is full, further messages use reserve memory.',
   ],
   internode_max_message_size: ['The maximum size of a message between nodes.'],
   internode_socket_send_buffer_size: [
     'The TCP send buffer size for connections between nodes, or 0 to let the operating system choose.',
-    'If the operating system does not tune it, use the round-trip time multiplied by the bandwidth.',
+    'If the operating system does not tune the size, set it to the round-trip time multiplied by the bandwidth.',
   ],
   internode_socket_receive_buffer_size: [
     'The TCP receive buffer size for connections between nodes, or 0 to let the operating system choose.',
   ],
   server_encryption_options: [
     'The TLS settings for connections between nodes.',
-    'Use `internode_encryption: all`, even inside tunnels if others may share them.',
+    'Use `internode_encryption: all`. Use it inside a tunnel too, if other systems may share that tunnel.',
     'Since 4.0, storage_port carries both encrypted and unencrypted connections.',
   ],
   client_encryption_options: [
@@ -453,7 +458,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   crypto_provider: ['The Java cryptography provider that Cassandra uses.'],
   auto_bootstrap: [
     'Whether a new node streams its data from other nodes before it serves requests.',
-    'Leave it unset. Use `false` only for the nodes of a new datacenter that you will rebuild afterward.',
+    'Leave it unset.',
+    'Use `false` only for the nodes of a new datacenter, and run `nodetool rebuild` on them after they have joined.',
   ],
   auto_snapshot: [
     'Whether the node takes a snapshot of a table before the table is dropped or truncated.',
@@ -477,7 +483,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The type of disk that reads are tuned for, `ssd` or `spinning`. It affects how much data is read ahead.',
   ],
   disk_access_mode: [
-    'Whether SSTables are read with memory mapping for all files, for index files only, or with standard I/O.',
+    'How SSTables are read. Cassandra can memory-map all files, memory-map only index files, or use standard I/O.',
   ],
   memtable_allocation_type: ['Whether memtables keep their data on the Java heap or off the heap.'],
   memtable_heap_space: ['The heap memory for all memtables together.', 'The default is a quarter of the heap.'],
@@ -487,7 +493,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   memtable_flush_writers: [
     'The number of threads per data directory that flush memtables to disk.',
-    'The default is two with a single data directory, and one with several.',
+    'The default is two threads if there is a single data directory, and one thread if there are several.',
   ],
   memtable_cleanup_threshold: [
     'When memtables use this fraction of their memory, Cassandra flushes the largest one.',
@@ -524,7 +530,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often the index summaries of SSTables are resized. An empty value disables resizing.',
   ],
   column_index_size: [
-    'Cassandra indexes the rows of a partition in blocks of this size. A smaller partition has no row index.',
+    'Cassandra indexes the rows of a partition in blocks of this size. ' +
+      'A partition smaller than one block has no row index.',
   ],
   column_index_cache_size: ['The size of the largest row index that is kept in the key cache.'],
   sstable_preemptive_open_interval: [
@@ -563,7 +570,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   dynamic_snitch_badness_threshold: [
     'How much slower the nearest replica may be before reads go to a faster one.',
-    'The value is a fraction of the latency score of the fastest replica.',
+    'The value is the allowed difference in latency score, as a fraction of the score of the fastest replica.',
   ],
   user_defined_functions_enabled: [
     'Whether users may create user-defined functions (UDFs) in CQL.',
@@ -598,7 +605,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   diagnostic_events_enabled: ['Whether the node publishes diagnostic events about its internal activity.'],
   ideal_consistency_level: [
-    'A consistency level to monitor. Metrics show how often writes would have met it.',
+    'A consistency level to monitor. Metrics show how often writes would have succeeded at this level.',
     'For example, EACH_QUORUM shows how far other datacenters lag behind.',
   ],
   default_keyspace_rf: ['The replication factor of a new keyspace that does not specify one.'],
@@ -619,7 +626,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   read_consistency_levels_disallowed: [
     'Guardrail that rejects reads at these consistency levels.',
-    'Use it to keep clients from reading across datacenters by mistake with QUORUM or ALL.',
+    'For example, list QUORUM and ALL so that clients cannot read across datacenters by mistake.',
   ],
   write_consistency_levels_disallowed: ['Guardrail that rejects writes at these consistency levels.'],
   startup_checks: [
@@ -651,7 +658,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   trace_type_query_ttl: ['How long query traces are kept.'],
   trace_type_repair_ttl: ['How long repair traces are kept.'],
   replica_filtering_protection: [
-    'In a filtered read, the coordinator keeps rows in memory to detect stale results. This limits their number.',
+    'In a filtered read, the coordinator keeps rows in memory to detect stale results. ' +
+      'This setting limits the number of these rows.',
   ],
   partition_size_warn_threshold: [
     'Guardrail that logs a warning when a flush or compaction writes a partition larger than this size.',
@@ -676,7 +684,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'It makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   report_unconfirmed_repaired_data_mismatches: [
-    'Whether metrics also count differences in repaired data that an unfinished repair may have caused.',
+    'Whether metrics also count unconfirmed mismatches in repaired data, which may be due to an unfinished repair.',
   ],
   thrift_prepared_statements_cache_size_mb: ['The memory for the cache of statements prepared by Thrift clients.'],
   back_pressure_strategy: ['The class that slows down writes when replicas fall behind. It has no effect since 4.0.'],
@@ -694,8 +702,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   default_secondary_index: ['The type of index that `CREATE INDEX` creates when the statement has no `USING` clause.'],
   default_secondary_index_enabled: [
-    'Whether `CREATE INDEX` may omit `USING` and get the type in default_secondary_index.',
-    'If it is disabled, a statement without `USING` is rejected.',
+    'Whether `CREATE INDEX` may omit `USING`. The index then has the type that is set in default_secondary_index.',
+    'With `false`, a statement without `USING` is rejected.',
   ],
   allow_filtering_enabled: [
     'Whether queries may use `ALLOW FILTERING`, which can read much more data than it returns.',
@@ -707,7 +715,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   auth_read_consistency_level: [
     'The consistency level for reading roles and permissions.',
-    'LOCAL_QUORUM keeps logins within the datacenter, so replicate keyspace `system_auth` to every datacenter.',
+    'With LOCAL_QUORUM, a login reads only from the local datacenter.',
+    'Every datacenter then needs replicas of keyspace `system_auth`.',
   ],
   auth_write_consistency_level: [
     'The consistency level for writing roles and permissions.',
@@ -743,10 +752,12 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'When it is used up, writes to tables with CDC are rejected.',
   ],
   client_error_reporting_exclusions: [
-    'Cassandra does not report client connection errors from these subnets. Use it for port scanners.',
+    'Cassandra does not report client connection errors from these subnets.',
+    'For example, list the subnets of your port scanners to keep their errors out of the log.',
   ],
   internode_error_reporting_exclusions: [
-    'Cassandra does not report internode connection errors from these subnets. Use it for port scanners.',
+    'Cassandra does not report internode connection errors from these subnets.',
+    'For example, list the subnets of your port scanners to keep their errors out of the log.',
   ],
   concurrent_merkle_tree_requests: [
     'The number of Merkle tree requests that one repair runs at the same time.',
@@ -776,7 +787,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   partition_denylist_enabled: ['Whether requests for the partitions on the denylist are rejected.'],
   denylist_consistency_level: [
     'The consistency level for reading the partition denylist.',
-    'QUORUM spans all datacenters. If it cannot be met, the denylist on this node may be stale or empty.',
+    'QUORUM spans all datacenters. If too few replicas respond, the denylist on this node may be stale or empty.',
   ],
   denylist_initial_load_retry: [
     'How long the node waits before it retries after the first load of the partition denylist fails.',
@@ -798,8 +809,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   group_by_enabled: ['Whether queries may use `GROUP BY`.'],
   hint_window_persistent_enabled: [
     'Whether max_hint_window is measured from the oldest undelivered hint for a node.',
-    'If so, restarting that node does not reset the window.',
-    'While that hint is older than the window, no new hints are stored, even in a second outage.',
+    'With `true`, restarting that node does not reset the window.',
+    'If the oldest undelivered hint is older than max_hint_window, no new hints are stored for that node.',
+    'This also applies in a second outage.',
   ],
   internode_application_receive_queue_reserve_endpoint_capacity: [
     'The reserve memory for incoming messages from one node, used when the queue of a connection is full.',
@@ -850,7 +862,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How long messages to another node are collected before they are sent together. It is only used in 3.x.',
   ],
   periodic_commitlog_sync_lag_block: [
-    'How far commit log syncs may fall behind before writes have to wait, when commitlog_sync is `periodic`.',
+    'How far commit log syncs may fall behind before writes have to wait. Applies when commitlog_sync is `periodic`.',
   ],
   prefer_local_connections: [
     'Whether this node connects to nodes in the same datacenter at their local addresses (listen_address).',
@@ -871,7 +883,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   secondary_indexes_enabled: ['Whether users may create secondary indexes.'],
   simplestrategy_enabled: [
     'Whether keyspaces may use `SimpleStrategy`.',
-    'That strategy ignores datacenters when it places replicas. With `false`, statements that use it are rejected.',
+    'That strategy ignores datacenters when it places replicas.',
+    'With `false`, statements that use `SimpleStrategy` are rejected.',
   ],
   streaming_socket_timeout_in_ms: [
     'How long a streaming connection may be idle before it fails.',
@@ -881,7 +894,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   streaming_state_size: ['The memory for the stream statistics in table `system_views.streaming`.'],
   streaming_stats_enabled: ['Whether the node collects stream statistics for table `system_views.streaming`.'],
   tombstone_read_purgeable_metric_granularity: [
-    'Reads can count the tombstones that compaction could already remove. This selects counting by row or by cell.',
+    'Reads can count the tombstones that compaction could already remove. ' +
+      'This setting selects whether reads count them by row or by cell.',
   ],
   traverse_auth_from_root: [
     'The order in which permissions are looked up.',
@@ -893,16 +907,16 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   user_timestamps_enabled: ['Whether clients may set write timestamps with `USING TIMESTAMP`.'],
   zero_ttl_on_twcs_enabled: ['Whether tables may use `TimeWindowCompactionStrategy` without a default TTL.'],
   auto_repair: [
-    'The settings for the built-in repair scheduler, with which nodes take turns repairing their data.',
+    'The settings for the built-in repair scheduler, which makes the nodes repair their data in turn.',
     'It replaces an external repair schedule. A full repair cycle must finish within gc_grace_seconds.',
   ],
   paxos_variant: [
     'The version of the Paxos protocol that lightweight transactions use.',
     '`v2` is available since 4.1 and needs fewer round trips than `v1`, which helps most on high-latency links.',
-    'Use it on all nodes, and run Paxos repairs before you switch.',
+    'Use `v2` on all nodes, and run Paxos repairs before you switch.',
   ],
   paxos_state_purging: [
-    'When the Paxos state of lightweight transactions is deleted.',
+    'Controls when Cassandra deletes the Paxos state of lightweight transactions.',
     '`legacy` uses a TTL, `gc_grace` waits for gc_grace_seconds, and `repaired` waits for a Paxos repair.',
     'Use `repaired` only if Paxos repairs run regularly.',
   ],

@@ -47,7 +47,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
-      'They are checked by ip(8) only when the interface comes up.',
+      'The addresses are checked by ip(8), the `ip` command, only when the interface comes up.',
     example: '10.20.1.11/24',
     repeatable: true,
   },
@@ -56,7 +56,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'The DNS servers and search domains to use while the interface is up. It requires resolvconf. ' +
+      'The DNS servers and search domains to use while the interface is up. This key needs the resolvconf program. ' +
       'Without resolvconf, wg-quick fails and removes the interface.',
     example: '10.20.0.53',
     repeatable: true,
@@ -66,8 +66,10 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'The size of the largest packet inside the tunnel. Set it to the path MTU minus 60, or minus 80 over IPv6. ' +
-      'If it is not set, wg-quick uses the MTU of a local link minus 80, because it cannot detect the path MTU.',
+      'The size of the largest packet inside the tunnel. ' +
+      'Set it to the path MTU minus 60, or minus 80 over IPv6. ' +
+      'The path MTU is the size of the largest packet that the network between the peers can carry. ' +
+      'If MTU is not set, wg-quick uses the MTU of a local link minus 80, because it cannot detect the path MTU.',
     example: '1420',
   },
   {
@@ -77,7 +79,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     description:
       'The routing table that gets the routes for AllowedIPs. The value is case-sensitive. ' +
       '`auto` uses the main table, and `off` adds no routes. ' +
-      'A number selects that table. You must then add a routing rule for it yourself.',
+      'A number selects the routing table with that ID. You must then add a routing rule for that table yourself.',
     example: 'auto',
   },
   {
@@ -119,8 +121,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Whether wg-quick overwrites this file with the current state of the interface when it goes down. ' +
-      'With `true`, your comments and edits will be lost.',
+      'Whether wg-quick saves the current state to this file when it takes the interface down. ' +
+      'With `true`, the file is overwritten, so your comments and edits will be lost.',
     example: 'false',
   },
   {
@@ -147,7 +149,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg',
     description:
       'WireGuard sends traffic for these addresses to this peer. The peer may send only from these addresses. ' +
-      'The longest matching prefix wins. If several peers list the same prefix, the last one in the file gets it. ' +
+      'If an address matches several peers, WireGuard uses the peer with the longest matching prefix. ' +
+      'If several peers list the same prefix, only the last of these peers in the file keeps the prefix. ' +
       'An address without a prefix length means /32 (IPv4) or /128 (IPv6).',
     example: '10.20.1.12/32',
     repeatable: true,
@@ -157,7 +160,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'The address and ListenPort at which this host contacts the peer. ' +
+      'The address and port at which this host contacts the peer. The port is usually the ListenPort of the peer. ' +
       'At least one side of a tunnel needs an Endpoint. A host name is resolved only once, at startup.',
     example: '192.0.2.2:51820',
   },
@@ -168,7 +171,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     description:
       'The interval, in seconds, between keepalive packets that keep a NAT mapping open. ' +
       'The value 25 is below the common NAT timeout of 30 seconds. ' +
-      'It also makes a restarted host contact the peer immediately.',
+      'Setting this key also makes a restarted host contact the peer immediately.',
     example: '25',
   },
 ]

@@ -19,7 +19,9 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'compaction throughput too low for the number of compactors',
-  description: 'Reports a compaction_throughput that leaves less than 8 MiB/s for each of the concurrent_compactors.',
+  description:
+    'Reports a compaction_throughput that leaves less than 8 MiB/s for each compactor. ' +
+    'The number of compactors is set by concurrent_compactors.',
   rationale: joinSentences(
     'All compactors share compaction_throughput.',
     'With only a few MiB/s each, compaction falls behind the writes, and reads have to access more and more SSTables.',

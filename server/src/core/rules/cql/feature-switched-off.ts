@@ -54,7 +54,8 @@ export default defineRule({
     'With `cdc_enabled: false`, Cassandra accepts a table with `cdc = true` but writes no CDC log.',
   ),
   remedy:
-    'Enable the setting that the message names on every node and do a rolling restart, or do not use the feature.',
+    'The message names the setting for the feature. Enable that setting in cassandra.yaml on every node, ' +
+    'and do a rolling restart. Alternatively, remove the feature from the schema.',
   errorMessages: [
     'Materialized views are disabled. Enable in cassandra.yaml to use.',
     'User-defined functions are disabled in cassandra.yaml',

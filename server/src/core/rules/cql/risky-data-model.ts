@@ -24,13 +24,15 @@ export default defineRule({
     'It lists the affected tables or indexes.',
   ),
   rationale: joinSentences(
-    'Cassandra calls materialized views and SASI experimental, and does not recommend them for production.',
+    'Materialized views and SASI are experimental, and Cassandra does not recommend them for production.',
     'A query on a secondary index may contact every node unless it also names a partition.',
     'Appending to a list is not idempotent, and overwriting a list writes a tombstone.',
-    'A boolean partition key puts all rows into two partitions, however many nodes there are.',
+    'A boolean partition key puts all rows into two partitions, regardless of the number of nodes.',
   ),
   remedy: joinSentences(
-    'Write one table for each query, use a set or a frozen list, and choose a partition key with many values.',
+    'Instead of a view, a SASI index or a legacy secondary index, create one table for each query.',
+    'Instead of a list that is not frozen, use a set or a frozen list.',
+    'Choose a partition key with many values.',
     'If you have tested the design with your data, suppress the finding.',
   ),
   errorMessages: [
@@ -96,7 +98,7 @@ function* adviseOnColumns({ creation, columns, partitionKey }: SchemaTable): Ite
       span: columns.get(partitionKey[0]!)!.span,
       message: joinSentences(
         `Table ${table} will have at most ${2 ** partitionKey.length} partitions because its partition key is boolean.`,
-        'Their replicas will hold all rows and serve all requests, however many nodes you add.',
+        'The replicas of these partitions will hold all rows and serve all requests, even if you add nodes.',
         'Add a column with many values to the partition key.',
       ),
     }

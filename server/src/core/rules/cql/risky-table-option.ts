@@ -22,8 +22,8 @@ export default defineRule({
     'or a bloom_filter_fp_chance outside 0.001 to 0.1.',
   ),
   rationale: joinSentences(
-    'Each of these values suits a rare workload, and is often copied from another table or left over from an',
-    'experiment. Its cost shows only when the table has grown.',
+    'These values are right only for rare workloads. Often they were copied from another table or left over from an',
+    'experiment. The problems appear only after the table has grown.',
   ),
   remedy: joinSentences(
     'Change the option with ALTER TABLE, as the message describes.',

@@ -41,7 +41,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A rejected statement leaves the schema unchanged.',
-    'A migration tool stops there, so the statements before it are applied and those after it are not.',
+    'A migration tool stops at the rejected statement.',
+    'Earlier statements are already applied, but later statements do not run.',
   ),
   remedy: 'Change the statement as the message describes.',
   errorMessages: [

@@ -41,11 +41,11 @@ export default defineRule({
     'A TTL that works today therefore starts to fail on a fixed date, without any change to the cluster.',
   ),
   remedy: joinSentences(
-    'Lower the TTL, or set it to 0 if the data need not expire.',
+    'Lower the TTL, or set it to 0 if the data does not need to expire.',
     'From Cassandra 5.0, you can extend the limit to 2106.',
     'To do so, set storage_compatibility_mode to UPGRADING, and then to NONE.',
-    'Another option is `-Dcassandra.expiration_date_overflow_policy=CAP`.',
-    'The writes then succeed, but their data expires on 2038-01-19.',
+    'As a workaround, you can add the JVM option `-Dcassandra.expiration_date_overflow_policy=CAP`.',
+    'The writes then succeed, but their data expires early, on 2038-01-19.',
   ),
   errorMessages: ['Request on table … with default ttl of … seconds exceeds maximum supported expiration date of …'],
   sources: [

@@ -22,7 +22,8 @@ export default defineRule({
     'Cassandra 6.0 accepts the statement and uses the default memtable.',
   ),
   remedy:
-    'Add the configuration to memtable.configurations on every node, or remove the memtable option from the table.',
+    'On every node, add the configuration to memtable.configurations in cassandra.yaml. ' +
+    'Alternatively, remove the memtable option from the table.',
   errorMessages: ['Memtable configuration "…" not found.'],
   sources: ['Cassandra: MemtableParams.parseConfiguration (not found.)'],
   invalid: `

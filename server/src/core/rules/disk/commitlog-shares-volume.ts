@@ -29,7 +29,7 @@ export default defineRule({
     'This happens more often on a volume that also serves compactions and reads.',
     'The commit log and the data also run out of space together.',
   ),
-  remedy: 'Move commitlog_directory to a separate volume. This matters less on a fast SSD.',
+  remedy: 'Move commitlog_directory to a separate volume. Sharing a volume is less of a problem on a fast SSD.',
   sources: [
     'cassandra.yaml: commitlog_directory (when running on magnetic HDD, this should be a separate spindle)',
     'Apache Cassandra documentation: Hardware choices',

@@ -17,7 +17,8 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'node that ignores disk failures',
-  description: 'Reports `disk_failure_policy: ignore`, and a missing disk_failure_policy, which has the same effect.',
+  description:
+    'Reports `disk_failure_policy: ignore`. Also reports a missing disk_failure_policy, which defaults to `ignore`.',
   rationale: joinSentences(
     'With the policy `ignore`, a node stays in service although it cannot read or write its disk.',
     'Requests to it fail, but the other nodes still consider it healthy.',
