@@ -38,7 +38,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a consistency level that needs more replicas than exist.',
     'Requests at that level fail even with all nodes up.',
-    'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'The number of replicas that a consistency level waits for depends on the configured replication factor,',

@@ -29,7 +29,7 @@ export default defineRule({
   title: 'consistency level that may wait for another datacenter',
   description: joinSentences(
     'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL to a keyspace with replicas in a remote datacenter.',
-    'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale:
     'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the replicas in every datacenter. A request at one of these ' +

@@ -28,7 +28,7 @@ export default defineRule({
   title: 'reads that may miss the latest write',
   description: joinSentences(
     'Reports consistency levels that allow stale reads, such as writing and reading at ONE with RF 3.',
-    'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
     'The finding is an error if the workload has `strong: true`.',
   ),
   rationale:

@@ -28,7 +28,7 @@ export default defineRule({
   description: joinSentences(
     'Reports client requests that fail while another datacenter is down or unreachable.',
     'Also reports requests that fail even after the clients switch to another datacenter.',
-    'Uses the consistency levels of clients and of `workloads` in foretell.yaml.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'QUORUM counts the replicas in all datacenters.',

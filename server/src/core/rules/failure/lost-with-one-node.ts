@@ -25,21 +25,22 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'consistency level that fails with one node down',
-  description:
-    'Reports client requests that fail for part of the data when just one node is down. Uses the consistency ' +
-    'levels of clients and of `workloads` in foretell.yaml.',
+  description: joinSentences(
+    'Reports client requests that fail for part of the data when just one node is down.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+  ),
   rationale: joinSentences(
     'If a consistency level needs every replica, a request fails while one of its replicas is down.',
     'Even a restart of one node then causes errors.',
     'ALL always needs every replica.',
-    'With RF 1 or 2, a quorum does too.',
-    'The same is true for level TWO with RF 2, and for level THREE with RF 3.',
+    'A quorum needs every replica with RF 1 or 2.',
+    'TWO needs every replica with RF 2, and THREE needs every replica with RF 3.',
   ),
   remedy: joinSentences(
     'For a quorum or TWO, use RF 3 and at least 3 nodes.',
     'For THREE, use RF 4 and at least 4 nodes.',
     'Alternatively, use a weaker consistency level.',
-    'With ALL, no replication factor helps.',
+    'With ALL, a higher replication factor does not help.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, tunable consistency'],

@@ -25,9 +25,10 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'requests that fail with one rack down',
-  description:
-    'Reports client requests that fail, or may fail, for part of the data while a single rack is down. Uses the ' +
-    'consistency levels of clients and of `workloads` in foretell.yaml.',
+  description: joinSentences(
+    'Reports client requests that fail, or may fail, for part of the data while a single rack is down.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+  ),
   rationale: joinSentences(
     'A switch, a power feed or maintenance can take down a whole rack.',
     'If that rack holds too many replicas of some data, the remaining replicas cannot meet the consistency level.',

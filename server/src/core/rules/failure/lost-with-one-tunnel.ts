@@ -48,9 +48,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'requests that fail with one tunnel down',
-  description:
-    'Reports client requests that fail while a single WireGuard tunnel between gateways is down. Uses the ' +
-    'consistency levels of clients and of `workloads` in foretell.yaml.',
+  description: joinSentences(
+    'Reports client requests that fail while a single WireGuard tunnel between gateways is down.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+  ),
   rationale: joinSentences(
     'Two gateways are connected by one tunnel, and WireGuard never tries another route.',
     'While that tunnel is down, the datacenters cannot reach each other.',

@@ -25,7 +25,10 @@ export default defineRule({
     "A tunnel address belongs to a node only if it is in the node's WireGuard file.",
     'With any other tunnel address, Cassandra will not start.',
   ),
-  remedy: 'Use the Address from the WireGuard file of the node, or add the address to the interface.',
+  remedy: joinSentences(
+    'Change the Cassandra setting to the Address in the WireGuard file of the node.',
+    'Alternatively, add the missing address to the WireGuard interface.',
+  ),
   errorMessages: [
     'Unable to bind to address …. Set listen_address in cassandra.yaml to an interface you can bind to',
     'Failed to bind port … on …',

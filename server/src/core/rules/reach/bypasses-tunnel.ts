@@ -25,7 +25,7 @@ export default defineRule({
   versions: 'all',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports a node that broadcasts a public address or its WireGuard endpoint instead of its tunnel address.',
+    'Reports a node whose broadcast address is not its tunnel address, but a public address or its WireGuard endpoint.',
     'Only meshes with several datacenters are checked.',
   ),
   rationale: joinSentences(

@@ -22,8 +22,9 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra listens only on listen_address, unless listen_on_broadcast_address is true.',
     'Other nodes connect to the broadcast address.',
-    'If that is the tunnel address, nothing listens there, so every connection is refused.',
-    'The same settings work behind NAT only because the router forwards connections to listen_address.',
+    'If Cassandra does not listen on that address, every connection is refused.',
+    'Behind NAT, the two addresses can differ, because the router forwards connections to listen_address.',
+    'A WireGuard tunnel does not do that.',
   ),
   remedy: 'Set `listen_on_broadcast_address: true`, or set listen_address to the tunnel address.',
   sources: [

@@ -31,7 +31,7 @@ export default defineRule({
     'It can reach a seed in the tunnel network only if a peer has the seed address in AllowedIPs.',
     'The node starts if it can reach another seed, and fails to start otherwise.',
   ),
-  remedy: 'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',
+  remedy: 'Add the seed address to the AllowedIPs of a WireGuard peer, or remove the address from the seed list.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address outside all AllowedIPs'],
   supersededBy: [supersededByLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
@@ -74,7 +74,7 @@ seed_provider:
           message: joinSentences(
             msg`Node ${node} cannot reach seed ${formatIpAddress(address)},`,
             'because no WireGuard peer has that address in AllowedIPs.',
-            'Add the address to the AllowedIPs of a peer, or remove it from the seed list.',
+            'Add the address to the AllowedIPs of a peer, or remove the address from the seed list.',
           ),
           related: [{ span: interfaces[0]!.span, message: `the WireGuard interface of node ${node.name}` }],
           entities: [nodeSettingEntity(node, 'seeds')],

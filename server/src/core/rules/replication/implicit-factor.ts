@@ -29,7 +29,8 @@ export default defineRule({
   title: 'replication factor that is not set per datacenter',
   description: joinSentences(
     'Reports a keyspace that uses NetworkTopologyStrategy with the replication_factor option.',
-    'If default_keyspace_rf is 1, it also reports such a keyspace that sets no replication factor.',
+    'Also reports NetworkTopologyStrategy without any replication factor,',
+    'if default_keyspace_rf is 1 in cassandra.yaml.',
   ),
   rationale: joinSentences(
     'Cassandra applies replication_factor or default_keyspace_rf only to the datacenters that exist when the',

@@ -86,7 +86,7 @@ CREATE KEYSPACE shop WITH replication =
               'ignores racks and any datacenter that you add later.',
               `Use NetworkTopologyStrategy with datacenter ${names[0]}.`,
             ),
-        'Then run a full repair. Until it has finished, reads can miss existing data.',
+        'Then run a full repair. Until the repair has finished, reads can miss existing data.',
       ),
       entities: [keyspace],
       fixes: () => {

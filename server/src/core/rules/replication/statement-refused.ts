@@ -36,7 +36,8 @@ export default defineRule({
   rationale: joinSentences(
     'A rejected statement changes nothing.',
     'The keyspace is missing or keeps its previous replication, and later statements that depend on it fail too.',
-    'CREATE KEYSPACE never changes `system_auth`, `system_distributed` or `system_traces`, because they already exist.',
+    'CREATE KEYSPACE never changes `system_auth`, `system_distributed` or `system_traces`,',
+    'because these keyspaces already exist.',
   ),
   remedy: 'Correct the part of the statement that the message names. Use ALTER KEYSPACE for a system keyspace.',
   errorMessages: [

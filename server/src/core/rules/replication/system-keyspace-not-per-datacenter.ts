@@ -49,7 +49,7 @@ export default defineRule({
   title: 'system_auth with too few replicas for logins',
   description: joinSentences(
     'Reports that keyspace `system_auth` has too few replicas for logins.',
-    'Logins then fail while one node is down, or they depend on another datacenter.',
+    'This means that logins fail while one node is down, or that logins depend on another datacenter.',
     'If no file changes the replication of `system_auth`, its default replication is checked.',
   ),
   rationale: joinSentences(
@@ -60,7 +60,8 @@ export default defineRule({
     'The default superuser `cassandra` always needs QUORUM.',
   ),
   remedy: joinSentences(
-    'Use ALTER KEYSPACE to give `system_auth` NetworkTopologyStrategy with RF 3 in every datacenter, then repair it.',
+    'Use ALTER KEYSPACE to change `system_auth` to NetworkTopologyStrategy with RF 3 in every datacenter.',
+    'Then repair the keyspace.',
     'Do the same for `system_distributed` and `system_traces`.',
   ),
   errorMessages: [
@@ -212,7 +213,7 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
       msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and no checked file changes it.`,
       `${logins ? 'Unless it was changed manually' : 'With authentication enabled'}, ${consequence}.`,
       'Use ALTER KEYSPACE to replicate `system_auth`, `system_distributed` and `system_traces` to every datacenter,',
-      'then repair them.',
+      'then repair these keyspaces.',
     ),
     fixes: () => (userKeyspace ? fixReplication(cluster, logins, map => appendAlterStatements(userKeyspace, map)) : []),
   }

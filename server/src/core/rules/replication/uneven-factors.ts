@@ -26,7 +26,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use the same replication factor in all datacenters that serve clients.',
-    'If a datacenter is used for analytics or search, set its `role` in foretell.yaml.',
+    'If a datacenter is used for analytics or search, set `role: analytics` or `role: search` for it in foretell.yaml.',
   ),
   sources: [
     'Cassandra: ConsistencyLevel.localQuorumFor',

@@ -23,7 +23,10 @@ export default defineRule({
     'Cassandra 3.x accepts the name but stores no replicas for it,',
     'so consistency levels that count those replicas fail.',
   ),
-  remedy: 'Use the datacenter name exactly as the nodes have it, or add the datacenter before you run the statement.',
+  remedy: joinSentences(
+    'Spell the datacenter name exactly as in the configuration of its nodes.',
+    'If the datacenter is new, add it to the cluster before you run the statement.',
+  ),
   errorMessages: [
     'Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …',
     'UnavailableException',

@@ -26,7 +26,7 @@ export default defineRule({
     'A node is a seed if its own address is in its seed list.',
     'A seed does not bootstrap, so it joins without data.',
     'Cassandra also does not allow a seed to replace a dead node.',
-    'If every node is a seed, no node can be replaced while that seed list is in use.',
+    'If every node is a seed, you cannot replace a dead node until you change the seed list.',
   ),
   remedy: 'Keep two seeds per datacenter, and use the same seed list on all nodes.',
   errorMessages: [
@@ -68,7 +68,7 @@ seed_provider:
       message: joinSentences(
         msg`All ${cluster.nodes.length} nodes are seeds.`,
         'A seed does not bootstrap and cannot replace a dead node.',
-        'As long as this seed list is in use, none of these nodes can be replaced.',
+        'You cannot replace any of these nodes until you change the seed list.',
         sharedNames.length === 0
           ? 'Keep two seeds per datacenter.'
           : msg`${sharedNames} [resolves|resolve] to several nodes, so list two nodes per datacenter by name instead.`,

@@ -20,11 +20,12 @@ export default defineRule({
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
     'Reports a node whose seed list differs from the most common list in the cluster.',
-    'Also reports a node that is a seed only in its own seed list.',
+    'Also reports a node that lists itself as a seed, although no other node lists it.',
   ),
   rationale: joinSentences(
     'With different seed lists, nodes do not all find the cluster in the same way.',
-    'A new node depends on its seeds, and every node gossips with its seeds more often.',
+    'A new node needs its seeds to join.',
+    'Every node gossips with its seeds more often than with other nodes.',
     'Also, a new node that lists itself as a seed does not bootstrap, so it joins without data.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',

@@ -67,7 +67,7 @@ seed_provider:
           msg`Seed ${address} is the listen address of node ${target}, not its broadcast address ${replacement}.`,
           msg`Node ${target} will not recognize itself as a seed.`,
           'When all nodes start at once, this node will wait until another seed is up.',
-          msg`Replace the seed with ${code(replacement)}.`,
+          msg`Change the seed entry to ${code(replacement)}.`,
         ),
         related: spans.slice(1, 20).map(span => ({ span, message: 'same seed in another list' })),
         entities: [target],

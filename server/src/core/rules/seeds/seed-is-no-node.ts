@@ -21,15 +21,17 @@ export default defineRule({
   title: 'seed address that belongs to no node',
   description: joinSentences(
     'Reports a seed address that matches no node of the cluster.',
-    'Applies only when Foretell knows the addresses of all nodes. Skips seed lists that name no known node at all.',
+    'Applies only when Foretell knows the addresses of all nodes.',
+    'A seed list is skipped if none of its entries matches a known node.',
   ),
   rationale: joinSentences(
     'A new node contacts its seeds first, and gets no answer from a wrong address. While the other seeds are down,',
     'the node cannot find the cluster.',
   ),
   remedy: joinSentences(
-    'Replace the entry with the address of an existing node, or remove it.',
-    'If the node is configured in another repository, add it with its address under `nodes` in foretell.yaml.',
+    'Replace the entry with the address of an existing node, or remove the entry.',
+    'If the seed is a node that is configured in another repository,',
+    'add the node and its address under `nodes` in foretell.yaml.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],

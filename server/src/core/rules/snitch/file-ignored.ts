@@ -28,14 +28,16 @@ export default defineRule({
   description: joinSentences(
     'Reports datacenter and rack names that the snitch does not read.',
     'The names can be in cassandra-rackdc.properties or in the environment variables of a container.',
-    'Before Cassandra 6.0, it also reports a node whose location differs between',
-    'cassandra-topology.properties and cassandra-rackdc.properties.',
+    'For Cassandra versions before 6.0,',
+    'the rule also reports a node whose location differs between cassandra-topology.properties and',
+    'cassandra-rackdc.properties.',
   ),
   rationale: joinSentences(
     'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties.',
     'SimpleSnitch, the default in container images, puts every node in datacenter1 and rack1.',
     'An outdated cassandra-topology.properties is also harmful before Cassandra 6.0.',
-    'After a restart, GossipingPropertyFileSnitch uses that file for other nodes until it hears from them.',
+    'After a restart, GossipingPropertyFileSnitch takes the locations of other nodes from that file',
+    'until it receives their gossip.',
   ),
   remedy: joinSentences(
     'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch.',
@@ -98,8 +100,8 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
             msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
             describeEffectiveLocation(nodes),
             'On new nodes, use GossipingPropertyFileSnitch.',
-            'Before you switch a node with data, put its current datacenter and rack in cassandra-rackdc.properties.',
-            'It will not start if either name changes.',
+            'A node with data will not start if its datacenter or rack changes.',
+            'Before you change its snitch, put its current datacenter and rack in cassandra-rackdc.properties.',
           ),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),

@@ -27,9 +27,12 @@ export default defineRule({
     'For example, a keyspace has replicas in dc2, or your files name more than one datacenter.',
   ),
   rationale: joinSentences(
-    'SimpleSnitch puts every node in datacenter datacenter1, rack rack1. It ignores cassandra-rackdc.properties.',
+    'SimpleSnitch puts every node in datacenter datacenter1, rack rack1.',
+    'It ignores cassandra-rackdc.properties.',
     'If a keyspace names any other datacenter, that datacenter has no nodes.',
-    'Cassandra 4.0 and later reject the keyspace statement, and LOCAL_QUORUM requests never succeed.',
+    'Cassandra 4.0 and later reject the keyspace statement.',
+    'Earlier versions accept it, but store no replicas for that datacenter.',
+    'LOCAL_QUORUM requests that need those replicas never succeed.',
   ),
   remedy: joinSentences(
     'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',

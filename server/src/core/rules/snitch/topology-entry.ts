@@ -30,7 +30,8 @@ export default defineRule({
   rationale: joinSentences(
     'PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0) reads cassandra-topology.properties.',
     'A node will not start if that file has no entry for its broadcast address and no `default` entry.',
-    'If a value is not in the form `DC:RACK`, Cassandra silently uses `default` as the datacenter and rack name.',
+    'If a value is not in the form `DC:RACK`,',
+    'Cassandra silently puts the node in a datacenter and a rack that are both named `default`.',
   ),
   remedy: 'Add one line per node in the form `ADDRESS=DC:RACK`, and use the same file on all nodes.',
   errorMessages: [

@@ -27,9 +27,9 @@ export default defineRule({
     'A cross-datacenter limit that is not lower than the overall limit has no effect.',
   ),
   remedy: joinSentences(
-    'To throttle cross-datacenter streams further, set inter_dc_stream_throughput_outbound below',
-    'stream_throughput_outbound.',
-    'If you remove inter_dc_stream_throughput_outbound, its default of about 24 MiB/s applies.',
+    'To throttle cross-datacenter streams further,',
+    'set inter_dc_stream_throughput_outbound below stream_throughput_outbound.',
+    'Removing inter_dc_stream_throughput_outbound does not remove the limit, because the default is about 24 MiB/s.',
     'That default can slow down rebuilds and repairs.',
   ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
@@ -56,7 +56,7 @@ inter_dc_stream_throughput_outbound: 24MiB/s
       message: joinSentences(
         'This cross-datacenter streaming limit has no effect.',
         `stream_throughput_outbound already limits all streaming to ${formatBytes(overall.value)}/s.`,
-        'Only a lower value would make a difference here.',
+        'To slow down cross-datacenter streams, set a value below that overall limit.',
       ),
       related: [{ span: overall.span, message: 'the overall streaming limit' }],
       entities: [nodeSettingEntity(node, 'inter_dc_stream_throughput_outbound')],

@@ -26,7 +26,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A new node gets its data only from the nodes that have replicas of that data.',
-    'Each of them streams at no more than stream_throughput_outbound, however fast the network is.',
+    'stream_throughput_outbound limits how fast each of these nodes streams, even on a fast network.',
     'If a node replacement takes longer than the hint window, the new node needs a repair afterward.',
     'If a rebuild is late, the datacenter must not serve clients until the rebuild has finished.',
   ),

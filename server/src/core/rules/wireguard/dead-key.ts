@@ -16,8 +16,8 @@ export default defineRule({
   description: 'Reports a PrivateKey, PublicKey or PresharedKey that consists only of zero bytes.',
   rationale: joinSentences(
     'wg treats an all-zero key as no key.',
-    'An interface or a peer with such a key never completes a handshake,',
-    'and an all-zero preshared key adds no protection.',
+    'With an all-zero PrivateKey or PublicKey, the handshake never completes.',
+    'An all-zero PresharedKey adds no protection.',
   ),
   remedy: joinSentences(
     'For PrivateKey, generate a key with `wg genkey`. For PresharedKey, generate a key with `wg genpsk`.',

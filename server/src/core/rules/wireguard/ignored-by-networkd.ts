@@ -37,13 +37,13 @@ export default defineRule({
     'in the .netdev and .network files of a WireGuard interface.',
   ),
   rationale: joinSentences(
-    'systemd-networkd logs a warning for such a line and starts anyway.',
+    'systemd-networkd logs a warning for an invalid line and starts anyway.',
     'If PublicKey, Endpoint or PersistentKeepalive is invalid, it drops the whole peer.',
     'Without a valid private key, it does not create the interface.',
-    'It is also stricter than wg-quick.',
-    'Names are case-sensitive, and a comment after a value becomes part of the value.',
+    'systemd-networkd is also stricter than wg-quick.',
+    'Section and setting names are case-sensitive, and a comment after a value becomes part of the value.',
   ),
-  remedy: 'Correct the line. `journalctl -u systemd-networkd` shows the warnings of a running host.',
+  remedy: 'Correct the line. To see the warnings, run `journalctl -u systemd-networkd` on the host.',
   errorMessages: [
     'Failed to decode wireguard key provided by …, ignoring assignment',
     'WireGuardPeer section without PublicKey= configured. Ignoring [WireGuardPeer] section from line …',

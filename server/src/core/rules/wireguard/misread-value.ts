@@ -27,9 +27,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'WireGuard accepts some unusual forms and silently converts them.',
-    'These include shortened, octal and hexadecimal addresses, and service names as ports.',
-    'It also fills in a missing prefix length, and ignores host bits such as the 7 in `10.30.2.7/24`.',
-    'The value in use may then not be the one that you meant.',
+    'For example, an address can be shortened, octal or hexadecimal, and a port can be a service name.',
+    'WireGuard also fills in a missing prefix length, and ignores host bits such as the 7 in `10.30.2.7/24`.',
+    'The result may differ from what you intended.',
   ),
   remedy: 'Write out the intended value in full. The finding shows how the current value is interpreted.',
   errorMessages: ['Warning: AllowedIP has nonzero host part: …'],

@@ -24,7 +24,8 @@ export default defineRule({
     'Add a PrivateKey.',
     'To keep the key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
     'FILE is the path of a file that contains the key.',
-    'With systemd-networkd, use `PrivateKeyFile=FILE` instead, and with netplan `key: FILE`.',
+    'With systemd-networkd, use `PrivateKeyFile=FILE` instead of the hook.',
+    'With netplan, use `key: FILE`.',
   ),
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
   invalid: `

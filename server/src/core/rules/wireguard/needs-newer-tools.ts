@@ -15,9 +15,9 @@ export default defineRule({
   title: 'WireGuard line that needs newer wireguard-tools',
   description: joinSentences(
     'Reports syntax that older wireguard-tools do not support.',
-    'There are three cases: `+` or `-` before a prefix, a quoted `#` in a hook,',
+    'There are three cases: `+` or `-` before a prefix in AllowedIPs, a quoted `#` in a hook,',
     'and a private key that is set in PreUp.',
-    'If your version is new enough, state it with `wireguardTools` in foretell.yaml.',
+    'To tell Foretell which version your hosts have, set `wireguardTools` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',
@@ -111,7 +111,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           effect: 'breaks-later',
           message: joinSentences(
             'With wireguard-tools before 1.0.20260223, a private key that is set in PreUp is lost.',
-            'Some versions run PreUp before the interface exists. Others clear the key when they load the file.',
+            'These versions either run PreUp before the interface exists, or clear the key when they load the file.',
             'Use PostUp instead.',
           ),
           entities: [settingEntity(parsed, 'PreUp')],

@@ -17,8 +17,10 @@ export default defineRule({
     'Its tools, awg and awg-quick, use the same file format with additional settings such as Jc, S1 and H1.',
     'wg rejects the file at the first of these settings.',
   ),
-  remedy:
-    'Start the interface with awg-quick on both sides of every tunnel. To use standard WireGuard, delete these lines.',
+  remedy: joinSentences(
+    'Start the interface with awg-quick on both sides of every tunnel.',
+    'To use standard WireGuard instead, delete the AmneziaWG settings.',
+  ),
   errorMessages: ['Line unrecognized: …'],
   sources: ['amneziawg-tools: src/config.c, process_line', 'wireguard-tools: src/config.c, process_line'],
   invalid: `

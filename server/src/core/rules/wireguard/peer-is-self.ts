@@ -21,7 +21,7 @@ export default defineRule({
   rationale: joinSentences(
     "wg silently ignores a [Peer] section that has the host's own public key.",
     "The host's own address has no effect in AllowedIPs, because traffic for it is delivered locally.",
-    'If AllowedIPs lists that address, the [Peer] section was usually copied and not fully edited.',
+    'The usual cause is a [Peer] section that was copied and not fully edited.',
   ),
   remedy: 'Delete the [Peer] section, or use the public key and address of the other host.',
   sources: [

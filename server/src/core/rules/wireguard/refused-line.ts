@@ -21,8 +21,8 @@ export default defineRule({
     'an unknown section or a setting without a value. Also reports a [Peer] section without a PublicKey.',
   ),
   rationale: joinSentences(
-    'wg-quick passes every line that it does not handle itself to wg,',
-    'and wg stops at the first line that it does not recognize.',
+    'wg-quick handles its own settings and passes all other lines to wg.',
+    'wg stops at the first line that it does not recognize.',
     'The interface gets no keys and no peers, so the node is not in the mesh.',
   ),
   remedy: joinSentences(

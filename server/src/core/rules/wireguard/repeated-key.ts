@@ -34,8 +34,8 @@ export default defineRule({
     'Also reports a second [Interface] section.',
   ),
   rationale: joinSentences(
-    'If a single-valued setting appears twice, the last line silently wins.',
-    'Several [Interface] sections are read as one. Editing the earlier line has no effect.',
+    'If a single-valued setting appears twice, the last line silently wins, so editing the earlier line has no effect.',
+    'Several [Interface] sections are read as one section.',
   ),
   remedy: 'Keep one line for each setting, and one [Interface] section.',
   sources: [

@@ -14,9 +14,10 @@ export default defineRule({
   title: 'WireGuard file that wg-quick overwrites',
   description: 'Reports `SaveConfig = true` in a WireGuard file.',
   rationale: joinSentences(
-    'With `SaveConfig = true`, wg-quick overwrites the file with the current state of the interface whenever the',
-    'interface goes down. Comments and peer names are lost,',
-    'and endpoints that were learned at runtime become part of the configuration.',
+    'With `SaveConfig = true`, wg-quick overwrites the file with the current state of the interface',
+    'whenever the interface goes down.',
+    'Comments and peer names are lost.',
+    'Endpoints that WireGuard learned at runtime are written to the file.',
     'Edits made while the interface was up are undone.',
   ),
   remedy: 'Delete the SaveConfig line, and keep the file in the repository as the single source of truth.',

@@ -22,13 +22,14 @@ export default defineRule({
   title: 'very long line in a WireGuard file',
   description: joinSentences(
     'Reports a line with thousands of characters, which wg-quick is slow to parse.',
-    'Checks AllowedIPs lines.',
-    'With wireguard-tools 1.0.20260223 or later (`wireguardTools` in foretell.yaml), it checks all lines.',
+    'By default, only AllowedIPs lines are checked.',
+    'If `wireguardTools` in foretell.yaml is 1.0.20260223 or later, all lines are checked.',
   ),
   rationale: joinSentences(
     'wg-quick is slow to read long lines.',
     'A line that is twice as long takes four times as long to read.',
-    'One line with 1,000 prefixes adds 7 seconds to every start, and twice that with wireguard-tools from 2026.',
+    'One line with 1,000 prefixes adds 7 seconds to every start of the interface.',
+    'With wireguard-tools from 2026, the delay is twice as long.',
   ),
   remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',
   sources: [

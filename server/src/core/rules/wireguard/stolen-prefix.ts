@@ -29,9 +29,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A prefix can belong to only one peer.',
-    'The other peers cannot send or receive traffic for it.',
-    'wg gives the prefix to the last peer that lists it.',
-    'systemd-networkd and netplan give it to the first.',
+    'wg assigns the prefix to the last peer that lists it.',
+    'systemd-networkd and netplan assign it to the first peer.',
+    'The other peers cannot send or receive traffic for that prefix.',
     'wg ignores host bits, so 10.0.0.2/24 and 10.0.0.3/24 are the same prefix.',
   ),
   remedy: joinSentences(

@@ -15,7 +15,9 @@ export default defineRule({
   description: 'Reports a ListenPort or Endpoint port above 65535, and an Endpoint with port 0.',
   rationale: joinSentences(
     'wg parses a port with the system resolver, which truncates the number to 16 bits.',
-    'Port 70000 becomes 4464, and 65536 becomes 0. Port 0 means a random port in ListenPort, and no port in Endpoint.',
+    'Port 70000 becomes 4464, and 65536 becomes 0.',
+    'In ListenPort, 0 selects a random port.',
+    'In Endpoint, 0 means that there is no port.',
   ),
   remedy: 'Use a port from 1 to 65535.',
   sources: [

@@ -19,8 +19,11 @@ export default defineRule({
     'Also reports placeholder text where a key, address or port should be.',
     'Template files are not reported, because their values are filled in later.',
   ),
-  rationale:
-    'wg rejects an empty key, and placeholder text instead of a key, address or port. The whole interface then fails.',
+  rationale: joinSentences(
+    'wg rejects an empty key.',
+    'It also rejects placeholder text where a key, address or port should be.',
+    'The whole interface then fails.',
+  ),
   remedy: joinSentences(
     'Fill in the values.',
     'To keep the private key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
