@@ -156,8 +156,8 @@ export const commandTable = {
     summary: 'Show which requests fail during an outage',
     description:
       'Shows which reads, writes and logins succeed during an outage, and what to do afterward. ' +
-      'Nodes that are down in saved nodetool output also count as down. ' +
-      'Without a schema, it assumes a keyspace with RF 3 per datacenter. ' +
+      'If saved nodetool output shows a node as down, that node is also down in the simulation. ' +
+      'If there is no schema, Foretell assumes a keyspace with RF 3 per datacenter. ' +
       'For a WireGuard mesh without Cassandra, shows which hosts lose contact.',
     // Further targets of --lose are positional, so the command counts its paths itself.
     maxPositionals: Number.POSITIVE_INFINITY,
@@ -220,15 +220,15 @@ export const commandTable = {
       dc: value('NAME', 'Datacenter to change'),
       node: value('NAME', 'Node to change'),
       keyspace: value('NAME', 'Keyspace to change. For add-datacenter, a comma-separated list'),
-      dead: flag('For remove-datacenter: its nodes are permanently down'),
+      dead: flag('For remove-datacenter: the nodes of the datacenter are permanently down'),
       'accept-data-loss': flag('Print the plan even if the dead nodes had the only replicas of some data'),
       new: {
         ...value(
           'HOST',
           'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. NAME is your name for the host. ' +
             'ADDRESS is its IP address in the cluster (with WireGuard, its tunnel address). ' +
-            'RACK is its Cassandra rack, left empty for add-site. ' +
-            'ENDPOINT (optional) is its address outside the tunnels, without a port. WireGuard peers connect to it',
+            'RACK is its Cassandra rack. Leave RACK empty for add-site. ' +
+            'ENDPOINT (optional) is the address outside the tunnels that WireGuard peers connect to, without a port',
         ),
         multiple: true,
       },
@@ -244,11 +244,16 @@ export const commandTable = {
     summary: 'Plan the tokens of a new ring',
     description:
       'Allocates tokens for a new ring and shows how evenly the nodes share it. ' +
-      'Uses the algorithm of Cassandra 4.0 and later, and assumes that nodes join from each rack in turn.',
+      'Uses the algorithm of Cassandra 4.0 and later. ' +
+      'Assumes that nodes join in rounds, with one node from each rack per round.',
     maxPositionals: 0,
     options: {
       nodes: { ...integer(1, 1000, 'Number of nodes in the datacenter'), required: true },
-      racks: integer(1, 1000, 'Number of racks. Defaults to the replication factor, or the number of nodes if lower'),
+      racks: integer(
+        1,
+        1000,
+        'Number of racks. Defaults to the replication factor or the number of nodes, whichever is lower',
+      ),
       'num-tokens': { ...integer(1, 1536, 'Tokens per node'), defaultValue: 16 },
       factor: { ...integer(1, 100, 'Replication factor in the datacenter'), defaultValue: 3 },
       dc: { ...value('NAME', 'Name of the datacenter'), defaultValue: 'dc1' },

@@ -49,12 +49,13 @@ export function describeRepairAfterDowntime(
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
     : joinSentences(
         `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')},`,
-        `run \`nodetool repair -full\` on it. Hints are not stored for longer than that.`,
+        `run \`nodetool repair -full\` on it. Hints do not cover a longer outage.`,
       )
 }
 
 export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
-  verify: 'For each table, the next repair must finish at most gc_grace_seconds after the previous repair.',
+  verify:
+    'For each table, the time from the previous repair to the end of the next one must not exceed gc_grace_seconds.',
 }

@@ -95,7 +95,7 @@ export function buildCleanupAction(nodes: readonly Node[], on: string, keyspace?
     kind: 'run',
     on: `${on}, one at a time`,
     command: [nodetoolCommands.cleanup, ...keyspaces.map(quoteShellWord)].join(' '),
-    verify: 'The command exits with status 0, and `nodetool compactionstats` lists no Cleanup.',
+    verify: 'The command exits with status 0, and `nodetool compactionstats` lists no task of type Cleanup.',
     undo: 'This cannot be undone. The data that a node no longer owns is deleted from its disk.',
     data: { kind: 'cleanup', keyspaces, nodes: listNames(nodes) },
   }
@@ -167,10 +167,10 @@ export function buildStreamingStartAction(
     ),
     undo:
       kind === 'bootstrap'
-        ? 'While the node is joining, stop it. Once it has joined, decommission it.'
+        ? 'If the node is still joining, stop it. If it has already joined, decommission it.'
         : joinSentences(
             'A finished replacement cannot be undone.',
-            'To start over before that, stop the new node and empty its directories.',
+            'To start over during the replacement, stop the new node and empty its directories.',
           ),
     data: { kind, nodes: [node] },
   }

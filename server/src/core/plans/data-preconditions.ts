@@ -24,7 +24,7 @@ export const listKeyspacesCommand = "cqlsh -e 'SELECT keyspace_name, replication
 export function checkKeyspacesKnown(which: string, detail: string): PlanPrecondition {
   return {
     description: joinSentences(
-      `Your schema files have the current replication of every keyspace ${which}.`,
+      `Your schema files match the live replication settings of every keyspace ${which}.`,
       detail,
       'If a keyspace is missing or differs, correct the files and run the plan again.',
     ),
@@ -59,7 +59,7 @@ export function checkRemainingNodes(
     const maxRf = Math.max(0, ...cluster.keyspaces.map(keyspace => getRfIn(keyspace, name)))
     const description = joinSentences(
       `Datacenter ${name} must keep at least as many nodes as its highest replication factor (RF ${maxRf}).`,
-      msg`${remaining} [node|nodes] will remain.`,
+      msg`It will have ${remaining} [node|nodes] left.`,
       remaining < maxRf && remedy,
     )
     return maxRf === 0 ? [] : [{ description, isMet: remaining >= maxRf }]

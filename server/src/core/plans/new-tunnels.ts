@@ -142,7 +142,8 @@ export function buildTunnelCommands(
       // A second run must not replace a key that the peers already have.
       command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
       verify: joinSentences(
-        'The command prints the public key. Replace the placeholder in the files with this key, and deploy them.',
+        'The command prints the public key.',
+        'In the edited files, replace the placeholder with this key. Then deploy the files.',
         iface.file.interface.privateKey.kind !== 'absent' &&
           `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),
@@ -163,7 +164,10 @@ export function buildTunnelCommands(
       kind: 'run',
       on: newHostsLabel,
       command: `wg-quick up ${name}`,
-      verify: `Ping each peer from the new host. In \`wg show ${name} latest-handshakes\`, no peer may show 0.`,
+      verify: joinSentences(
+        'Ping each peer from the new host.',
+        `Then \`wg show ${name} latest-handshakes\` must show a value other than 0 for every peer.`,
+      ),
       undo: `Run \`wg-quick down ${name}\`.`,
     },
   ]

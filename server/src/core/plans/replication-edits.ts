@@ -91,7 +91,8 @@ export function buildAlterAction(
   }
 }
 
-const repairAfterUndo = 'Then repair the keyspace. Until that is done, reads from the restored replicas can miss data.'
+const repairAfterUndo =
+  'Then repair the keyspace. Until the repair has finished, reads from the restored replicas can miss data.'
 
 function describeKeyspaceUndo(before: Keyspace, factors: RfByDatacenter): string {
   const replication = getRingReplication(before)

@@ -133,9 +133,9 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
     },
     checkKeyspacesKnown(
       'that holds your data',
-      'With SimpleStrategy, a new node would become a replica while it is empty.',
+      'If a keyspace uses SimpleStrategy, a new node becomes its replica before the node has any data.',
     ),
-    { description: `Every driver has its local datacenter set, so that it will not start using ${datacenter}.` },
+    { description: `The local datacenter is set in every driver, so that no driver will start using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),
   ],
   edit(state) {

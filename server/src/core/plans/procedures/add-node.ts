@@ -53,7 +53,7 @@ export const addNodeProcedure: Procedure = {
       title: msg`Add [node|nodes] ${hosts} to datacenter ${name}`,
       rationale: joinSentences(
         'A bootstrapping node streams the token ranges that it takes over.',
-        'Nodes join one at a time, because two at once may take ranges from each other.',
+        'Nodes join one at a time, because nodes that join together may take ranges from each other.',
       ),
       steps: [
         ...listRepairSteps(
@@ -139,7 +139,7 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   return {
     description: joinSentences(
       `The racks of datacenter ${datacenter} should stay balanced.`,
-      msg`Rack ${rack} will have ${newSize} [node|nodes] (other rack sizes: ${otherSizes.join(', ') || 'none'}).`,
+      msg`Rack ${rack} will have ${newSize} [node|nodes] (nodes in other racks: ${otherSizes.join(', ') || 'none'}).`,
     ),
     isMet: isBalanced,
   }

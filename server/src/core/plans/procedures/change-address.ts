@@ -118,7 +118,7 @@ function draftAddress(state: PlanClusterState, { node: { name }, to }: AddressCh
 const listPreconditions = (state: PlanClusterState, { node, to }: AddressChange) => [
   stableRingPrecondition,
   buildOutagePrecondition(state, `node ${node.name}`, [`node:${node.name}`]),
-  { description: `You have added ${to} wherever firewalls, certificates and clients use the old address.` },
+  { description: `You have added ${to} to every firewall, certificate and client that uses the old address.` },
 ]
 
 const describeRingCheck = ({ from, to }: AddressChange) =>
@@ -198,7 +198,7 @@ function createStartStep(change: AddressChange, tunnel: MeshInterface): PlanStep
         kind: 'run',
         on: `host ${node.name}`,
         command: `wg-quick up ${device}`,
-        verify: `${code(`ping -c 3 ${to}`)} must get replies on every other node.`,
+        verify: `On each of the other nodes, ${code(`ping -c 3 ${to}`)} must get replies.`,
         undo: `Run ${code(`wg-quick down ${device}`)}, restore the previous file, and bring the interface up again.`,
       },
       {

@@ -193,7 +193,9 @@ function planLowering(params: PlanParameters): Omit<PlanOutline, 'title'> {
       {
         title: `Clean up keyspace ${name} in datacenter ${datacenter}`,
         guarantee: 'as before',
-        preconditions: () => [{ description: 'The clients work with the new RF, and you do not want to go back.' }],
+        preconditions: () => [
+          { description: 'The clients work with the new RF, and you will not return to the old RF.' },
+        ],
         actions: ({ cluster }) => [
           buildCleanupAction(listDatacenterNodes(cluster, datacenter), `each node of datacenter ${datacenter}`, name),
         ],

@@ -4,6 +4,7 @@
  */
 
 import { err, ok } from '../../control-flow/result.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -75,7 +76,10 @@ const createSeedStep = (
   },
   preconditions: () => [
     {
-      description: 'The new seeds have finished joining and are up (UN). A new node that is a seed joins without data.',
+      description: joinSentences(
+        'The new seeds have finished joining and are up (UN).',
+        'If you make a node a seed before it joins, it joins without data.',
+      ),
       verifyWith: nodetoolCommands.status,
     },
   ],
@@ -84,7 +88,8 @@ const createSeedStep = (
       action.kind === 'run'
         ? {
             ...action,
-            verify: '`nodetool getseeds` must list the seeds in the file, except for the node itself.',
+            verify:
+              '`nodetool getseeds` must list the same seeds as the file, except for the address of the node itself.',
             undo: 'Restore the previous seed list, and run the command again.',
           }
         : action,

@@ -42,7 +42,7 @@ export const clientEncryptionProcedure: Procedure = {
       title: to === 'on' ? 'Enable TLS for clients' : 'Disable TLS for clients',
       rationale: joinSentences(
         'A node that requires TLS rejects unencrypted clients, and a node without TLS rejects TLS clients.',
-        'The setting takes effect when the node restarts.',
+        'A change to the TLS settings takes effect when the node restarts.',
         'So in this plan, the nodes accept both kinds of connection until every client has switched.',
       ),
       steps: [

@@ -48,7 +48,7 @@ export const decommissionProcedure: Procedure = {
     return ok({
       title: `Decommission node ${name}`,
       rationale: joinSentences(
-        'A node that is only shut down stays in the ring as a down node.',
+        'If you shut a node down without decommissioning it, it stays in the ring as a down node.',
         'Its replicas are unavailable, but consistency levels still count them.',
         `If the node is dead, use ${code('foretell plan remove-node')} instead.`,
       ),

@@ -80,7 +80,8 @@ export const internodeEncryptionProcedure: Procedure = {
       title: mode === 'none' ? 'Disable TLS between nodes' : `Enable TLS between nodes (${mode})`,
       rationale: joinSentences(
         'Restarted nodes must stay connected to the nodes that have not restarted yet.',
-        'So all nodes first accept connections with and without TLS. Only then do they change how they connect.',
+        'So all nodes first accept incoming connections with and without TLS.',
+        'After that, they change their outgoing connections.',
       ),
       steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, nodes),
     })
@@ -150,7 +151,7 @@ const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanSte
         {
           description: joinSentences(
             'Each node has a keystore with its own certificate,',
-            'and a truststore with the certificate authority of all nodes.',
+            'and a truststore with the certificate authority that signed the certificates of all nodes.',
           ),
         },
         ...listOperatorPreconditions(nodes),

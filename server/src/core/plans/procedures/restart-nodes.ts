@@ -52,7 +52,7 @@ export const rollingRestartProcedure: Procedure = {
           (sequentialReason === undefined
             ? joinSentences(
                 'The first node restarts alone, in case its configuration has an error.',
-                'After that, the nodes of one batch can be down together.',
+                'The other nodes restart in batches. The nodes of one batch can be down together.',
               )
             : `The nodes restart one at a time, because ${sequentialReason}.`),
       ),

@@ -37,8 +37,8 @@ export const switchClientsProcedure: Procedure = {
     return ok({
       title: `Move the clients of datacenter ${from} to ${to} and back`,
       rationale: joinSentences(
-        `Datacenter ${to} may not have the last writes from ${from} yet.`,
-        `Datacenter ${from} misses the writes that are made while it is down.`,
+        `When the clients move, the latest writes from ${from} may not have reached datacenter ${to} yet.`,
+        `While datacenter ${from} is down, it misses all new writes.`,
       ),
       steps: [
         createSwitchAwayStep(from, to),
@@ -146,7 +146,7 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
           {
             description: joinSentences(
               `If the outage was shorter than ${hintWindow},`,
-              `the other nodes must have delivered their hints to datacenter ${from}.`,
+              `wait until the other nodes have delivered their hints to datacenter ${from}.`,
             ),
             ...hintCheck,
           },

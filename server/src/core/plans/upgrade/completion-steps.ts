@@ -95,8 +95,8 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
       pointOfNoReturn,
       {
         description:
-          '`nodetool cms describe` shows the Service State GOSSIP. ' +
-          'If it shows another state, the service is already initialized, so skip the first command.',
+          '`nodetool cms describe` shows GOSSIP as the Service State. ' +
+          'If it shows another state, the service is already initialized, so skip the `cms initialize` command.',
         verifyWith: 'nodetool cms describe',
       },
     ],
@@ -105,7 +105,7 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
         kind: 'run',
         on,
         command: getCmsInitializeCommand(series)!,
-        verify: '`nodetool cms describe` must no longer show the Service State GOSSIP on any node.',
+        verify: '`nodetool cms describe` must no longer show GOSSIP as the Service State on any node.',
         undo: 'This cannot be undone.',
       },
       {
@@ -157,7 +157,7 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
     title: 'Set storage_compatibility_mode to NONE',
     preconditions: [{ description: 'Every node has restarted in mode UPGRADING.' }],
     ...buildModeChange('NONE', node => !isInFinalMode(node)),
-    undo: 'Set the mode to `UPGRADING` and restart. The node will not start in an earlier mode.',
+    undo: 'Set the mode to `UPGRADING` and restart the node. It will not start in a mode earlier than `UPGRADING`.',
     outOfOrder:
       'Every node must be in mode UPGRADING first. Otherwise, NONE enables features that some nodes do not support.',
   })
@@ -183,7 +183,8 @@ function createCleanupStep({ name }: Cluster, rewritesSstables: boolean, snapsho
   }
   const diskSpace: PlanPrecondition = {
     description: joinSentences(
-      'Each node has enough free disk space for a second copy of its data. The snapshot keeps the old SSTables.',
+      'Each node has enough free disk space for a second copy of its data,',
+      'because the snapshot keeps the old SSTables on disk.',
       'If a node has less space, first copy its snapshot elsewhere and delete the snapshot from the node.',
     ),
     verifyWith: 'df -h',

@@ -150,7 +150,7 @@ function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequireme
   if (canRollBackInPlace)
     return joinSentences(
       `${reinstall} The node should start with its current data. If it does not, restore snapshot ${snapshot}.`,
-      'After a restore, repair the node once all nodes run the old version.',
+      'If you restored the snapshot, wait until all nodes run the old version, and then repair the node.',
     )
   return joinSentences(
     reinstall,

@@ -33,7 +33,7 @@ export const createPreparationStep = (
     {
       description: joinSentences(
         `You have read the "Upgrading" sections of NEWS.txt in Cassandra ${formatCassandraVersion(upgrade.target)},`,
-        'back to the version that you run.',
+        'for every version from your current one to the new one.',
         !upgrade.isPatch && 'Your drivers, Reaper and backup tools support the new version.',
       ),
     },

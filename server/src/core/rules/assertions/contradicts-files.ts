@@ -73,7 +73,7 @@ function* checkProperty(
     span: configured.span,
     message: joinSentences(
       msg`foretell.yaml gives node ${node} the ${property} ${configured.value}, but ${span.file.path} has ${value}.`,
-      'Foretell uses the value from that file. Correct the value that is wrong.',
+      msg`Foretell uses ${value}. Correct the value that is wrong.`,
     ),
     related: [{ span, message: `${property} of node ${node.name}` }],
     entities: [settingEntity(node, property)],

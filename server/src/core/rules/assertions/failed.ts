@@ -20,8 +20,8 @@ export default defineRule({
     'The finding shows the smallest outage that breaks it.',
   ),
   rationale: joinSentences(
-    'An assertion states what the cluster must survive.',
-    'If it fails, there is an outage that you expect the cluster to tolerate, but that will cause errors.',
+    'An assertion states which outages you expect the cluster to survive.',
+    'If the assertion fails, at least one of these outages will cause errors.',
   ),
   remedy:
     'Change the replication factors, racks, consistency levels or tunnels until the assertion passes. ' +

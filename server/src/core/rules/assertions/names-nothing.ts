@@ -25,8 +25,8 @@ export default defineRule({
   description:
     'Reports a name in foretell.yaml that matches no keyspace, datacenter, rack, node, tunnel or gateway in the files.',
   rationale: joinSentences(
-    'A typo in a name could look like a check that passed, because Foretell cannot check an entry with an unknown',
-    'name.',
+    'Foretell cannot check an entry with an unknown name.',
+    'Without this finding, an entry with a typo would seem to have passed.',
     'Under `assertions`, an unknown name is an error.',
     'Elsewhere, such as under `workloads`, it is a warning.',
   ),

@@ -19,8 +19,8 @@ export default defineRule({
   title: 'assertion that cannot be checked',
   description:
     'Reports an entry in foretell.yaml that cannot be checked because a fact is missing. For example, an entry ' +
-    'under `assertions` may need the tokens of a node. An entry under `workloads` with a level such as ' +
-    'LOCAL_QUORUM needs the datacenter of its clients.',
+    'under `assertions` may need the tokens of a node. If an entry under `workloads` uses a consistency level ' +
+    'such as LOCAL_QUORUM, Foretell needs to know which datacenter the clients are in.',
   rationale: joinSentences(
     'The result can depend on tokens, on a node whose files are missing, or on the datacenter of the clients.',
     'Without these facts, Foretell cannot tell whether the assertion passes or fails.',

@@ -27,8 +27,7 @@ export default defineRule({
   rationale: joinSentences(
     'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
     'Without keepalive, traffic stalls for up to 16.1 seconds.',
-    'A node with a phi_convict_threshold below 7 does not wait that long.',
-    'It marks a running node as down.',
+    'With a phi_convict_threshold below 7, a node can mark a healthy node as down before the stall ends.',
   ),
   remedy: 'Set `PersistentKeepalive = 25` on the peers, or set phi_convict_threshold to 10 or more.',
   errorMessages: ['InetAddress … is now DOWN'],
@@ -80,7 +79,7 @@ AllowedIPs = 10.20.1.11/32
       span: findFactSpan(phi) ?? first.span,
       message: joinSentences(
         msg`[Node|Nodes] ${lowPhiNodes} will mark other nodes down after only ${formatDecimal(value * Math.LN10)} s`,
-        `(phi_convict_threshold is ${formatDecimal(value)}).`,
+        `without a heartbeat (phi_convict_threshold is ${formatDecimal(value)}).`,
         `Without keepalive, a WireGuard tunnel can stall for up to ${maxStallSeconds} s after a restart.`,
         'That is long enough for healthy nodes to be marked down.',
         'Set `PersistentKeepalive = 25` on the WireGuard peers, or raise phi_convict_threshold to 10.',

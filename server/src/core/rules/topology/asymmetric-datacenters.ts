@@ -20,9 +20,9 @@ export default defineRule({
   title: 'datacenters with the same replication factor but different topologies',
   description: joinSentences(
     'Reports two datacenters that have the same replication factor for a keyspace but different layouts.',
-    'Either their numbers of racks differ, or one has more than twice as many nodes.',
+    'Layouts differ if one datacenter has more racks than the other, or more than twice as many nodes.',
     'The rule skips datacenters that have a `state` in foretell.yaml.',
-    'It also skips those with a special `role`, such as `analytics`.',
+    'It also skips datacenters whose `role` is not `operational`, such as those with `role: analytics`.',
   ),
   rationale: joinSentences(
     'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',

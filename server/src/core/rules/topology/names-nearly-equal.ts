@@ -23,7 +23,8 @@ export default defineRule({
     'hyphens or underscores.',
   ),
   rationale: joinSentences(
-    'Cassandra compares names exactly. A node that spells its datacenter differently is in a separate datacenter.',
+    'Cassandra compares names exactly.',
+    'If the datacenter name is spelled differently on one node, that node is in a separate datacenter.',
     'That datacenter has no replicas, so LOCAL_QUORUM requests there fail.',
   ),
   remedy: joinSentences(

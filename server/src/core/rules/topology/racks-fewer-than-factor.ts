@@ -18,7 +18,8 @@ export default defineRule({
     'Reports a datacenter that has at least two racks, but fewer racks than the replication factor of a user keyspace.',
   rationale: joinSentences(
     'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
-    'With two racks and RF 3, one rack holds two of the three replicas. If that rack is down, the data has no quorum.',
+    'With two racks and RF 3, one rack holds two of the three replicas.',
+    'If that rack is down, only one replica is left in the datacenter, which is too few for LOCAL_QUORUM.',
   ),
   remedy: joinSentences(
     'Use as many racks as the replication factor, each with the same number of nodes.',

@@ -79,7 +79,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       message: joinSentences(
         msg`In datacenter ${name}, rack ${smallest} has ${pluralize(smallest.nodes.length, 'node')},`,
         msg`but rack ${largest} has ${String(largest.nodes.length)} nodes.`,
-        'Each rack stores a replica of all data,',
+        'Each rack stores a replica of every row,',
         msg`so a node in rack ${smallest} holds up to ${formatDecimal(ratio)} times as much data`,
         msg`as a node in rack ${largest}.`,
       ),
