@@ -39,7 +39,8 @@ export default defineRule({
     'AllowAllAuthorizer. Deleting the setting has the same effect.',
   ),
   rationale: joinSentences(
-    'One node without these checks opens the whole cluster, because any node can serve requests for all data.',
+    'Any node can serve requests for all data. So one node without authentication or authorization exposes the data',
+    'of the whole cluster.',
     'The mistake is easy to miss, because clients that send credentials keep working.',
   ),
   remedy: 'Restore the old value.',

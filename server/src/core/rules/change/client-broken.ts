@@ -28,8 +28,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'An application needs its contact points only when it starts.',
-    'Without them, it fails at its next restart, long after the edit.',
-    'It fails immediately if its local datacenter is gone, or if it lacks the required TLS or password.',
+    'If they are gone, the application fails at its next restart, long after the edit. It fails immediately if its',
+    'local datacenter is gone, or if the nodes require TLS or a password that it does not use.',
   ),
   remedy: 'Change and restart the client first. Then edit the cluster.',
   sources: ['Java driver: BasicLoadBalancingPolicy.computeNodeDistance', 'Java driver: ContactPoints.merge'],

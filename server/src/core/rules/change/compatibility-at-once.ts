@@ -35,14 +35,16 @@ export default defineRule({
     'The order is the old mode (such as CASSANDRA_4), then UPGRADING, then NONE.',
     'It is a mistake to go from the old mode directly to NONE.',
     'It is also a mistake to upgrade directly into UPGRADING or NONE.',
-    'This can happen by default: 6.0 uses NONE, and so does 5.0 with cass-operator or K8ssandra.',
+    'This can happen even if you do not set the mode. The default is NONE in Cassandra 6.0, and also in 5.0 with',
+    'cass-operator or K8ssandra.',
   ),
   rationale:
     'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
     'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +
     'nodes. Once a node has written an SSTable in the new format, you cannot roll back to 4.x.',
   remedy:
-    'Upgrade all nodes in the mode of the old version, such as `CASSANDRA_4`. Then set storage_compatibility_mode to ' +
+    'While you upgrade the nodes, keep storage_compatibility_mode at the mode of the old version, such as ' +
+    '`CASSANDRA_4`. Then set storage_compatibility_mode to ' +
     '`UPGRADING` on every node and do a rolling restart. Finally, set it to `NONE` and do another rolling restart.',
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
   invalid: `

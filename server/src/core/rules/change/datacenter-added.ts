@@ -110,7 +110,7 @@ function describeAddition(
     level !== undefined && `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,
     msg`Keyspace ${keyspace} gets ${newRf} empty [replica|replicas] in datacenter ${datacenter}.`,
     level !== undefined &&
-      `Reads at ${level} from any datacenter can use them, so switch the clients to LOCAL_QUORUM first.`,
+      `Reads at ${level} from any datacenter can use the empty replicas, so switch the clients to LOCAL_QUORUM first.`,
     `${rebuild} before you send clients to ${datacenter}.`,
   )
   return { effect: level === undefined ? 'informs' : 'breaks-later', message }

@@ -22,14 +22,14 @@ export default defineRule({
   title: 'keyspace removed from a datacenter that still has nodes',
   description:
     'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
-    'if clients there use a level such as LOCAL_QUORUM. Foretell takes the level from foretell.yaml or from the ' +
-    'files of the clients.',
+    'if clients there use a level such as LOCAL_QUORUM. Foretell reads the consistency level from foretell.yaml or ' +
+    'from the client configuration files.',
   rationale:
     'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
-    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the other datacenter has ' +
-    'their latest writes. Then alter the keyspace. If you are removing the old datacenter, run `nodetool ' +
+    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the latest writes reach ' +
+    'that datacenter. Then alter the keyspace. If you are removing the old datacenter, run `nodetool ' +
     'decommission` on each of its nodes as the last step.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
@@ -88,7 +88,7 @@ CREATE KEYSPACE shop WITH replication =
               ? joinSentences(
                   `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter},`,
                   'but that datacenter still has nodes.',
-                  'Before this change, move its clients away and run a full repair.',
+                  'Before this change, move the clients to another datacenter and run a full repair.',
                   !remainingDatacenter.nodes.every(isOperatorManaged) &&
                     'If you are removing the datacenter, decommission its nodes one at a time afterward.',
                 )
@@ -112,7 +112,7 @@ function* checkWithoutNodes({ keyspaces }: ClusterEdit): Iterable<Violation> {
           effect: 'breaks-later',
           message: joinSentences(
             `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter}.`,
-            'Before this change, move its clients away and run a full repair.',
+            'Before this change, move the clients to another datacenter and run a full repair.',
           ),
           entities: [pair.after],
         }

@@ -22,7 +22,7 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra does not move files to a new directory.',
     'Without its data, a node acts like a new node.',
-    'It will not start if a running node knows its address, and otherwise it can start empty.',
+    'If another running node knows its address, it will not start. Otherwise, it can start with no data.',
     'Without its commit log, a node loses unflushed writes, unless it was shut down cleanly.',
     'Hints in the old directory are never delivered.',
   ),

@@ -31,8 +31,8 @@ export default defineRule({
     'A node that restarts with encryption connects to its peers with TLS,',
     'and peers that still run with the old settings reject the connection.',
     'The node finds no peer and will not start.',
-    'Before 5.0, setting `optional: true` on that node does not help, because it affects only incoming connections.',
-    'From 5.0, it also makes the node retry without TLS.',
+    'Before 5.0, `optional: true` on the restarted node does not help, because the option affects only incoming',
+    'connections. In 5.0 and later, the option also makes the node retry outgoing connections without TLS.',
   ),
   remedy:
     'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +

@@ -67,7 +67,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
         'Existing tombstones can then be purged before every replica has them.',
         `Run ${repair} on every node right before this change.`,
         newSeconds > 0
-          ? `From then on, no more than ${newPeriod} may pass between repairs.`
+          ? `After the change, leave at most ${newPeriod} between repairs.`
           : 'Use 0 only if clients never delete or overwrite data in it.',
       ),
     }

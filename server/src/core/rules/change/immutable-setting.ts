@@ -29,9 +29,8 @@ export default defineRule({
   remedy: joinSentences(
     'Restore the old value.',
     'To change the number of tokens, the datacenter or the rack, you need new nodes.',
-    'Decommission each node and add it again, one at a time.',
-    'Or add a new datacenter.',
-    'You cannot change cluster_name or partitioner this way, because nodes with different values ignore each other.',
+    'Either add a new datacenter, or decommission each node and add it again, one at a time. Neither method can',
+    'change cluster_name or partitioner, because nodes with different values ignore each other.',
   ),
   errorMessages: [
     'Saved cluster name … != configured name …',

@@ -58,7 +58,7 @@ function* checkEdit({ keyspaces, after: cluster }: ClusterEdit): Iterable<Violat
       span: pair.after.replication.span,
       message: joinSentences(
         `Keyspace ${code(pair.after)} will lose access to all its data,`,
-        msg`because it keeps no replica in [datacenter|datacenters] ${oldNames}.`,
+        msg`because it will have no replicas in [datacenter|datacenters] ${oldNames}.`,
         newNames.length > 0
           ? joinSentences(
               msg`The replicas in ${newNames} will be empty, and a rebuild will find no source.`,

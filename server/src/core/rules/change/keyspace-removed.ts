@@ -14,7 +14,7 @@ export default defineRule({
   description: 'Reports a keyspace whose definition was deleted from the files, without a `DROP KEYSPACE` statement.',
   rationale:
     'Deleting a CREATE KEYSPACE statement from the files changes nothing in the cluster. The keyspace and its data ' +
-    'remain, but readers of the files no longer know about them.',
+    'remain, but the files no longer show that they exist.',
   remedy:
     'Run `DROP KEYSPACE` if you want to delete the keyspace and its data. Otherwise, keep its definition in the ' +
     'files.',

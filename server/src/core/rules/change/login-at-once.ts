@@ -20,8 +20,8 @@ export default defineRule({
   title: 'authentication enabled in one step',
   description: 'Reports a node whose authenticator changes from AllowAllAuthenticator to another class.',
   rationale:
-    'After its restart, each node rejects clients that send no credentials. Logins are checked against keyspace ' +
-    '`system_auth`, so they fail while its replicas are down.',
+    'After its restart, each node rejects clients that send no credentials. Cassandra reads the credentials from ' +
+    'keyspace `system_auth`, so logins fail while the replicas of that keyspace are down.',
   remedy:
     'First replicate `system_auth` to every datacenter and repair it. Enable the authenticator on one node that ' +
     'no client uses, and create the roles there. Configure all clients with credentials. Nodes that still use ' +

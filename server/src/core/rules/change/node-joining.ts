@@ -22,8 +22,8 @@ export default defineRule({
   description: 'Reports nodes that are added to an existing datacenter and do not set `auto_bootstrap: false`.',
   rationale:
     'A new node streams its share of the data while it bootstraps. In 3.11 to 5.0, another new node will not ' +
-    'start until that bootstrap has finished. The existing nodes keep the data that they no longer own until a ' +
-    'cleanup.',
+    'start until that bootstrap has finished. Until you run a cleanup, the existing nodes keep the data that they no ' +
+    'longer own.',
   remedy:
     'Start the new nodes one at a time. After all of them have joined, run `nodetool cleanup` on the other nodes of ' +
     'the datacenter. K8ssandra and cass-operator start the nodes themselves, and by default also run the cleanup.',

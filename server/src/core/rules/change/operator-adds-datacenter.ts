@@ -29,7 +29,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Add the annotation in the same edit, with an RF for every keyspace, such as `{"west": {"shop": 3, "audit": 0}}`.',
-    'Let clients use LOCAL_QUORUM or LOCAL_ONE in the old datacenters until the rebuild is done.',
+    'Until the rebuild is done, keep the clients in the old datacenters and use LOCAL_QUORUM or LOCAL_ONE.',
   ),
   errorMessages: ['the k8ssandra.io/dc-replication annotation must include all user keyspaces for each specified DC'],
   sources: ['k8ssandra-operator: updateUserKeyspacesReplication, reconcileDcRebuild'],
@@ -121,7 +121,7 @@ function describeAddition(
     const message = joinSentences(
       `The operator will stop with an error before it rebuilds datacenter ${datacenter},`,
       msg`because this annotation leaves out [keyspace|keyspaces] ${missing.map(code)}.`,
-      'List every keyspace in the annotation. Use RF 0 for a keyspace that needs no replicas there.',
+      'List every keyspace in the annotation. Use RF 0 for a keyspace that needs no replicas in the new datacenter.',
     )
     return { effect: 'breaks-later', message }
   }

@@ -25,12 +25,12 @@ export default defineRule({
     'Kubernetes cannot rename a resource.',
     'A new name creates a second resource, and tools such as Argo CD, Flux and Helm delete the old one.',
     'The operator then deletes the old pods and their PersistentVolumeClaims.',
-    'By default, it does not decommission the nodes of a deleted CassandraDatacenter.',
+    'By default, the operator does not decommission the nodes of a deleted CassandraDatacenter.',
   ),
   remedy: joinSentences(
-    'Restore the name. To remove one CassandraDatacenter of a cluster, first move its clients away, repair, and remove',
-    `it from the replication of every keyspace. Then add the annotation ${code(decommissionAnnotation)} and apply`,
-    'it. Delete the resource in a later edit.',
+    'Restore the name. To remove one CassandraDatacenter of a cluster, first move its clients to another datacenter',
+    'and run a repair. Next, remove the datacenter from the replication of every keyspace. Then add the annotation',
+    `${code(decommissionAnnotation)} and apply it. Delete the resource in a later edit.`,
   ),
   sources: ['cass-operator: ProcessDeletion', 'k8ssandra-operator: checkDeletion'],
   invalid: `
@@ -96,7 +96,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       effect: isReplaced ? 'loses-data' : 'breaks-later',
       message: isReplaced
         ? joinSentences(
-            `Changing the ${change.key} creates a second resource. It will not get the data of ${resource}.`,
+            `Changing the ${change.key} creates a second resource, which will not get the data of ${resource}.`,
             `Once the old resource is deleted or pruned, ${describeDeletion(change)}.`,
             `Restore the ${change.key} ${code(change.before!)}.`,
           )

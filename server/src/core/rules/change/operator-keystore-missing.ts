@@ -29,7 +29,7 @@ export default defineRule({
     'So the first node that restarts stays down, and the rolling restart stops there.',
   ),
   remedy: joinSentences(
-    'For this step, mount the keystore and truststore yourself with `extraVolumes`,',
+    'While `internode_encryption` is `none`, mount the keystore and truststore yourself with `extraVolumes`,',
     'and set their paths and passwords in server_encryption_options.',
   ),
   sources: ['k8ssandra-operator: ServerEncryptionEnabled', 'cassandra.yaml: server_encryption_options'],

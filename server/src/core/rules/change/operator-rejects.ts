@@ -31,8 +31,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'The operator rejects the whole update, so no node joins, leaves or restarts.',
-    'In a K8ssandraCluster, some of these edits seem to succeed at first.',
-    'But the operator cannot apply them to the CassandraDatacenter.',
+    'Some edits of a K8ssandraCluster seem to succeed at first, but the operator cannot apply them to the',
+    'CassandraDatacenter.',
     'All later changes to that datacenter are blocked until you revert the edit.',
   ),
   remedy: joinSentences(

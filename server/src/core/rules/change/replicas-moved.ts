@@ -27,16 +27,17 @@ export default defineRule({
   versions: 'all',
   title: 'new replicas that are empty until a repair',
   description:
-    'Reports an edit that makes nodes replicas for data that they do not have yet. This happens when you raise the ' +
-    'replication factor or change the replication strategy. It also happens when a node changes its rack while the ' +
-    'rack check at startup is disabled.',
+    'Reports an edit after which nodes are responsible for data that they do not have yet. This happens when you ' +
+    'raise the replication factor or change the replication strategy. It also happens when a node changes its rack ' +
+    'while the rack check at startup is disabled.',
   rationale:
     'A change of replication or rack immediately affects which nodes are replicas, but it streams no data. Until ' +
     'a full repair, the new replicas answer as if the existing rows had never been written. If there are enough ' +
     'new replicas to form a quorum, even quorum reads can miss data.',
   remedy:
     'Raise the replication factor by 1, run `nodetool repair --full` for the keyspace on every node of the ' +
-    'datacenter, and only then raise it again.',
+    'datacenter, and wait for the repairs to finish. Repeat these steps until you reach the replication factor that ' +
+    'you want.',
   errorMessages: ['When increasing replication factor you need to run a full (-full) repair to distribute the data'],
   sources: [
     'Cassandra: AlterKeyspaceStatement',

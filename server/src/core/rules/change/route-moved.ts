@@ -113,7 +113,7 @@ PersistentKeepalive = 25
           message: joinSentences(
             `Host ${formatInterfaceName(pair.after)} will route ${text} through ${newName} instead of ${oldName}`,
             'as soon as it loads this file.',
-            `First configure ${newName} to forward that traffic, and to let the replies pass back to this host.`,
+            `First configure ${newName} to forward that traffic, and to forward the replies back to this host.`,
           ),
           entities: [ipPrefixEntity(pair.after.file, text)],
           relatedEntities: [

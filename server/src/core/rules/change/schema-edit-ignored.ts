@@ -20,20 +20,19 @@ export default defineRule({
   title: 'schema edit that never reaches a running cluster',
   description: joinSentences(
     'Reports a schema edit that an existing cluster will never apply.',
-    'There are three cases.',
-    'You edit `CREATE … IF NOT EXISTS` for an existing object.',
-    'You edit a numbered migration script that existed before this edit.',
-    'Or you change a primary key, clustering order or column type in a CREATE statement.',
+    'This happens if you change `CREATE … IF NOT EXISTS` for an existing object, or if you change an existing',
+    'numbered migration script. It also happens if you change a primary key, clustering order or column type in a',
+    'CREATE statement.',
     'A CREATE statement is not reported if you also add the matching ALTER statement.',
   ),
   rationale: joinSentences(
     'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',
     'once, and many stop with an error if its checksum changes. New clusters get the edited schema while existing',
-    'clusters keep the old one, so tests pass and production differs.',
+    'clusters keep the old one, so tests can pass although production has a different schema.',
   ),
   remedy: joinSentences(
     'Put the change in a new migration, as an ALTER statement.',
-    'For another primary key, clustering order or column type, create a new table or column and copy the data.',
+    'To change a primary key, clustering order or column type, create a new table or column and copy the data.',
   ),
   sources: ['Cassandra: CreateTableStatement.ifNotExists'],
   invalid: `

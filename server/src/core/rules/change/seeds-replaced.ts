@@ -22,7 +22,8 @@ export default defineRule({
   title: 'seed list with every seed replaced',
   description: joinSentences(
     'Reports a node whose new seed list keeps none of the old seeds.',
-    'Before Cassandra 6.0, the finding is an error if the node has no known seed and no other node to contact.',
+    'Before Cassandra 6.0, the finding is an error if no seed is a known node and the cluster has no other node to',
+    'contact.',
   ),
   rationale:
     'After every seed is replaced, a restarting node depends on the new seeds. ' +
@@ -100,7 +101,7 @@ const descriptions = {
   ),
   'all-replaced': joinSentences(
     'keeps none of its old seeds. If the new seeds are down when it restarts,',
-    'it must reach another node that it already knows. Replace the seeds one at a time.',
+    'it will depend on the other nodes that it already knows. Replace the seeds one at a time.',
   ),
 }
 

@@ -49,7 +49,8 @@ client_encryption_options: { enabled: true, optional: true, keystore: /etc/cassa
         message: joinSentences(
           `The steps of the procedure "${title}" are out of order.`,
           explanation,
-          `Run ${code(`foretell plan ${name}`)} on the base revision, and make one edit for each step.`,
+          `Run ${code(`foretell plan ${name}`)} on the files as they were before this edit. Then make one edit for`,
+          'each step.',
         ),
         entities: [cluster],
         relatedEntities: [...cluster.nodes, ...removed, ...cluster.keyspaces],

@@ -23,9 +23,9 @@ export default defineRule({
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
   remedy: joinSentences(
     'Stop all nodes for this change.',
-    'From Cassandra 4.0, also put the new port in the seed lists, as `address:port`.',
-    'From 4.0, you can avoid the shutdown by migrating to a new datacenter that uses the new port.',
-    'That method also needs the port in the seed lists.',
+    'In Cassandra 4.0 and later, also put the new port in the seed lists, as `address:port`. In these versions, you',
+    'can instead migrate to a new datacenter that uses the new port. This avoids the shutdown, but the seed lists',
+    'still need the port.',
   ),
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],

@@ -70,7 +70,7 @@ PersistentKeepalive = 25
         span: privateKey.kind === 'known' ? privateKey.value.span : after.span,
         message: joinSentences(
           `Host ${name} gets a new WireGuard key.`,
-          'Each of its tunnels will be down while only one end has loaded its new WireGuard configuration.',
+          'Once one end of a tunnel loads the new configuration, the tunnel will be down until the other end does too.',
           'Apply the new configuration on all hosts within the hint window.',
           `Choose a time when the cluster can tolerate ${name} being down.`,
         ),

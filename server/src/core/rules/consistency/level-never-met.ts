@@ -41,13 +41,13 @@ export default defineRule({
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'The number of replicas that a consistency level waits for depends on the configured replication factor,',
-    'not on the nodes that exist.',
+    'Cassandra calculates the required number of replicas from the consistency level and the configured replication',
+    'factor. It does not consider how many nodes exist.',
     'LOCAL_* levels count only replicas in the datacenter of the coordinator.',
     'If too few replicas exist, every request fails as unavailable although all nodes are up.',
   ),
   remedy: joinSentences(
-    'Add replicas where the clients are, match the replication factor to the number of nodes,',
+    'Add replicas in the datacenter of the clients, match the replication factor to the number of nodes,',
     'or use another consistency level.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],

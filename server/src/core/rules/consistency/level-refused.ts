@@ -34,14 +34,14 @@ export default defineRule({
   title: 'consistency level that Cassandra rejects',
   description: joinSentences(
     'Reports a consistency level that Cassandra rejects.',
-    'Either the level is invalid for the operation, or the nodes that the clients connect to do not allow it.',
+    'Either the level is invalid for the operation, or it is not allowed on the nodes that clients connect to.',
     'Uses the consistency levels under `workloads` in foretell.yaml, and those in the files of clients.',
   ),
   rationale: joinSentences(
     'Some consistency levels are valid only for reads or only for writes.',
     'NODE_LOCAL needs a system property at startup.',
     'From 4.1 on, a guardrail can disallow any level.',
-    'Cassandra rejects every request at such a level as invalid.',
+    'If a level is invalid or not allowed, Cassandra rejects every request that uses it.',
   ),
   remedy: joinSentences(
     'Use a consistency level that is valid for the operation,',

@@ -22,14 +22,15 @@ export default defineRule({
   ),
   rationale:
     'Only local replicas acknowledge a write at a LOCAL_* level. Other datacenters normally receive the write a ' +
-    'moment later. If they miss it, they receive it from hints or only through repair. Clients that fail over may ' +
+    'moment later. A datacenter that misses the write gets it later from hints or, without hints, only from a ' +
+    'repair. Clients that fail over may ' +
     'therefore miss the latest writes. They may miss writes again if they move back before their original ' +
     'datacenter has caught up.',
   remedy: joinSentences(
     'Move clients back only after hints have been delivered,',
     'or after a repair if the outage was longer than the hint window.',
     'If reads must never miss a write, write at EACH_QUORUM.',
-    'These writes fail while any datacenter is down.',
+    'However, EACH_QUORUM writes fail while any datacenter is down.',
   ),
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
   invalid: `

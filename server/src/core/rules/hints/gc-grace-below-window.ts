@@ -24,8 +24,8 @@ export default defineRule({
   title: 'gc_grace_seconds shorter than the hint window',
   description: 'Reports a table whose gc_grace_seconds is 0 or shorter than max_hint_window.',
   rationale: joinSentences(
-    'A hint expires after the smallest gc_grace_seconds of the tables that it writes to.',
-    'If that is shorter than max_hint_window, hints expire before the window ends.',
+    'A hint expires after the gc_grace_seconds of its table. If the hint covers several tables, the smallest value',
+    'applies. If that value is shorter than max_hint_window, hints expire before the window ends.',
     'If gc_grace_seconds is 0, no hint is ever replayed.',
     'Only a repair restores the missed writes.',
   ),

@@ -73,7 +73,7 @@ longestOutage: 2h
         'Nodes that are down for longer will miss writes.',
         tablesAtRisk.length > 0 &&
           msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))}.`,
-        'After such an outage, repair those nodes before they serve clients,',
+        'Either repair those nodes before they serve clients again,',
         `or raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}.`,
       ),
       related:

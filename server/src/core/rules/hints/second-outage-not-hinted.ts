@@ -77,10 +77,10 @@ longestOutage: 2h
         `After an outage of ${formatDuration(outage.value)},`,
         'some hints will still be undelivered when max_hint_window ends.',
         'Cassandra stores no new hints until the old ones are delivered.',
-        'This gap without hints lasts',
+        'So no hints are stored',
         `from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
         `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the first outage began.`,
-        'If the datacenter goes down again in this gap, run a repair afterward.',
+        'If the datacenter goes down again during that time, run a repair afterward.',
       ),
       entities: [cluster],
     }

@@ -29,7 +29,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Raise hinted_handoff_throttle.',
-    'During an outage, you can still do this with `nodetool sethintedhandoffthrottlekb` before the nodes come back.',
+    'If the outage has already begun, raise it with `nodetool sethintedhandoffthrottlekb` before the nodes come back.',
     'Keep clients away from these nodes until the hints have been delivered.',
   ),
   sources: [
@@ -71,7 +71,7 @@ longestOutage: 2h
         'Until then, the datacenter will not have all writes.',
         `The delivery rate is limited to ${getNodeSettingName(node, 'hinted_handoff_throttle')}`,
         'divided by the number of other nodes.',
-        'Raise that throttle before the datacenter comes back.',
+        'Raise this setting before the datacenter comes back.',
       ),
       related:
         throttle.kind === 'known' && throttle.span ? [{ span: throttle.span, message: 'hint delivery throttle' }] : [],

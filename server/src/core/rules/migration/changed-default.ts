@@ -17,7 +17,7 @@ import { defineRule, type Violation } from '../rule.ts'
 /** Settings whose changed default an operator would notice, with the effect of the new default. */
 const notableSettings: { readonly [setting: string]: string } = {
   internode_timeout: joinSentences(
-    "Nodes will then drop late requests based on the sender's clock.",
+    "Nodes will then use the sender's timestamp to decide whether a request has timed out and is dropped.",
     'Keep all clocks in sync, or add this setting to cassandra.yaml with its old default.',
   ),
   compaction_throughput: 'Compaction may then use more disk bandwidth.',
@@ -44,8 +44,8 @@ export default defineRule({
     'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'A setting that the file does not set takes the default of the running version. After the upgrade, the node will',
-    'behave differently although the file has not changed.',
+    'If a setting is not in cassandra.yaml, the node uses the default of its Cassandra version. After the upgrade,',
+    'the node will behave differently although the file has not changed.',
   ),
   remedy: joinSentences(
     'To keep the current behavior, set the old value in the file before the upgrade. Otherwise, accept the new',

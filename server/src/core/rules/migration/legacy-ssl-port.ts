@@ -81,8 +81,9 @@ upgradeTo: "4.1"
       span: (encryption.kind === 'known' && encryption.span) || first.span,
       message: joinSentences(
         `Nodes that still run Cassandra ${first.version.series} will not be able to connect to upgraded nodes.`,
-        `They use ssl_storage_port for TLS, and ${target} does not listen on that port by default.`,
-        `On each upgraded node, set \`${legacyPortKey}: true\` in server_encryption_options until all are upgraded.`,
+        `The old nodes use ssl_storage_port for TLS, and ${target} does not listen on that port by default.`,
+        `On each upgraded node, set \`${legacyPortKey}: true\` in server_encryption_options until the last node is`,
+        'upgraded.',
       ),
       entities: [cluster],
       relatedEntities: affectedNodes.slice(0, 100).map(node => nodeSettingEntity(node, settingName)),

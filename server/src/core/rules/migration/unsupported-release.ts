@@ -18,8 +18,8 @@ export default defineRule({
     'The cluster is not reported if `upgradeTo` in foretell.yaml already plans an upgrade.',
   ),
   rationale: joinSentences(
-    'The Apache Cassandra project maintains three version series at a time. Bugs and vulnerabilities that are found',
-    'later may never be fixed in older versions.',
+    'The Apache Cassandra project maintains three version series at a time. In older versions, newly found bugs and',
+    'vulnerabilities may never be fixed.',
   ),
   remedy:
     'Plan the upgrade. If you set upgradeTo in foretell.yaml, Foretell also checks the files against the new version.',

@@ -180,7 +180,7 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
       ),
     legacySslPortKey !== undefined && `When all nodes run ${target.series}, set ${code(legacySslPortKey)} to false.`,
     compatibilityMode !== undefined &&
-      'Set storage_compatibility_mode to `UPGRADING` with one rolling restart, and to `NONE` with another.',
+      'Set storage_compatibility_mode to `UPGRADING` and do a rolling restart. Then repeat with `NONE`.',
     upgrade.changesSstableFormat
       ? 'Run `nodetool upgradesstables` on each node, and resume repairs.'
       : 'Resume repairs.',
