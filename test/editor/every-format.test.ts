@@ -50,7 +50,7 @@ test.each([
   ],
   ['#- dc1/db1/jvm-server.options\n-Xm$0x4G', ['The maximum heap size']],
   ['#- dc1/db1/cassandra-env.sh\nMAX_HEAP$0_SIZE="4G"', ['calculates it from the memory of the machine']],
-  ['#- dc1/db1/cassandra-env.sh\nJVM_OPTS="$JVM_OPTS -XX:+Always$0PreTouch"', ['Touches every page']],
+  ['#- dc1/db1/cassandra-env.sh\nJVM_OPTS="$JVM_OPTS -XX:+Always$0PreTouch"', ['every heap page']],
   [
     '#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\nprefer$0_local=true',
     ['Only the value `true` enables it'],
