@@ -24,8 +24,9 @@ export default defineRule({
     'never asks for them, so credentials in the client do not mean that the cluster is protected.',
   ),
   remedy: joinSentences(
-    'Give the client a role of its own, and pass its password in a variable. To enable authentication without',
-    'downtime, follow `foretell plan login`.',
+    'Create a separate Cassandra role for the client.',
+    'Pass the password to the client in an environment variable.',
+    'To enable authentication on the nodes without downtime, follow `foretell plan login`.',
   ),
   errorMessages: ['Node … requires authentication (…), but no authenticator configured'],
   sources: ['cassandra.yaml: authenticator', 'Java driver: ProtocolInitHandler'],

@@ -14,17 +14,20 @@ export default defineRule({
   versions: 'all',
   title: 'lightweight transactions that cross datacenters by default',
   description: joinSentences(
-    'Reports a client that uses a level such as LOCAL_QUORUM, but sets no serial consistency level.',
-    'Applies only if its keyspace has replicas in several datacenters.',
+    'Reports a client that uses a local consistency level, such as LOCAL_QUORUM, but sets no serial consistency',
+    'level.',
+    "Applies only if the client's keyspace has replicas in several datacenters.",
   ),
   rationale: joinSentences(
-    'The serial consistency level is separate from the normal one, and its default is SERIAL. Lightweight',
-    'transactions (`IF NOT EXISTS`, `IF …`) then need a majority of the replicas of all datacenters. They wait',
-    'for cross-datacenter round trips, and can fail while another datacenter is down.',
+    'Lightweight transactions (`IF NOT EXISTS`, `IF …`) use a separate setting, the serial consistency level.',
+    'Its default is SERIAL, which needs a majority of all replicas, counted across all datacenters.',
+    'These transactions therefore wait for cross-datacenter round trips, and can fail while another datacenter is',
+    'down.',
   ),
   remedy: joinSentences(
-    'Set `serial-consistency` to LOCAL_SERIAL if only one datacenter updates each row. Otherwise keep SERIAL,',
-    'because LOCAL_SERIAL lets two datacenters apply conflicting updates.',
+    "If each row is always updated from the same datacenter, set `serial-consistency` to LOCAL_SERIAL in the client's",
+    'configuration.',
+    'Otherwise keep SERIAL, because LOCAL_SERIAL lets two datacenters apply conflicting updates.',
   ),
   sources: ['Java driver: reference.conf, basic.request.serial-consistency', 'Cassandra: ConsistencyLevel'],
   invalid: `
@@ -72,7 +75,7 @@ datastax-java-driver {
         message: joinSentences(
           `${name} uses ${consistency.value}, but its lightweight transactions use the default SERIAL.`,
           msg`They need a majority of the replicas of keyspace ${code(keyspace)} across datacenters ${datacenters}.`,
-          'If only one datacenter updates each row, set `serial-consistency` to LOCAL_SERIAL.',
+          'If each row is always updated from the same datacenter, set `serial-consistency` to LOCAL_SERIAL.',
           'Ignore this finding if the client runs no lightweight transactions.',
         ),
       }

@@ -20,10 +20,9 @@ export default defineRule({
   title: 'contact points that can all be down at once',
   description: joinSentences(
     'Reports a client whose contact points can all be down at once.',
-    'There are three cases.',
-    'The client has only one contact point.',
-    'It has none in its local datacenter.',
-    'Or it should fail over, but has contact points only in its local datacenter.',
+    'This applies if the client has only one contact point, or has no contact point in its local datacenter.',
+    'It also applies if the client is configured to fail over, but all of its contact points are in its local',
+    'datacenter.',
   ),
   rationale: joinSentences(
     'The driver needs one contact point to open a session, and then discovers the other nodes. A running',

@@ -21,10 +21,10 @@ export default defineRule({
   rationale: joinSentences(
     'At a level such as LOCAL_QUORUM, a write waits only for local replicas.',
     'After a failover, the other datacenter may not have that write yet.',
-    'Reads can be stale again after the outage,',
-    'because the driver returns as soon as the local nodes accept connections.',
-    'These nodes lack the writes that they missed until hints are delivered.',
-    'If the outage was longer than the hint window, they need a repair.',
+    'Reads can also be stale after the outage.',
+    'The driver switches back to the local nodes as soon as they accept connections.',
+    'At that time, these nodes may still be waiting for hints with the writes that they missed.',
+    'If the outage was longer than the hint window, the nodes also need a repair.',
   ),
   remedy: joinSentences(
     'After an outage, keep clients away: start the nodes with `-Dcassandra.start_native_transport=false`.',
@@ -79,9 +79,10 @@ datastax-java-driver {
         effect: 'informs',
         message: joinSentences(
           `${name} may read stale data at ${level} after it fails over to ${formatDatacenters(remote, 3)},`,
-          `and again when it returns to ${local}. The driver returns as soon as the nodes accept connections.`,
-          'After an outage, keep their client port closed until hints are delivered.',
-          msg`If the outage was longer than the hint window${window}, keep it closed until a repair has finished.`,
+          `and again when it returns to ${local}.`,
+          `The driver switches back as soon as the nodes in ${local} accept connections.`,
+          'After an outage, keep the client port of these nodes closed until all hints have been delivered.',
+          msg`If the outage was longer than the hint window${window}, also run a repair before you open the port.`,
         ),
       }
     }),

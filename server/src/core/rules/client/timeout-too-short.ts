@@ -24,13 +24,14 @@ export default defineRule({
   title: 'client timeout below the minimum latency',
   description: joinSentences(
     'Reports a client whose request timeout is too short for requests to another datacenter.',
-    'The timeout should be at least twice the time that the round trips take.',
-    'Uses the round-trip times (`network.links`) in foretell.yaml.',
+    'The timeout should be at least twice the minimum latency of a request.',
+    'Foretell computes that latency from the round-trip times under `network.links` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'A request that waits for replicas in another datacenter takes at least one round trip, and a lightweight',
-    'transaction takes several. The driver gives up when `basic.request.timeout` ends, although a write may',
-    'still be applied.',
+    'transaction takes several.',
+    'The driver stops waiting after `basic.request.timeout`.',
+    'Cassandra may still apply a write that timed out.',
   ),
   remedy: 'Raise the timeout, or use a consistency level that local replicas can meet.',
   errorMessages: ['Query timed out after …'],

@@ -28,7 +28,8 @@ export default defineRule({
     'The driver ignores all nodes outside its local datacenter.',
     'The name is case-sensitive.',
     'If no node matches, the session opens, but every request fails.',
-    'Examples often use `datacenter1`, but that is only the name that nodes get with SimpleSnitch.',
+    'The name `datacenter1` is often copied from examples.',
+    'It is the name that SimpleSnitch gives to the datacenter, and your nodes may use a different name.',
   ),
   remedy: 'Set `local-datacenter` to the name that `nodetool status` prints for the nodes near the application.',
   errorMessages: [
@@ -115,7 +116,9 @@ function* checkLocalDatacenter({ cluster, client, profile, name }: ProfileSubjec
       failsOver
         ? 'The driver will treat all nodes as remote and use only a few of them.'
         : 'Every request will fail with "No node was available to execute the query".',
-      suggestion === undefined ? `The cluster has ${formatDatacenters(names)}.` : `Set it to ${code(suggestion)}.`,
+      suggestion === undefined
+        ? `The cluster has ${formatDatacenters(names)}.`
+        : `Set the local datacenter to ${code(suggestion)}.`,
     ),
     entities: [datacenterEntity(cluster, value)],
     relatedEntities: cluster.datacenters.filter(datacenter => datacenter.name === suggestion),

@@ -47,8 +47,9 @@ export default defineRule({
     'Also reports cassandra-topology.properties files that differ.',
   ),
   rationale: joinSentences(
-    'The node that a client connects to decides on authentication, guardrails, Paxos and schema features.',
-    'If nodes differ, the same request succeeds on one node and is rejected by another.',
+    'The node that receives a request applies its own settings for authentication, guardrails, Paxos and schema',
+    'features.',
+    'If these settings differ between nodes, one node can accept a request that another node rejects.',
     'If only some nodes have cdc_enabled, the change data capture log has gaps.',
   ),
   remedy: 'Use the same value on all nodes, and roll out every change to the whole cluster.',

@@ -38,15 +38,15 @@ export default defineRule({
     'Reports a node without cassandra-rackdc.properties or without a WireGuard file, when all other nodes of the ' +
     'cluster have that file.',
   rationale: joinSentences(
-    'If a file of a node is not in the repository, the node is configured manually or not at all.',
+    'If the file is not in the repository, it is either maintained manually on the node or missing there too.',
+    'You cannot recreate the node from the repository.',
     'Without cassandra-rackdc.properties, Foretell cannot tell which datacenter and rack the node is in.',
     'Without the WireGuard file, Foretell cannot tell how the node is reached.',
-    'The node also cannot be recreated from the repository.',
   ),
   remedy: joinSentences(
-    'Add the missing file, or put its facts in foretell.yaml.',
-    "In place of cassandra-rackdc.properties, give the node's datacenter and rack.",
-    "In place of the WireGuard file, give the node's address.",
+    'Add the missing file, or describe the node in foretell.yaml.',
+    "If cassandra-rackdc.properties is missing, declare the node's datacenter and rack.",
+    "If the WireGuard file is missing, declare the node's address.",
   ),
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',

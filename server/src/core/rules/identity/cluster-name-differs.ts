@@ -14,7 +14,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'different cluster names in one cluster',
-  description: 'Reports a node whose cluster_name differs from that of most other nodes in its cluster.',
+  description: 'Reports a node whose cluster_name differs from the name that most other nodes in its cluster use.',
   rationale: joinSentences(
     'Cassandra drops gossip messages that carry another cluster name,',
     'so a node with a different cluster_name never sees the other nodes.',

@@ -18,7 +18,8 @@ export default defineRule({
     'A second node with the same address cannot join the cluster.',
   ),
   remedy: joinSentences(
-    'Give each node its own listen_address, and its own broadcast_address if that is set.',
+    'Give each node a unique listen_address.',
+    'If you set broadcast_address, it must be unique too.',
     'The usual cause is a copied file in which the address was not changed.',
   ),
   errorMessages: ['A node with address … already exists, cancelling join.'],

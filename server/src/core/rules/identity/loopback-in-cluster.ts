@@ -30,7 +30,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use an address that the other nodes can reach, such as the WireGuard or private network address of the node.',
-    'For clients, set rpc_address to a reachable address, or to 0.0.0.0 together with broadcast_rpc_address.',
+    'For clients, set rpc_address to an address that they can reach.',
+    'If you set rpc_address to 0.0.0.0 instead, put the reachable address in broadcast_rpc_address.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [

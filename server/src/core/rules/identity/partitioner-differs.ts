@@ -13,7 +13,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'different partitioners in one cluster',
-  description: 'Reports a node whose partitioner differs from that of most other nodes in its cluster.',
+  description: 'Reports a node that uses a different partitioner than most other nodes in its cluster.',
   rationale: joinSentences(
     'The partitioner maps each partition key to a token.',
     'Nodes with different partitioners would look for data in different places,',

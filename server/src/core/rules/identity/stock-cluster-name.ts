@@ -15,8 +15,10 @@ export default defineRule({
   title: 'default cluster name "Test Cluster"',
   description: 'Reports a cluster in which two or more nodes use the default cluster_name, "Test Cluster".',
   rationale: joinSentences(
-    'If a node is given a seed of another cluster, only the cluster name keeps the two clusters from merging.',
-    'The default name offers no such protection, and the name cannot be changed once nodes have data.',
+    'A seed list can name a node of another cluster by mistake.',
+    'The two clusters then stay separate only if their names differ.',
+    'If both use the default name, they merge.',
+    'The name cannot be changed once nodes have data.',
   ),
   remedy: 'Choose a unique name before the first start. Do not rename a running cluster.',
   sources: [

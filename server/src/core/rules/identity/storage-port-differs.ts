@@ -22,9 +22,9 @@ export default defineRule({
     'Only versions before Cassandra 4.0 are checked.',
   ),
   rationale: joinSentences(
-    'Before 4.0, a node uses its own storage_port as the port of every other node.',
-    'With TLS, it uses its own ssl_storage_port.',
-    'It cannot reach nodes that listen on a different port.',
+    'Before 4.0, a node assumes that all other nodes use the same storage_port as it does.',
+    'With TLS, the same applies to ssl_storage_port.',
+    'The node cannot reach nodes that listen on a different port.',
   ),
   remedy: 'Use the same port on all nodes. In Cassandra 4.0 and later, the ports can differ.',
   errorMessages: ['Unable to gossip with any peers'],

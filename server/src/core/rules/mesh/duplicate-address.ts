@@ -27,8 +27,9 @@ export default defineRule({
   description:
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
   rationale: joinSentences(
-    'Each peer maps an address to one public key.',
-    'Packets from the second host with that address are dropped, and responses go to the wrong host.',
+    'Each peer links an address to the public key of only one host.',
+    'If a second host uses the same address, the peer drops its packets.',
+    'Packets that are meant for the second host go to the first host.',
     'The usual cause is a copied file in which Address was not changed.',
   ),
   remedy: 'Give each host a unique Address.',

@@ -27,8 +27,10 @@ export default defineRule({
     'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',
   ),
   remedy: joinSentences(
-    'Add an Endpoint and `PersistentKeepalive = 25` on the side that can reach the other.',
-    'If a gateway should carry the traffic, delete the [Peer] sections that the two hosts have for each other.',
+    'Choose a host that can reach the other host without the tunnel.',
+    'In its [Peer] section for the other host, add an Endpoint and `PersistentKeepalive = 25`.',
+    'If you want the traffic to go through a gateway instead, delete the [Peer] sections that the two hosts have for',
+    'each other.',
     'While those sections exist, WireGuard uses them instead of the gateway.',
   ),
   errorMessages: ['Destination address required'],

@@ -24,9 +24,9 @@ export default defineRule({
     'The rule applies only if another host uses a public address for the same peer.',
   ),
   rationale: joinSentences(
-    'A private address or a container bridge address reaches its host only from within the same network.',
+    'A private address or a container bridge address is reachable only from within the same network.',
     'From another datacenter, the handshake is dropped or reaches a different host with the same address.',
-    'The tunnel comes up only if the other side initiates it.',
+    'The tunnel comes up only if the peer connects first.',
   ),
   remedy: 'Set Endpoint to the public address of the peer.',
   sources: ['RFC 1918, section 3', 'Measured with two nodes: Endpoint on one side only'],

@@ -22,8 +22,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'With `Table = off`, wg-quick creates no routes.',
-    'Traffic for an address outside the network of the interface then takes the default route.',
-    'It bypasses the tunnel and is not encrypted, even though the AllowedIPs of a peer lists the address.',
+    'If a destination is outside the subnet of the WireGuard interface, its traffic then takes the default route.',
+    "This traffic bypasses the tunnel and is not encrypted, even if the destination is in a peer's AllowedIPs.",
   ),
   remedy: joinSentences(
     'Add a route with a hook, or remove `Table = off`.',

@@ -25,7 +25,7 @@ export default defineRule({
   title: 'pair of Cassandra nodes without a tunnel',
   description: joinSentences(
     'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
-    'Applies to nodes in the same cluster and tunnel network.',
+    'Both nodes must be in the same cluster and in the same WireGuard network.',
     'The rule skips the pair if one of them sends the traffic through a third host, such as a gateway.',
   ),
   rationale: joinSentences(

@@ -52,13 +52,14 @@ export default defineRule({
   description: joinSentences(
     'Reports an AllowedIPs entry that has no route into the tunnel.',
     'Checks .netdev files and netplan tunnels.',
-    'Wide entries such as `10.0.0.0/8` usually get their routes from a routing daemon.',
-    'They are reported only if they contain a Cassandra node.',
+    'A wide prefix such as `10.0.0.0/8` is reported only if it contains the address of a Cassandra node.',
+    'The reason is that a routing daemon usually adds the routes for wide prefixes.',
   ),
   rationale: joinSentences(
     'wg-quick adds a route for every entry of AllowedIPs, but systemd-networkd and netplan do not.',
-    'The handshake succeeds, and traffic for addresses outside the network of the interface takes the default route.',
-    'It is not encrypted, and usually does not arrive.',
+    'The handshake still succeeds.',
+    'But if a destination is outside the subnet of the WireGuard interface, its traffic takes the default route.',
+    'This traffic is not encrypted, and usually does not arrive.',
   ),
   remedy: joinSentences(
     'With systemd-networkd, add a [Route] section to the .network file,',

@@ -25,12 +25,12 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
-    'If a prefix contains no node, it may be left over from a removed node.',
-    'Otherwise, it gives other machines access to the mesh.',
+    'A prefix that contains no node may be left over from a removed node.',
+    'If other machines have addresses in the prefix, they get access to the mesh.',
   ),
   remedy: joinSentences(
-    'Remove the prefix from AllowedIPs.',
-    'Or, if the prefix contains hosts, add their configuration files to the directory that Foretell checks.',
+    'If the prefix is not needed, remove it from AllowedIPs.',
+    'If hosts of your mesh use the prefix, add their configuration files to the directory that Foretell checks.',
   ),
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',

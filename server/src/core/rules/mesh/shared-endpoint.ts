@@ -21,7 +21,7 @@ export default defineRule({
     'Peers count as different if their public keys differ.',
   ),
   rationale: joinSentences(
-    'A UDP port leads to one interface, and an interface has one key.',
+    'Only one WireGuard interface can listen on an address and UDP port, and that interface has only one key.',
     'If two peers have the same address and port, only one can respond, and handshakes for the other are dropped.',
     'Two hosts behind the same router each need their own forwarded port.',
   ),
@@ -93,7 +93,7 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
       span: peer.endpoint!.span,
       message: joinSentences(
         msg`The [Peer] sections for ${peerName} and ${otherName} have the same endpoint, ${endpointKey}.`,
-        'A port leads to one host, so only one of the two peers can respond.',
+        'Only one host can receive packets at this endpoint, so only one of the two peers can respond.',
         'Forward a separate port to each host.',
       ),
       related: [{ span: other.endpoint!.span, message: msg`the endpoint of ${otherName}` }],

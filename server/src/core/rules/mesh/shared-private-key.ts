@@ -22,7 +22,10 @@ export default defineRule({
     'If two hosts share a key, each peer sends to whichever host contacted it last.',
     'The two hosts then keep taking the tunnel from each other.',
   ),
-  remedy: 'Generate a new key for one of the two hosts, and update its PublicKey on all of its peers.',
+  remedy: joinSentences(
+    'Generate a new private key for one of the two hosts.',
+    'Then, on all of its peers, update PublicKey in the [Peer] section for that host.',
+  ),
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
   supersededBy: supersededByUnmatchedPeer,
   invalid: `

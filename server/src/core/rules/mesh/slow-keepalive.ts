@@ -23,10 +23,11 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'NAT routers forget an idle connection.',
-    'On Linux, this takes 30 s, or 120 s for an established connection.',
-    'A peer without an Endpoint for this host is then cut off until this host sends a packet.',
-    'A keepalive prevents this.',
-    'A keepalive also lets a restarted Cassandra node reconnect immediately, instead of after up to 16 s.',
+    'A Linux router forgets it after 30 s, or after 120 s if the connection was established.',
+    'If the peer has no Endpoint for this host, the peer must then wait until this host sends a packet.',
+    'A keepalive keeps the connection open.',
+    'It also lets a restarted Cassandra node reconnect immediately.',
+    'Without a keepalive, reconnecting can take up to 16 s.',
   ),
   remedy: 'Set `PersistentKeepalive = 25`.',
   sources: [
@@ -107,7 +108,7 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
     effect: 'breaks-later',
     message: joinSentences(
       msg`Host ${remoteName} may be unable to reach host ${localName}.`,
-      msg`It has no Endpoint for ${localName}, so it depends on this keepalive.`,
+      msg`Host ${remoteName} has no Endpoint for ${localName}, so it depends on keepalives from ${localName}.`,
       msg`The keepalive is sent only every ${String(interval)} s.`,
       'NAT routers forget an idle connection after 30 s (some after 120 s).',
       'Set PersistentKeepalive to `25`.',

@@ -22,9 +22,10 @@ export default defineRule({
     'The prefix can come from Address or from AllowedIPs.',
   ),
   rationale: joinSentences(
-    'wg-quick adds a route for each prefix in AllowedIPs, unless Address already covers it.',
-    'If another interface already has that route, `ip route add` fails and wg-quick removes the interface.',
-    'At boot, the start order decides which of the two interfaces is missing.',
+    'wg-quick adds a route for each prefix in AllowedIPs, unless the subnet in Address already covers that prefix.',
+    'If another interface already has that route, `ip route add` fails and wg-quick removes the interface that it was',
+    'starting.',
+    'After a reboot, the interface that started second is missing.',
   ),
   remedy: 'Give each interface its own networks, or set `Table = off` on one interface and add its routes yourself.',
   errorMessages: ['RTNETLINK answers: File exists'],

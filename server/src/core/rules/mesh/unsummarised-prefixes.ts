@@ -29,7 +29,7 @@ export default defineRule({
     'wg-quick adds a route for every prefix, and every file in the mesh repeats the list.',
     'One summary prefix per datacenter needs only one route, and stays correct when you add a node.',
   ),
-  remedy: 'Replace the prefixes with the summary prefix.',
+  remedy: 'Replace the prefixes with the single wider prefix that the finding shows.',
   sources: [
     'digitalis.io: Meshing with Cassandra, summarized prefixes on gateways',
     'Measured with wireguard-tools 1.0.20210914: one ip route for each prefix',

@@ -19,13 +19,13 @@ export default defineRule({
   description: joinSentences(
     "Reports an Endpoint port that differs from the peer's ListenPort.",
     'Also reports an Endpoint for a peer that has no fixed ListenPort.',
-    'The rule applies only if the Endpoint address is known to belong to the peer itself.',
-    'Another address may be a router that forwards the port.',
+    'The rule applies only if Foretell knows that the Endpoint address belongs to the peer itself.',
+    'Otherwise, the address may belong to a router that forwards traffic to a different port.',
   ),
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',
     'The mistake can stay hidden, because the tunnel works if the peer connects first.',
-    'It shows when the host with the wrong Endpoint restarts.',
+    'The tunnel then fails when the host with the wrong Endpoint restarts.',
     'A peer without ListenPort picks a new random port at every start.',
   ),
   remedy: 'Use the ListenPort of the peer in Endpoint. If the peer has no ListenPort, set one.',

@@ -22,7 +22,10 @@ export default defineRule({
     'If that key is wrong, the other host cannot read the handshake and silently drops it.',
     'This happens when a key is rotated on only one side, or when the private key is pasted instead of the public key.',
   ),
-  remedy: 'Set PublicKey to the public key of the other host. That key is derived from the PrivateKey of that host.',
+  remedy: joinSentences(
+    'Set PublicKey to the public key of the other host.',
+    "The command `wg pubkey` computes the public key from that host's PrivateKey.",
+  ),
   errorMessages: ['Received packet with invalid mac1'],
   sources: [
     'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" only in the debug log',

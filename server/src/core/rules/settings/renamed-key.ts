@@ -21,8 +21,9 @@ export default defineRule({
     'The Cassandra version of the node has a new name for the setting, but still accepts the old one.',
   ),
   rationale: joinSentences(
-    'Cassandra 4.1 renamed most settings that had a unit in their name. The old names still work, but Cassandra logs',
-    'a warning about them at every start. It will not start if both the old and the new name are set.',
+    'Cassandra 4.1 renamed most settings that had a unit in their name.',
+    'The old names still work, but Cassandra logs a warning about them at every start.',
+    'Cassandra will not start if a setting appears under both its old and its new name.',
   ),
   remedy: 'Use the new name, and put the unit in the value.',
   errorMessages: ['… parameters have been deprecated. They have new names and/or value format'],

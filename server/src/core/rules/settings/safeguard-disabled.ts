@@ -19,12 +19,13 @@ export default defineRule({
     'caches that are valid for more than 1 hour.',
   ),
   rationale: joinSentences(
-    'These limits make one bad request fail so that the node stays available for all others.',
-    'They are often raised during an incident to silence an error, and then forgotten.',
+    'These limits stop a harmful request so that the node can still serve all other requests.',
+    'The limits are often raised during an incident to silence an error, and then forgotten.',
   ),
   remedy: joinSentences(
-    'Find out why the limit was raised, and fix that cause first. Otherwise, requests that succeed today will fail.',
-    'Then return to the default.',
+    'First find out why the limit was raised, and fix that cause.',
+    'Then set the limit back to its default.',
+    'If you restore the default before you fix the cause, requests that succeed today will fail.',
   ),
   sources: [
     'cassandra.yaml: tombstone_failure_threshold, batch_size_fail_threshold, read_request_timeout, compaction_throughput, permissions_validity',

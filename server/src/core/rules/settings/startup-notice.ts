@@ -32,7 +32,8 @@ export default defineRule({
     'Cassandra may raise the value or ignore the setting. Some settings also let users bypass a protection.',
   ),
   remedy: joinSentences(
-    'If Cassandra adjusts or ignores the value, set the value that it will use, or remove the line.',
+    'If Cassandra adjusts or ignores the value, remove the line, or change it to the value that Cassandra actually',
+    'uses.',
     'If the setting turns off a protection, keep it only if you need it.',
   ),
   errorMessages: [

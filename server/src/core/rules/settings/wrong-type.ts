@@ -26,8 +26,9 @@ export default defineRule({
     'Also reports the name of a class that Cassandra does not include.',
   ),
   rationale: joinSentences(
-    'Cassandra reads every value into a typed field. It will not start if it finds text where it expects a number, a',
-    'value that is not in a fixed list, or a class that it cannot load.',
+    'Every setting has a type, and Cassandra will not start if a value does not match that type.',
+    'Examples are text instead of a number, a value that is not one of the allowed values, and a class that Cassandra',
+    'cannot load.',
   ),
   remedy: 'Set a value of the type that the message gives.',
   errorMessages: ['Invalid yaml: …', "Unable to find … class '…'"],

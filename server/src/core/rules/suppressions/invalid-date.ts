@@ -27,7 +27,7 @@ export default defineRule({
     'The date is ambiguous (01/02/2027), incomplete, impossible or in the wrong place.',
     'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
   ),
-  rationale: 'Foretell cannot tell when the suppression ends, so it may hide its findings longer than was intended.',
+  rationale: 'Foretell cannot tell when the suppression ends, so findings may stay hidden longer than you intended.',
   remedy: 'Use the form `until 2027-01-31`. In a comment, put it directly after the rule id.',
   sources: ['Foretell: suppressions'],
   invalid: `

@@ -19,7 +19,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
     'Also reports an entry whose `entity` field matches several objects.',
-    'It must name exactly one, such as one node or one keyspace.',
+    'The `entity` field must match exactly one object, such as one node or one keyspace.',
   ),
   rationale: joinSentences(
     'The original finding is gone.',

@@ -15,7 +15,7 @@ export default defineRule({
   versions: 'all',
   title: 'suppression of an unknown rule',
   description: joinSentences(
-    'Reports a rule id that does not exist, in a suppression or where you set the severity of a rule.',
+    'Reports an unknown rule id in a suppression or in a severity setting.',
     'Also reports an attempt to hide an error with a pattern such as `seeds/*`.',
     'To hide an error, you must use the exact rule id.',
   ),

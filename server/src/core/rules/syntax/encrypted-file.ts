@@ -32,7 +32,11 @@ export default defineRule({
     'The file is encrypted or is a placeholder, such as a Git LFS pointer, so Foretell cannot read its content.',
     'Foretell still checks the node or host, but treats every setting that the file could contain as unknown.',
   ),
-  remedy: 'No change is needed. To check the file, run Foretell where the file is decrypted or fetched.',
+  remedy: joinSentences(
+    'The file itself needs no change.',
+    'If you want Foretell to check it, run Foretell on a copy of the repository in which the file has been decrypted',
+    'or downloaded.',
+  ),
   sources: [
     'Foretell: encrypted files and pointers of public repositories (test/cases)',
     'Ansible documentation: Format of files encrypted with Ansible Vault',

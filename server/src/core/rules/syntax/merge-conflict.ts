@@ -15,7 +15,7 @@ export default defineRule({
   rationale: joinSentences(
     'The file contains two versions of the same lines, with conflict markers between them.',
     'Cassandra will not start with such a cassandra.yaml.',
-    'Other kinds of files will not work as either version intended.',
+    'Other configuration files with conflict markers will not work as intended.',
   ),
   remedy: 'Resolve the conflict, and remove the conflict markers.',
   errorMessages: ['Invalid yaml: …'],

@@ -26,8 +26,9 @@ export default defineRule({
     'No keyspace has that name in its replication settings.',
   ),
   remedy: joinSentences(
-    'Move the comment to its own line. This can change the datacenter or rack name.',
-    'A node that already has data will not start with a changed name.',
+    'Move the comment to its own line.',
+    'Be careful if the node already has data: moving the comment can change the datacenter or rack name, and the node',
+    'will not start with a changed name.',
   ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `
@@ -61,7 +62,7 @@ rack=r3
           `The ${label} is "${truncate(entry.value.trimEnd())}",`,
           `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
           'Move the comment to its own line.',
-          setsLocation && 'This changes the name, so a node that already has data will not start.',
+          setsLocation && 'Moving it changes the name, so a node that already has data will not start.',
         ),
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),

@@ -81,8 +81,9 @@ export default defineRule({
   versions: 'all',
   title: 'file saved as UTF-16 or with a byte order mark',
   description: joinSentences(
-    'Reports a file with an encoding that its program cannot read: UTF-16, or a byte order mark at the start.',
-    'cassandra.yaml and CQL scripts are not reported, because Cassandra and cqlsh accept both.',
+    'Reports a file that is saved as UTF-16 or starts with a byte order mark, if the program that uses the file',
+    'cannot read that encoding. cassandra.yaml and CQL scripts are not reported, because Cassandra and cqlsh accept',
+    'both.',
   ),
   rationale: joinSentences(
     'Some Windows editors and PowerShell 5 save files this way, and the file looks normal in an editor.',
