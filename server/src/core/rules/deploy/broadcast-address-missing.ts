@@ -25,8 +25,9 @@ export default defineRule({
   rationale: joinSentences(
     'By default, a container announces its address on the bridge network, which exists only on its own host.',
     'Nodes on other hosts cannot connect back to it.',
-    'A seed has a second problem.',
-    'The seed list has the address of its host, so the container does not recognize itself as a seed.',
+    'A container that is a seed has a second problem.',
+    'The seed list contains the address of the host, not of the container.',
+    'So the container does not recognize itself as a seed.',
   ),
   remedy: 'Set CASSANDRA_BROADCAST_ADDRESS to the address of the host, and publish the storage port (7000).',
   errorMessages: ['Unable to gossip with any peers'],

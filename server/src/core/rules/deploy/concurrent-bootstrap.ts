@@ -20,7 +20,7 @@ export default defineRule({
   title: 'containers that bootstrap at the same time',
   description: joinSentences(
     'Reports two or more non-seed containers that start without waiting for each other.',
-    'Containers with an init container, or with a command that may wait, are skipped.',
+    'The rule skips a container that has an init container, or whose command may wait for another node.',
     'The rule applies only before Cassandra 6.0.',
   ),
   rationale: joinSentences(

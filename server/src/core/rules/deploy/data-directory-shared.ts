@@ -62,7 +62,7 @@ services:
         span: location.volume!.spans[0],
         message: joinSentences(
           msg`Nodes ${nodes} will corrupt each other's data, because they share ${describeStorage(location)}.`,
-          'Back it up, then give each node its own service and its own volume.',
+          'Back up the shared data, then give each node its own service and its own volume.',
         ),
         entities: [nodes[1]!],
         relatedEntities: nodes,

@@ -27,8 +27,8 @@ export default defineRule({
   title: 'data or commit log outside a persistent volume',
   description: joinSentences(
     'Reports a container whose data directory or commit log is not on a persistent volume.',
-    'For a single node or a Compose project on one machine, it reports only a volume that is mounted at the wrong',
-    'path.',
+    'The rule is less strict for a single node, and for a Compose project on one machine.',
+    'There it reports only a volume that is mounted at the wrong path.',
   ),
   rationale: joinSentences(
     'Files outside a persistent volume are deleted with the container.',
@@ -39,7 +39,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Mount a named volume or a PersistentVolumeClaim at the data directory of the image.',
-    'The change replaces the container, so copy the data of a running node first.',
+    'The change replaces the container, so if the node is running, copy its data out first.',
     'Do not move an existing volume to the parent directory, because Cassandra would no longer find its files.',
   ),
   sources: [
@@ -128,7 +128,7 @@ function hasKnownStorage(node: Node, { volumes, mayHaveMoreVolumes }: ContainerF
   )
 }
 
-const copyFirst = 'This change replaces the container, so copy the data of a running node first.'
+const copyFirst = 'This change replaces the container, so if the node is running, copy its data out first.'
 
 function checkData(
   node: Node,

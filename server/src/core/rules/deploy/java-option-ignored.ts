@@ -23,7 +23,7 @@ export default defineRule({
   remedy: joinSentences(
     'In a K8ssandraCluster, pass the JVM flags in `additionalOptions`.',
     'To select another garbage collector there, also pass `-XX:-UseG1GC`.',
-    'In a CassandraDatacenter, pass them in `additional-jvm-opts` under `jvm17-server-options`.',
+    'In a CassandraDatacenter, pass the JVM flags in `additional-jvm-opts` under `jvm17-server-options`.',
   ),
   sources: [
     'k8ssandra-operator: apis/k8ssandra/v1alpha1/cassandraconfig_types.go, JvmOptions',

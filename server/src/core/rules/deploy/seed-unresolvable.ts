@@ -18,7 +18,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a seed name that will not resolve inside a container.',
     'In Kubernetes, a seed must be a pod of a StatefulSet, not of a Deployment.',
-    'Its name needs the right namespace and Service.',
+    'The seed name must contain the right namespace and Service.',
     'That Service must be headless and select the pods.',
     'In Compose, a seed must be a service on the same network.',
     'The rule also reports names that do not resolve on the host network.',
@@ -29,9 +29,11 @@ export default defineRule({
     'SERVICE is the headless Service that `serviceName` names.',
     'In Compose, a service name only resolves on the networks of that service.',
   ),
-  remedy:
-    'In Kubernetes, use the DNS names of the first StatefulSet pods, such as `db-0.db.shop.svc.cluster.local`. In ' +
-    'Compose, use the names of services on the same network.',
+  remedy: joinSentences(
+    'In Kubernetes, use the DNS names of the first pods of the StatefulSet,',
+    'such as `db-0.db.shop.svc.cluster.local`.',
+    'In Compose, use the names of services on the same network.',
+  ),
   errorMessages: ["Seed provider couldn't lookup host …", 'The seed provider lists no seeds.'],
   sources: [
     'Cassandra: SimpleSeedProvider.getSeeds',

@@ -18,8 +18,9 @@ export default defineRule({
     'but that is undefined for at least one host.',
     'Variables with a default are not reported.',
     'Neither are variables that may come from a vault, a fact, a dynamic inventory or a missing role.',
-    'A variable that no host has may come from `--extra-vars`.',
-    'It is not reported if a script, Makefile or README passes it that way, or if a task checks for it.',
+    'If no host defines a variable, it may come from `--extra-vars`.',
+    'Such a variable is not reported if a script, Makefile or README passes it with `--extra-vars`.',
+    'It is also not reported if a task checks that it is defined.',
   ),
   rationale: joinSentences(
     'Ansible stops the play on each host that needs the variable, so those hosts keep their old configuration or get none.',
@@ -73,7 +74,9 @@ endpoint_snitch: SimpleSnitch
             ? `Variable ${code(name)} is not defined for ${hostList}, although other hosts have it.`
             : `No file defines variable ${code(name)} for ${hostList}.`,
           `The Ansible task will fail${isDefinedForOthers ? '' : ' unless you pass the variable with `--extra-vars`'}.`,
-          similar ? `Did you mean ${code(similar.name)}? Use the same name in both places.` : 'Define the variable.',
+          similar
+            ? `Did you mean ${code(similar.name)}? Use the same name here and in the definition.`
+            : 'Define the variable.',
         ),
         related: similar?.keys.map(key => ({ span: key, message: `${code(similar.name)} is defined here` })) ?? [],
         entities: [settingEntity(parsed, name)],

@@ -27,7 +27,8 @@ export default defineRule({
     'With the official image, you can keep ` #` or `: ` in the cluster name by adding single quotes inside the value.',
     'In a Compose file, write `"\'Shop #2\'"`.',
     'Such quotes do not help with `&`, `/` or `\\`.',
-    'Do not use them in CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK, where they become part of the value.',
+    'Do not add inner quotes to CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK.',
+    'In these variables, the quotes become part of the value.',
   ),
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",

@@ -18,8 +18,8 @@ export default defineRule({
   title: 'JVM option that has no effect',
   description: joinSentences(
     'Reports a JVM option that has no effect.',
-    'There are three causes: the line has no leading dash, a later line overrides it, or this Cassandra version',
-    'does not read the file.',
+    'There are three causes: the line has no leading dash, a later line overrides the option,',
+    'or this Cassandra version does not read the file.',
     'Also reports `-Dcassandra.settings.*` properties when Cassandra is not configured to read them.',
   ),
   rationale: joinSentences(

@@ -39,7 +39,7 @@ export default defineRule({
   rationale: joinSentences(
     'Java exits at the first option that is unknown or has an invalid value.',
     'It also exits at an experimental or diagnostic option that was not unlocked.',
-    'The script cassandra-env.sh requires heap sizes in pairs, such as -Xms with -Xmx.',
+    'The script cassandra-env.sh exits if only one heap size of a pair is set, such as -Xmx without -Xms.',
     'In all these cases, the node stops before Cassandra writes anything to its log.',
   ),
   remedy: 'Use only options that your Java version supports, one per line. Set both -Xms and -Xmx, to the same size.',

@@ -20,15 +20,15 @@ export default defineRule({
   title: 'running node that will fail its next restart',
   description: joinSentences(
     'Reports a running node whose files no longer match its identity.',
-    'Compares the cluster name, partitioner, number of tokens, datacenter and rack with saved output,',
-    'such as that of nodetool.',
+    'The identity is the cluster name, partitioner, number of tokens, datacenter and rack.',
+    'The running values come from output that you saved, for example from nodetool.',
   ),
   rationale: joinSentences(
     'A node saves these values when it joins, and checks them at every start.',
     'The running node is not affected, so the mistake shows only at the next restart, which may be months later.',
   ),
   remedy: joinSentences(
-    'Put the running value in the file.',
+    'Set the value in the file to the value that the node runs with.',
     'To change the number of tokens, datacenter or rack, decommission the node and add it again as a new node.',
   ),
   errorMessages: [

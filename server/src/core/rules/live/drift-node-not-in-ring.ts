@@ -17,11 +17,12 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'The node holds no replicas, so the cluster tolerates fewer failures than the files suggest.',
-    'It has not joined yet, was removed, or has formed a cluster of its own. If it is a seed, it cannot serve as one.',
+    'The node may not have joined yet, may have been removed, or may have formed its own cluster.',
+    'If it is listed as a seed, other nodes cannot use it to find the cluster.',
   ),
   remedy: joinSentences(
     'Delete the files if the node was removed. If it is about to join, give it `state: new` in foretell.yaml.',
-    'If it is running, compare its `nodetool status` with that of the other nodes.',
+    'If it is running, compare its `nodetool status` with `nodetool status` on the other nodes.',
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
   invalid: `

@@ -12,7 +12,7 @@ export default defineRule({
   title: 'running node without configuration files',
   description: joinSentences(
     'Reports nodes of the running cluster that have no configuration files, although other nodes have them.',
-    'The finding is a warning if most nodes have files.',
+    'The finding is a warning if most nodes have files. Otherwise, it is informational.',
   ),
   rationale: joinSentences(
     'The settings of such a node are not checked, and a change that is rolled out from these files will miss it.',

@@ -36,7 +36,10 @@ export default defineRule({
     'Either the setting was changed with nodetool or JMX, or the file was edited after the node started.',
     'In both cases, the next restart will change how the node behaves, possibly in the middle of an incident.',
   ),
-  remedy: 'If the running value is right, put it in the file. If the file is right, apply it or restart the node.',
+  remedy: joinSentences(
+    'If the running value is right, put it in the file.',
+    'If the file is right, set its value on the running node, or restart the node.',
+  ),
   sources: ['Measured: system_views.settings after nine changes with nodetool, 4.1.10 and 5.0.9'],
   invalid: `
 #- cluster: 1x1
@@ -147,7 +150,7 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
       `${code(runningText === undefined ? `${printed.name}: ${printed.value.value}` : `${fileName}: ${runningText}`)},`,
       describeFileValue(configured, fileText),
       consequences[cause],
-      'Put the running value in the file, or apply the file with',
+      'Put the running value in the file, or apply the value from the file with',
       command?.startsWith('nodetool') ? `${code(substringBefore(command, ' ('))}.` : 'a restart.',
     ),
     effect: 'breaks-later',

@@ -86,7 +86,10 @@ const hasHook = ({ file }: MeshInterface, pattern: RegExp) =>
 
 const describeInterface = ({ interfaceName, host }: MeshInterface) => `the running ${interfaceName} of ${host.name}`
 
-const consequence = 'The next restart of the interface will apply the file. Update the file, or apply it now.'
+const consequence = joinSentences(
+  'The next restart of the interface will apply the file.',
+  'Change the file to match the running interface, or apply the file now.',
+)
 
 const adopt = (title: string, ...edits: readonly TextEdit[]): readonly Fix[] => [{ title, safe: false, edits }]
 

@@ -19,13 +19,13 @@ export default defineRule({
     'Reports a down node that `nodetool status` shows in the wrong datacenter.',
     'Typical signs are `UNKNOWN_DC`, or `DC1` with rack `r1`.',
     'Another sign is that other saved output shows a different datacenter.',
-    'Only nodes with an unknown Load are checked.',
+    'The rule checks only nodes whose load is unknown (`?` in the Load column).',
   ),
   rationale: joinSentences(
     'After a restart of the whole cluster, a node has no gossip about the nodes that are still down.',
     'If an old cassandra-topology.properties exists,',
-    'GossipingPropertyFileSnitch puts them in the default datacenter of that file.',
-    'The node then chooses the wrong replicas until the down nodes return.',
+    'GossipingPropertyFileSnitch puts the down nodes in the default datacenter from that file.',
+    'The running node then chooses the wrong replicas until the down nodes return.',
   ),
   remedy: joinSentences(
     'Start the down nodes. If the cluster uses GossipingPropertyFileSnitch, delete cassandra-topology.properties.',
@@ -62,9 +62,9 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
       yield {
         span: group[0]!.datacenter.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably not the real one.`,
+          msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably wrong.`,
           'The node that printed this output has no gossip about the down nodes.',
-          'It uses a default location for them, so it chooses the wrong replicas.',
+          'It assumes a default datacenter and rack for them, so it chooses the wrong replicas.',
           'Start the down nodes, and check for a leftover cassandra-topology.properties.',
         ),
         entities: [members[0]!],

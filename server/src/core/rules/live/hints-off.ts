@@ -22,7 +22,10 @@ export default defineRule({
     'Only a repair restores them.',
     '`nodetool disablehandoff` is often run during an incident and then forgotten.',
   ),
-  remedy: 'Run `nodetool enablehandoff`, check cassandra.yaml, and repair the nodes that were down in the meantime.',
+  remedy: joinSentences(
+    'Run `nodetool enablehandoff`, and check that cassandra.yaml does not disable hints.',
+    'Then repair the nodes that were down while hints were disabled.',
+  ),
   sources: ['cassandra.yaml: hinted_handoff_enabled'],
   invalid: `
 #- cluster.txt
@@ -56,8 +59,9 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
       yield {
         span: setting.span,
         message: joinSentences(
-          msg`Node ${node} stores no hints, so a replica that is down will miss its writes until the next repair.`,
-          'Run `nodetool enablehandoff` on it before you restart other nodes.',
+          msg`Node ${node} stores no hints.`,
+          'A replica that is down will miss the writes that this node coordinates. Only a repair restores them.',
+          'Run `nodetool enablehandoff` on this node before you restart other nodes.',
         ),
         entities: [node],
       }

@@ -20,7 +20,7 @@ export default defineRule({
   remedy: joinSentences(
     'Check the log first.',
     'A disk failure or `nodetool drain` disables both gossip and the native transport.',
-    'In that case, the node needs a restart.',
+    'If the log shows one of these causes, the node needs a restart.',
     'Otherwise, run `nodetool enablegossip` or `nodetool enablebinary`.',
   ),
   sources: ['Measured: nodetool disablegossip and disablebinary on 4.1.10'],

@@ -25,7 +25,7 @@ export default defineRule({
     'With RF 3, a quorum tolerates one replica down.',
     'While a node is down, restarting any node that shares data with it makes that data unavailable.',
     'The rule checks the consistency levels of your clients.',
-    'If they are unknown for a keyspace, it assumes LOCAL_QUORUM.',
+    'For a keyspace whose consistency levels are unknown, the rule assumes LOCAL_QUORUM.',
   ),
   remedy: joinSentences(
     'Start or replace the down node before you restart another node.',

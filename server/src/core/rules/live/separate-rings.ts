@@ -11,9 +11,10 @@ export default defineRule({
   versions: 'all',
   title: 'node that forms a cluster of its own',
   description: joinSentences(
-    'Reports nodes that should be one cluster according to your files, but whose saved outputs have no node in common.',
-    'Without configuration files, it reports a node that lists only itself.',
-    'That node must be in the same datacenter and subnet as another ring.',
+    'Reports nodes that form one cluster in your files, but separate rings in their saved outputs.',
+    'Two rings are separate if they have no node in common.',
+    'Without configuration files, the rule reports only a node that lists no other node.',
+    'Such a node is reported if another ring has the same datacenter and subnet.',
   ),
   rationale: joinSentences(
     'A node that is its own seed and reaches no other seed starts a new cluster without any error.',
@@ -23,7 +24,7 @@ export default defineRule({
     'Give all nodes the same seeds, and check that they reach each other on the storage port.',
     'If the separate node has accepted writes, do not just connect it.',
     'It would own token ranges without having their data.',
-    'Back up its data, and then empty the node.',
+    'Instead, back up the data of the separate node, and then delete the data from that node.',
     'Let it join as a new node that is not a seed.',
   ),
   sources: ['Cassandra: Gossiper.doShadowRound', 'Cassandra: StorageService.shouldBootstrap'],

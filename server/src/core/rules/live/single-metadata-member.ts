@@ -14,8 +14,8 @@ export default defineRule({
   description: 'Reports a saved `nodetool cms describe` that lists one member, in a cluster of three or more nodes.',
   rationale: joinSentences(
     'From Cassandra 6.0, every schema change and topology change is committed by the cluster metadata service (CMS).',
-    'It starts with one member and does not grow when nodes join.',
-    'While that node is down, reads and writes continue, but the node cannot be replaced in the usual way.',
+    'The CMS starts with one member and does not grow when nodes join.',
+    'While the only member is down, reads and writes continue, but that member cannot be replaced in the usual way.',
   ),
   remedy: 'Run `nodetool cms reconfigure` with a replication factor of at least 3.',
   sources: ['Measured: nodetool cms describe after five nodes of 6.0-alpha2 had joined'],

@@ -14,15 +14,17 @@ export default defineRule({
   title: 'topology change in progress',
   description: joinSentences(
     'Reports a node that saved output shows as joining, leaving, moving or replacing another node.',
-    'It is a warning if the node is down or replaces a dead node.',
+    'The finding is a warning if the node is down or replaces a dead node. Otherwise, it is informational.',
   ),
   rationale: joinSentences(
     'The topology change fails if you restart a node that streams data for it.',
     'During a replacement, `nodetool status` may hide the dead node, although its replicas are still unavailable.',
-    'If the joining, leaving or moving node dies, other changes are blocked until you finish or abort this one.',
+    'If the joining, leaving or moving node dies, its unfinished change blocks other topology changes.',
+    'They stay blocked until you finish or abort that change.',
   ),
   remedy: joinSentences(
-    'Do not restart or add nodes until `nodetool status` shows the node as `UN`, or no longer lists it.',
+    'Do not restart or add nodes until the change has finished.',
+    'It has finished when `nodetool status` shows the changing node as `UN`, or no longer lists that node.',
     '`nodetool netstats` shows the progress.',
   ),
   sources: [
@@ -86,7 +88,8 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
           effect: 'informs',
           message: joinSentences(
             msg`Node ${node} is ${observed.mode}.`,
-            'This change will fail if you restart a node that streams data for it. Wait until it has finished.',
+            'This topology change will fail if you restart a node that streams data for the change.',
+            'Wait until the change has finished.',
           ),
         }
     }

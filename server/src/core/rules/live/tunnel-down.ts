@@ -23,10 +23,10 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A WireGuard session expires after 3 minutes.',
-    'With a keepalive, it is renewed as long as the peer answers.',
-    'So an older handshake means that the tunnel is down.',
+    'With a keepalive, a new handshake renews the session as long as the peer answers.',
+    'So a handshake that is well over 3 minutes old means that the tunnel is down.',
     'Without a keepalive, the tunnel may just be idle.',
-    'A failure in the last 4 minutes or so before you saved the output is not detected.',
+    'The rule misses a failure that began less than about 4 minutes before you saved the output.',
   ),
   remedy: 'Check that the peer is running, and that its endpoint and UDP port are reachable.',
   sources: ['wireguard-go: device/constants.go, RejectAfterTime', 'Measured with three hosts: one cut off, one idle'],

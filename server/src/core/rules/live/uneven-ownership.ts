@@ -22,7 +22,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'That node stores more data and serves more requests than the others, so it reaches its limits first.',
-    'The usual causes are racks of different sizes, different token counts, and few random tokens.',
+    'The usual causes are racks of different sizes and nodes with different numbers of tokens.',
+    'Another cause is that each node has only a few tokens, chosen at random.',
   ),
   remedy: joinSentences(
     'Give every rack the same number of nodes, and every node the same number of tokens.',
@@ -75,7 +76,8 @@ UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
       message: joinSentences(
         msg`Node ${node} holds a replica of ${formatPercent(ownership.value)} of the data,`,
         msg`but the average in datacenter ${datacenter} is ${formatPercent(mean)}.`,
-        'It will run out of disk space and capacity first. Check the rack sizes and the token allocation.',
+        'This node will run out of disk space and capacity before the others.',
+        'Check the rack sizes and the token allocation.',
       ),
       entities: [datacenter],
       relatedEntities: [node],

@@ -18,7 +18,7 @@ export default defineRule({
   title: 'WireGuard tunnel with a different MTU at each end',
   description: joinSentences(
     'Reports a tunnel with a different MTU at each end.',
-    'It is not reported if foretell.yaml gives the MTU of the network between the two hosts.',
+    'The tunnel is not reported if foretell.yaml gives the MTU of the network between the two hosts.',
   ),
   rationale: joinSentences(
     'TCP sizes its packets for the smaller MTU, but WireGuard then adds padding.',
@@ -26,7 +26,10 @@ export default defineRule({
     'So the host with the larger MTU can send packets that are a few bytes longer.',
     'A path with a small MTU drops them.',
   ),
-  remedy: 'Use the smallest MTU on all hosts of the mesh, or set `network.underlayMtu` in foretell.yaml.',
+  remedy: joinSentences(
+    'Give all hosts of the mesh the smallest of their MTUs.',
+    'Alternatively, set `network.underlayMtu` in foretell.yaml, so that Foretell can check whether the packets fit.',
+  ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
     'Measured: MTUs 1420 and 1340 on a 1400-byte path stall one direction; 1420 and 1380 on a 1500-byte path work',
@@ -103,7 +106,7 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
       'The host with the larger MTU sends larger packets.',
-      msg`They will be dropped if the path MTU is below ${String(pathMtu)}.`,
+      msg`These packets will be dropped if the path MTU is below ${String(pathMtu)}.`,
       msg`Set \`MTU = ${String(smaller)}\` on all hosts.`,
     ),
     related: remotes

@@ -18,13 +18,13 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard interface without an MTU on a Cassandra node',
   description: joinSentences(
-    'Reports a WireGuard interface on a Cassandra node that has no MTU setting.',
-    'It is not reported if a hook, such as PostUp, sets the MTU.',
+    'Reports a WireGuard interface that has no MTU setting, if its host is a Cassandra node.',
+    'The interface is not reported if a hook, such as PostUp, sets the MTU.',
   ),
   rationale: joinSentences(
     'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
     'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
-    'On a host with several cards, wg-quick versions from 2026 choose a different card.',
+    'On a host with several cards, wg-quick versions from 2026 choose a different card than older versions.',
     'An upgrade can therefore change the MTU.',
     'systemd-networkd and netplan always use 1420.',
   ),
@@ -105,7 +105,7 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
         ? [`so the interface will have the default of ${autoMtu}, whatever the links on the path allow.`]
         : [
             `so wg-quick will probably use ${autoMtu}.`,
-            'That may be too large, because wg-quick looks only at the local network card (its MTU minus 80).',
+            'That may be too large, because wg-quick only subtracts 80 from the MTU of the local network card.',
           ]),
       safeMtu === undefined
         ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'

@@ -31,7 +31,8 @@ export default defineRule({
   remedy: joinSentences(
     'Set `enabled: true` in client_encryption_options.',
     'While you migrate clients, `optional: true` in the same section still allows unencrypted connections.',
-    'Remove native_transport_port_ssl, because the regular port can serve both encrypted and unencrypted clients.',
+    'If cassandra.yaml sets native_transport_port_ssl, remove it,',
+    'because the regular port can serve both encrypted and unencrypted clients.',
   ),
   sources: [
     'cassandra.yaml: client_encryption_options',

@@ -25,7 +25,8 @@ export default defineRule({
     'line.',
   ),
   remedy: joinSentences(
-    'Generate a new key on the host and keep it there, in a file (FILE below).',
+    'Generate a new key on the host, and store it only in a file on that host.',
+    'In the following commands, FILE is the path of that file.',
     'With wg-quick, load it with `PostUp = wg set %i private-key FILE`.',
     'For a preshared key, use `PostUp = wg set %i peer KEY preshared-key FILE`,',
     'where KEY is the public key of the peer.',

@@ -18,8 +18,8 @@ export default defineRule({
   title: 'incompatible internode encryption settings',
   description: 'Reports a node that sends unencrypted traffic to a node that accepts only TLS.',
   rationale: joinSentences(
-    'A node with `internode_encryption: all` accepts only TLS, unless optional is true. It rejects connections from a',
-    'node that does not encrypt, and the two nodes mark each other as down.',
+    'A node with `internode_encryption: all` accepts only TLS, unless server_encryption_options has `optional: true`.',
+    'It rejects connections from a node that does not encrypt, and the two nodes mark each other as down.',
   ),
   remedy: joinSentences(
     'Use the same internode_encryption on all nodes. On a running cluster with Cassandra 4.0 or later, change it in',

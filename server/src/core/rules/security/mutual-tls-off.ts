@@ -18,8 +18,8 @@ export default defineRule({
   title: 'TLS without client certificates',
   description: joinSentences(
     'Reports TLS without `require_client_auth: true`.',
-    'For traffic between nodes, the rule applies with `internode_encryption: all`.',
-    'For clients, it applies if the node requires TLS.',
+    'Traffic between nodes is checked only if the node has `internode_encryption: all`.',
+    'Client connections are checked only if the node requires TLS from clients.',
   ),
   rationale: joinSentences(
     'Without require_client_auth, only the side that accepts a connection presents a certificate.',

@@ -58,7 +58,8 @@ scripted_user_defined_functions_enabled: true
       span,
       message: joinSentences(
         `Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
-        'Set this line to `true` to enable threads for user-defined functions (UDFs). Also disable JavaScript UDFs.',
+        'Change this value to `true`, so that user-defined functions (UDFs) run in separate threads.',
+        'Also disable JavaScript UDFs.',
       ),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],

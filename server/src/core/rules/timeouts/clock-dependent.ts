@@ -19,8 +19,9 @@ export default defineRule({
   description: 'Reports `cross_node_timeout: true` in Cassandra versions before 4.0.',
   rationale: joinSentences(
     'With cross_node_timeout, a replica measures the age of a request from a timestamp that the sending node sets.',
-    'If the clock of that node is behind by more than the timeout, the replica drops every request from that node.',
-    'If the clock is ahead, the replica ignores the timestamp and measures from the arrival of the request.',
+    'If the clock of the sender is behind by more than the timeout, the replica drops all requests from the sender.',
+    'If the clock of the sender is ahead, the replica ignores the timestamp.',
+    'The replica then measures the age from the arrival of the request.',
   ),
   remedy: 'Run NTP or chrony on every node, and monitor the clock offset.',
   errorMessages: ['… messages were dropped in last … ms: … internal and … cross node'],

@@ -29,7 +29,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails if the ring has exactly two racks.',
-    'Those racks cannot get more nodes until a node joins in a third rack.',
+    'You cannot add nodes to these two racks until a node has joined in a third rack.',
     'The first node of a rack can always join.',
   ),
   remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
@@ -92,7 +92,7 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
       message: joinSentences(
         msg`New nodes of datacenter ${datacenter.name} can fail to join if they start in the wrong order.`,
         msg`Token allocation for RF ${rf} needs ${rf} racks.`,
-        msg`While the ring has only ${rackRange}, no further node can join a rack that is already in the ring.`,
+        msg`While the ring has only ${rackRange}, a new node can join only in a new rack.`,
         msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
       ),
       entities: [datacenter],

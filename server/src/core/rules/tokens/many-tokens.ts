@@ -24,7 +24,7 @@ export default defineRule({
     'Repair and streaming are also split into many small ranges.',
   ),
   remedy: joinSentences(
-    'In a new datacenter, use 16 tokens with token allocation, or 4 tokens.',
+    'In a new datacenter, give each node either 4 tokens, or 16 tokens with token allocation.',
     'A datacenter that already has data cannot change num_tokens, so add a new datacenter and migrate to it.',
   ),
   sources: [
@@ -54,7 +54,7 @@ cassandra: "4.1"
       span: first.span,
       message: joinSentences(
         msg`With ${tokens} tokens per node, a node shares data with up to ${maxNeighbors} other nodes.`,
-        'With more such nodes, two failures are more likely to take down two replicas of the same data.',
+        'The more nodes share data, the more likely it is that two failed nodes hold replicas of the same data.',
         'You can change num_tokens only by migrating to a new datacenter.',
       ),
       related: rest

@@ -26,8 +26,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Without initial_token or token allocation, a node picks its tokens at random.',
-    'With 256 random tokens per node, ownership evens out.',
-    'With 1 or 16 it does not, and one node can get several times as much data as another.',
+    'With 256 random tokens per node, all nodes get a similar share of the data.',
+    'With 1 or 16 random tokens, one node can get several times as much data as another.',
   ),
   remedy: joinSentences(
     'Before nodes join, set allocate_tokens_for_local_replication_factor (Cassandra 4.0 and later) or',

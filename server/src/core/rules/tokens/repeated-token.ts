@@ -20,7 +20,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Give each node unique tokens.',
-    'In an additional datacenter, shift the tokens by a small amount from those of the existing datacenters.',
+    'For a new datacenter, add a small offset to its tokens, so that no existing datacenter has the same ones.',
   ),
   errorMessages: ['Bootstrapping to existing token … is not allowed (decommission/removenode the old node first).'],
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],
