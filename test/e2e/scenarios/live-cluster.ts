@@ -7,6 +7,18 @@ import type { Stage } from './stage-types.ts'
 
 const findLens = (page: Page, text: string) => page.locator('.codelens-decoration a', { hasText: text }).first()
 
+/** Opening a file refreshes its lenses, and a click on a lens that is being replaced does nothing. */
+async function openPanelWithLens(page: Page, text: string): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    await findLens(page, text).click()
+    try {
+      return await page.locator('.tab.active', { hasText: 'What if' }).waitFor({ timeout: 8000 })
+    } catch (error) {
+      if (attempt === 3) throw error
+    }
+  }
+}
+
 /** Moves the cursor to a position such as `7:21`, and runs a command there. */
 async function runAt({ page, typeInPalette, runCommand }: Stage['editor'], position: string, command: string) {
   await page.keyboard.press('Escape')
@@ -39,14 +51,16 @@ export async function nodetoolOutput({ editor, folder, step, picture, whatIf, st
     await page.locator('.monaco-hover', { hasText: 'Other nodes that are down' }).first().waitFor()
     await picture('saved')
     await page.keyboard.press('Escape')
-    await findLens(page, 'Show what fails').click()
+    await openPanelWithLens(page, 'Show what fails')
     await whatIf.locator('.snapshot', { hasText: 'cluster.txt' }).waitFor()
     await runCommand('View: Close All Editors')
   })
   await step('the selection is analyzed and can be discarded, and no file is written', async () => {
     const filesBefore = readdirSync(folder)
     await openFile('cluster.txt')
+    await page.locator('.view-line', { hasText: 'Datacenter:' }).first().click()
     await page.keyboard.press('Control+A')
+    await status('selected')
     await runCommand('Foretell: Analyze nodetool Output')
     await whatIf.getByRole('button', { name: 'Discard pasted text' }).click()
     await whatIf.locator('.snapshot', { hasText: 'cluster.txt' }).waitFor()
@@ -89,7 +103,7 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
   })
   await step('the lens of a HOCON file opens the map with its clients', async () => {
     await openFile('application.conf')
-    await findLens(page, 'datacenter us-east').click()
+    await openPanelWithLens(page, 'datacenter us-east')
     await whatIf.locator('.clients li', { hasText: 'Client orders' }).waitFor()
     await whatIf.locator('.sentence', { hasText: 'Down: datacenter us-east' }).waitFor()
     await picture('failover')
