@@ -90,7 +90,7 @@ export async function startEditor(tools, { cache, vsix }) {
         await explorer.waitFor()
       }
     }
-    return { page, stop, log, open, ...driver(page) }
+    return { page, stop, log, open, extensions, ...driver(page) }
   } catch (error) {
     await stop()
     throw error
@@ -133,6 +133,21 @@ function driver(page) {
       const name = path.slice(path.lastIndexOf('/') + 1)
       await pick(path, name)
       await page.locator('.editor-group-container.active .tab.active', { hasText: name }).waitFor()
+    },
+    /** Moves the cursor to a position such as `7:21`. */
+    async goTo(position) {
+      await page.keyboard.press('Escape')
+      await pick(`:${position}`, 'line')
+    },
+    /** Opens the quick fix menu at the cursor, and waits until it offers `title`. */
+    async openQuickFix(title) {
+      const row = page.locator('.action-widget .monaco-list-row', { hasText: title }).first()
+      // Right after the cursor moves, the editor may show its light bulb and no menu. A user would press again.
+      for (let attempt = 0; attempt < 4 && !(await row.isVisible()); attempt++) {
+        await page.keyboard.press('Control+.')
+        await row.waitFor({ timeout: 5000 }).catch(() => undefined)
+      }
+      await row.waitFor()
     },
     /** In the editor's own dialog; `inside` names a folder that lies in this one alone. */
     async pickFolder(path, inside, button) {

@@ -14,7 +14,7 @@ import { brokenCluster } from './scenarios/broken-cluster.mjs'
 import { changes } from './scenarios/changes.mjs'
 import { comparison, comparisonWithFolder, editSinceMain } from './scenarios/comparison.mjs'
 import { course } from './scenarios/course.mjs'
-import { quietFolder, twoFolders } from './scenarios/folders.mjs'
+import { twoFolders } from './scenarios/folders.mjs'
 import { numbersOnPage, whatIfPage } from './scenarios/scale-and-themes.mjs'
 import { webHost } from './scenarios/web-host.mjs'
 import { writeSmallPicture } from './small-picture.mjs'
@@ -59,10 +59,16 @@ const inWeb = {
 const { clusterView, emptyState, planWizard, writeDownNode } = await loadSources('test/e2e/scenarios/cluster-view.ts')
 const { headComparison } = await loadSources('test/e2e/scenarios/head-comparison.ts')
 const { clientFiles, nodetoolOutput } = await loadSources('test/e2e/scenarios/live-cluster.ts')
+const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
+const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
 const inLight = { 'workbench.colorTheme': 'Default Light Modern' }
 
 /** Each with a folder of its own. `write` makes it, and may answer with what is to be opened instead. */
 const scenarios = {
+  'unrelated-project': { write: fixtures.writeUnrelatedProject, run: deployments.unrelatedProject },
+  'deployment-compose': { write: fixtures.writeCompose, run: deployments.composeWorkspace },
+  'deployment-k8ssandra': { write: fixtures.writeK8ssandra, settings: inLight, run: deployments.k8ssandraWorkspace },
+  'deployment-ansible': { write: fixtures.writeAnsible, run: deployments.ansibleWorkspace },
   'broken-cluster': { write: copyOf('test/e2e/workspace'), run: brokenCluster },
   changes: { write: copyOf('test/e2e/workspace'), run: changes },
   comparison: { write: edited, run: comparison },
@@ -83,10 +89,6 @@ const scenarios = {
       writeFileSync(join(folder, 'notes.txt'), 'Buy milk\n')
     },
     run: emptyState,
-  },
-  'quiet-folder': {
-    write: folder => writeFileSync(join(folder, 'compose.yaml'), 'services:\n  web:\n    image: nginx:1.29\n'),
-    run: quietFolder,
   },
   'two-folders': {
     write(folder) {
@@ -152,7 +154,7 @@ try {
   editor = await startEditor(tools, { cache, vsix })
   for (const [name, { write, settings, run }] of Object.entries(scenarios)) {
     if (!isAsked(name)) continue
-    console.log(name)
+    console.log(`${name} (at ${Math.round(process.uptime())} s)`)
     const folder = join(workspaces, name)
     mkdirSync(folder, { recursive: true })
     try {
@@ -177,7 +179,9 @@ try {
   await editor?.stop()
   clearTimeout(patience)
 }
-console.log(`${passed.length} steps passed, ${failed.length} scenarios failed; pictures in ${pictures}`)
+console.log(`${passed.length} steps passed, ${failed.length} scenarios failed in ${Math.round(process.uptime())} s`)
+if (failed.length > 0) console.log(`Failed: ${failed.join(' ')}`)
+console.log(`Screenshots are in ${pictures}`)
 process.exitCode = failed.length > 0 ? 1 : 0
 
 function node(...args) {

@@ -31,13 +31,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
 
   await step('a fix is offered, and the finding goes when it is taken', async () => {
     await clickWord('phi_convict_treshold')
-    const offered = page.locator('.action-widget .monaco-list-row', { hasText: 'phi_convict_threshold' }).first()
-    // Right after a click the editor may show its light bulb and no menu: a person would press again.
-    for (let attempt = 0; attempt < 4 && !(await offered.isVisible()); attempt++) {
-      await page.keyboard.press('Control+.')
-      await offered.waitFor({ timeout: 5000 }).catch(() => undefined)
-    }
-    await offered.waitFor()
+    await editor.openQuickFix('phi_convict_threshold')
     await picture('quick-fix')
     await page.keyboard.press('Enter')
     await word('phi_convict_threshold').waitFor()

@@ -5,6 +5,10 @@ export interface Stage {
   readonly editor: {
     readonly page: Page
     readonly quickInput: Locator
+    /** The folder in which the extension is installed. */
+    readonly extensions: string
+    goTo(position: string): Promise<void>
+    openQuickFix(title: string): Promise<void>
     runCommand(title: string): Promise<void>
     openFile(path: string): Promise<void>
     typeInPalette(text: string): Promise<void>

@@ -1,0 +1,149 @@
+/** Compose, K8ssandra and Ansible workspaces, and a project that has nothing to do with Cassandra. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { unrelatedFiles, writeK8ssandra } from './deployment-workspaces.ts'
+import type { Stage } from './stage-types.ts'
+
+const statusItemSelector = '.statusbar-item[id^="foretell."]'
+
+const findProblem = ({ editor }: Stage, text: string) =>
+  editor.page.locator('.markers-panel-container .monaco-list-row', { hasText: text }).first()
+const findLens = ({ editor }: Stage, text: string) =>
+  editor.page.locator('.codelens-decoration a', { hasText: text }).first()
+
+/** Opens no file and runs no Foretell command before the server has started. */
+async function checkStart(stage: Stage, problem: string): Promise<void> {
+  await stage.step('the extension starts by itself and lists the findings', async () => {
+    await stage.status('3 nodes in 1 datacenter')
+    await stage.editor.runCommand('Problems: Focus on Problems View')
+    await findProblem(stage, problem).waitFor()
+  })
+}
+
+async function checkHover({ editor, picture }: Stage, position: string, text: string): Promise<void> {
+  await editor.goTo(position)
+  await editor.runCommand('Show or Focus Hover')
+  await editor.page.locator('.monaco-hover', { hasText: text }).first().waitFor()
+  await picture('hover')
+  await editor.page.keyboard.press('Escape')
+}
+
+/** Applies a quick fix, waits until the finding is gone, and returns the saved file. */
+async function applyFix(stage: Stage, fix: { path: string; position: string; title: string; problem: string }) {
+  const { page, goTo, openQuickFix } = stage.editor
+  await goTo(fix.position)
+  await openQuickFix(fix.title)
+  await stage.picture('fix')
+  await page.keyboard.press('Enter')
+  await findProblem(stage, fix.problem).waitFor({ state: 'detached' })
+  await page.locator('.tab.dirty').waitFor()
+  await page.keyboard.press('Control+S')
+  await page.locator('.tab.dirty').waitFor({ state: 'detached' })
+  return readFileSync(join(stage.folder, fix.path), 'utf8')
+}
+
+async function checkKeyboardSimulation({ editor, step, whatIf, picture }: Stage, node: string): Promise<void> {
+  const { page, quickInput } = editor
+  await step('a failure is simulated with the keyboard alone', async () => {
+    await page.keyboard.press('F1')
+    await quickInput.locator('input:focus').waitFor()
+    await page.keyboard.type('Foretell: Simulate Failure')
+    await quickInput.locator('.monaco-list-row.focused', { hasText: 'Foretell: Simulate Failure…' }).waitFor()
+    await page.keyboard.press('Enter')
+    await quickInput.locator('.monaco-list-row', { hasText: 'london/r1' }).first().waitFor()
+    await page.keyboard.type(node)
+    await page.keyboard.press('Enter')
+    await whatIf.locator('.sentence', { hasText: `Down: node ${node}` }).waitFor()
+    await picture('keyboard')
+  })
+}
+
+/** Runs in the folder of `writeCompose`. */
+export async function composeWorkspace(stage: Stage): Promise<void> {
+  const { editor, step, whatIf } = stage
+  const [path, problem] = ['deploy/stack.yml', 'does not read CASSANDRA_NUM_TOKEN']
+  await checkStart(stage, problem)
+  await step('the Compose file has lenses, a hover and a fix', async () => {
+    await editor.openFile(path)
+    await findLens(stage, 'Simulate outage of node lon1').waitFor()
+    await checkHover(stage, '4:6', 'on lon1, lon2 and lon3')
+    const saved = await applyFix(stage, { path, position: '6:6', title: 'Rename to CASSANDRA_NUM_TOKENS', problem })
+    assert.match(saved, /^ {2}CASSANDRA_NUM_TOKENS: 16$/m)
+  })
+  await step('the lens of a service simulates its outage', async () => {
+    await findLens(stage, 'Simulate outage of node lon1').click()
+    await whatIf.locator('.sentence', { hasText: 'Down: node lon1' }).waitFor()
+    await editor.runCommand('View: Close All Editors')
+  })
+  await checkKeyboardSimulation(stage, 'lon2')
+}
+
+/** Runs in the folder of `writeK8ssandra`. */
+export async function k8ssandraWorkspace(stage: Stage): Promise<void> {
+  const [path, problem] = ['deploy/cluster.yaml', 'concurrent_reeds']
+  await checkStart(stage, problem)
+  await stage.step('the manifest has a lens, a hover and a fix', async () => {
+    await stage.editor.openFile(path)
+    await findLens(stage, 'Simulate outage of one of these 3 nodes').waitFor()
+    await checkHover(stage, '10:12', 'The number of tokens')
+    const saved = await applyFix(stage, { path, position: '11:12', title: 'Rename to concurrent_reads', problem })
+    assert.match(saved, /^ {8}concurrent_reads: 64$/m)
+  })
+  await checkKeyboardSimulation(stage, 'shop-london-r2-sts-0')
+}
+
+/** Runs in the folder of `writeAnsible`. */
+export async function ansibleWorkspace(stage: Stage): Promise<void> {
+  const { editor, folder, step } = stage
+  const [path, problem] = ['inventory/group_vars/db.yml', 'GossipingPropertyFileSnich']
+  await checkStart(stage, 'pick tokens at random')
+  await step('the findings follow group_vars, on disk and while typing', async () => {
+    writeFileSync(join(folder, path), readFileSync(join(folder, path), 'utf8').replace('Snitch', 'Snich'))
+    await findProblem(stage, problem).waitFor()
+    await editor.openFile(path)
+    await editor.goTo('4:11')
+    await editor.page.keyboard.type('000')
+    await findProblem(stage, '16000').waitFor()
+    for (let i = 0; i < 3; i++) await editor.page.keyboard.press('Backspace')
+    await findProblem(stage, '16000').waitFor({ state: 'detached' })
+  })
+  await step('group_vars has a hover and a fix, and the inventory has lenses', async () => {
+    await checkHover(stage, '4:3', 'num_tokens: 16')
+    const title = 'Replace with GossipingPropertyFileSnitch'
+    assert.match(await applyFix(stage, { path, position: '3:15', title, problem }), /^snitch: \w+Snitch$/m)
+    await editor.openFile('inventory/hosts')
+    await findLens(stage, 'Simulate outage of node lon3').waitFor()
+  })
+  await checkKeyboardSimulation(stage, 'lon3')
+}
+
+/** Runs in the folder of `writeUnrelatedProject`. It must be the first scenario, because it counts all servers. */
+export async function unrelatedProject({ editor, folder, step, status, picture }: Stage): Promise<void> {
+  const { page, openFile, runCommand, extensions } = editor
+  const countServers = () =>
+    execFileSync('ps', ['-A', '-ww', '-o', 'args='], { encoding: 'utf8' })
+      .split('\n')
+      .filter(line => line.includes(extensions) && line.includes('server.cjs')).length
+  await step('an unrelated project shows nothing and starts no server', async () => {
+    for (const path of Object.keys(unrelatedFiles)) await openFile(path)
+    // The absence proves nothing until the extension is active.
+    await runCommand('Developer: Show Running Extensions')
+    await page.locator('.runtime-extensions-editor .monaco-list-row', { hasText: 'Foretell' }).waitFor()
+    await runCommand('View: Close Editor')
+    await picture('quiet')
+    assert.equal(await page.locator(statusItemSelector).count(), 0)
+    assert.equal(await page.locator('.activitybar').getByRole('tab', { name: 'Foretell' }).count(), 0)
+    assert.equal(await page.locator('.codelens-decoration, .squiggly-error, .notification-toast').count(), 0)
+    assert.equal(countServers(), 0)
+  })
+  await step('the server starts when a folder with a manifest appears', async () => {
+    // The folder arrives in one piece, so the editor reports only the folder.
+    writeK8ssandra(`${folder}-later`)
+    renameSync(`${folder}-later`, join(folder, 'db'))
+    await status('3 nodes')
+    assert.equal(await page.locator(statusItemSelector).count(), 1)
+    assert.equal(countServers(), 1)
+  })
+}
