@@ -62,8 +62,8 @@ export async function startEditor(tools, { cache, vsix }) {
   const stopServer = await startServer(tools.node, args, { env, listens: /HTTP server listening/, log })
   let browser
   const stop = async () => {
-    await browser?.close().catch(() => undefined)
     stopServer()
+    await browser?.close().catch(() => undefined)
   }
   try {
     const opened = await openBrowser(tools.chromium)

@@ -37,10 +37,15 @@ const documentationPictures = {
 }
 
 /** Longer than any good run; a hung one ends. */
-const patience = setTimeout(() => {
-  console.error('end to end: no end after 14 minutes')
+const patience = setTimeout(() => abort('no result after 14 minutes'), 14 * 60_000)
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => abort(signal))
+
+/** VS Code runs in its own process group, and would outlive this process. */
+async function abort(reason) {
+  console.error(`Stopped: ${reason}`)
+  await editor?.stop()
   process.exit(1)
-}, 14 * 60_000)
+}
 
 const copyOf = source => folder => cpSync(join(root, source), folder, { recursive: true })
 const mesh = (nodes, peers) => folder => {

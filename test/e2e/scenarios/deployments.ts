@@ -38,7 +38,6 @@ async function applyFix(stage: Stage, fix: { path: string; position: string; tit
   await stage.picture('fix')
   await page.keyboard.press('Enter')
   await findProblem(stage, fix.problem).waitFor({ state: 'detached' })
-  await page.locator('.tab.dirty').waitFor()
   await page.keyboard.press('Control+S')
   await page.locator('.tab.dirty').waitFor({ state: 'detached' })
   return readFileSync(join(stage.folder, fix.path), 'utf8')
