@@ -24,6 +24,8 @@ const settings = {
   'extensions.autoUpdate': false,
   'extensions.ignoreRecommendations': true,
   'git.enabled': false,
+  // As on the desktop. With auto save, no tab is marked as unsaved, so a scenario could not wait for a save.
+  'files.autoSave': 'off',
   'editor.minimap.enabled': false,
   'editor.cursorBlinking': 'solid',
   'editor.hover.delay': 100,

@@ -126,11 +126,11 @@ export async function unrelatedProject({ editor, folder, step, status, picture }
       .split('\n')
       .filter(line => line.includes(extensions) && line.includes('server.cjs')).length
   await step('an unrelated project shows nothing and starts no server', async () => {
-    for (const path of Object.keys(unrelatedFiles)) await openFile(path)
     // The absence proves nothing until the extension is active.
     await runCommand('Developer: Show Running Extensions')
     await page.locator('.runtime-extensions-editor .monaco-list-row', { hasText: 'Foretell' }).waitFor()
-    await runCommand('View: Close Editor')
+    await runCommand('View: Close All Editors')
+    for (const path of Object.keys(unrelatedFiles)) await openFile(path)
     await picture('quiet')
     assert.equal(await page.locator(statusItemSelector).count(), 0)
     assert.equal(await page.locator('.activitybar').getByRole('tab', { name: 'Foretell' }).count(), 0)
