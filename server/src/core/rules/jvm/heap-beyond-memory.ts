@@ -25,8 +25,8 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
     'If too little memory is left, the node swaps or is killed by the operating system.',
-    'If no heap size is set, cassandra-env.sh calculates it from the memory of the host and ignores the container',
-    'limit.',
+    'If no heap size is set, cassandra-env.sh calculates the heap size from the memory of the host.',
+    'It ignores the memory limit of the container.',
     'The script uses a quarter of the host memory, or half in Cassandra 5.0 and later.',
   ),
   remedy: 'Set the heap to at most half of the memory. A quarter is common.',

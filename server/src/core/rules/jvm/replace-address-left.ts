@@ -42,7 +42,7 @@ export default defineRule({
       span: flag.span,
       message: joinSentences(
         `The next restart of ${describeNode(node)} will fail if replace_address is still set.`,
-        'A node that has already joined cannot replace',
+        'By then, the node has already joined, so Cassandra will not let it replace',
         flag.placeholder ? 'another node.' : `the node at ${flag.value}.`,
         'Use replace_address_first_boot instead, or remove replace_address after the first start.',
       ),

@@ -39,7 +39,8 @@ export default defineRule({
   rationale: joinSentences(
     'Java exits at the first option that is unknown or has an invalid value.',
     'It also exits at an experimental or diagnostic option that was not unlocked.',
-    'The script cassandra-env.sh exits if only one heap size of a pair is set, such as -Xmx without -Xms.',
+    'Some heap settings must be set together, such as -Xmx and -Xms.',
+    'The script cassandra-env.sh exits if only one of the two is set.',
     'In all these cases, the node stops before Cassandra writes anything to its log.',
   ),
   remedy: 'Use only options that your Java version supports, one per line. Set both -Xms and -Xmx, to the same size.',

@@ -29,7 +29,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set the value in the file to the value that the node runs with.',
-    'To change the number of tokens, datacenter or rack, decommission the node and add it again as a new node.',
+    'If you really want another datacenter, rack or number of tokens,',
+    'decommission the node and add it again as a new node.',
   ),
   errorMessages: [
     'Saved cluster name … != configured name …',

@@ -28,7 +28,8 @@ export default defineRule({
   remedy: joinSentences(
     'If the cluster is right, put its replication in the file.',
     'If the file is right, change the replication in the cluster.',
-    'Use `foretell plan` to get the steps, because new replicas are empty until you repair them.',
+    'That change takes several steps, because new replicas are empty until you repair them.',
+    '`foretell plan` lists the steps.',
   ),
   sources: ['Measured: system_schema.keyspaces and nodetool describecluster, 3.11.19 to 6.0-alpha2'],
   invalid: `

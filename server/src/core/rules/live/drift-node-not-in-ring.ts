@@ -22,7 +22,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Delete the files if the node was removed. If it is about to join, give it `state: new` in foretell.yaml.',
-    'If it is running, compare its `nodetool status` with `nodetool status` on the other nodes.',
+    'If it is running, run `nodetool status` on this node and on the other nodes. Compare the outputs.',
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
   invalid: `

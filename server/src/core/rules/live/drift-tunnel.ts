@@ -87,7 +87,7 @@ const hasHook = ({ file }: MeshInterface, pattern: RegExp) =>
 const describeInterface = ({ interfaceName, host }: MeshInterface) => `the running ${interfaceName} of ${host.name}`
 
 const consequence = joinSentences(
-  'The next restart of the interface will apply the file.',
+  'At its next restart, the interface will take its settings from the file.',
   'Change the file to match the running interface, or apply the file now.',
 )
 

@@ -22,7 +22,7 @@ export default defineRule({
     'The rule checks only nodes whose load is unknown (`?` in the Load column).',
   ),
   rationale: joinSentences(
-    'After a restart of the whole cluster, a node has no gossip about the nodes that are still down.',
+    'After a restart of the whole cluster, a node has no gossip information about the nodes that are still down.',
     'If an old cassandra-topology.properties exists,',
     'GossipingPropertyFileSnitch puts the down nodes in the default datacenter from that file.',
     'The running node then chooses the wrong replicas until the down nodes return.',
@@ -63,7 +63,7 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
         span: group[0]!.datacenter.span,
         message: joinSentences(
           msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably wrong.`,
-          'The node that printed this output has no gossip about the down nodes.',
+          'This output comes from a node that has no gossip information about the nodes that are down.',
           'It assumes a default datacenter and rack for them, so it chooses the wrong replicas.',
           'Start the down nodes, and check for a leftover cassandra-topology.properties.',
         ),

@@ -18,9 +18,9 @@ export default defineRule({
     'Applies only if the workspace has no cassandra.yaml for that node.',
   ),
   rationale: joinSentences(
-    'While a replica is down, even for a restart, it misses the writes that this node coordinates.',
+    'Without hints, a replica that is down misses the writes that this node coordinates, even during a restart.',
     'Only a repair restores them.',
-    '`nodetool disablehandoff` is often run during an incident and then forgotten.',
+    'Operators often run `nodetool disablehandoff` during an incident and forget to enable hints again.',
   ),
   remedy: joinSentences(
     'Run `nodetool enablehandoff`, and check that cassandra.yaml does not disable hints.',

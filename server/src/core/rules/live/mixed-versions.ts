@@ -14,8 +14,8 @@ export default defineRule({
   title: 'unfinished upgrade',
   description: joinSentences(
     'Reports a cluster whose nodes have different Cassandra versions in saved output.',
-    'The finding is a warning.',
-    'It is only informational if just the patch versions differ, such as 4.1.9 and 4.1.10.',
+    'The finding is usually a warning.',
+    'If the versions differ only in the patch number, such as 4.1.9 and 4.1.10, the finding is informational.',
   ),
   rationale: joinSentences(
     'A cluster with mixed versions is meant to last only as long as a rolling upgrade.',

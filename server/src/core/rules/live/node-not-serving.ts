@@ -18,7 +18,7 @@ export default defineRule({
     'although every node shows it as up.',
   ),
   remedy: joinSentences(
-    'Check the log first.',
+    'First, check the Cassandra log of the node.',
     'A disk failure or `nodetool drain` disables both gossip and the native transport.',
     'If the log shows one of these causes, the node needs a restart.',
     'Otherwise, run `nodetool enablegossip` or `nodetool enablebinary`.',

@@ -63,7 +63,7 @@ Cluster Information:
         message: joinSentences(
           msg`[Node|Nodes] ${nodes} [has|have] a different schema version than ${majority.map(({ node }) => node)}.`,
           'Requests for recently changed tables can fail.',
-          !hasAllVersions && 'Different schema versions are normal during an upgrade.',
+          !hasAllVersions && 'If an upgrade is in progress, different schema versions are normal.',
           'Make no schema changes until `nodetool describecluster` shows a single version.',
         ),
         entities: [cluster],

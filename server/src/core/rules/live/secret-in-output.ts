@@ -30,7 +30,7 @@ export default defineRule({
     'Remove the secret from the file.',
     'If the file was committed or shared, change the key or password.',
     'Next time, save the output of `wg show` instead of `wg show dump`. Plain `wg show` hides the secret keys.',
-    'Give nodetool its password with `-pwf FILE`.',
+    'If nodetool needs a password, use `-pwf FILE` to keep the password off the command line.',
   ),
   sources: ['wireguard-tools: src/man/wg.8, dump and WG_HIDE_KEYS', 'Measured: system_views.settings of 4.1.10'],
   invalid: `

@@ -11,10 +11,10 @@ export default defineRule({
   versions: 'all',
   title: 'node that forms a cluster of its own',
   description: joinSentences(
-    'Reports nodes that form one cluster in your files, but separate rings in their saved outputs.',
+    'Reports nodes that belong to one cluster in your files, but whose saved outputs show separate rings.',
     'Two rings are separate if they have no node in common.',
-    'Without configuration files, the rule reports only a node that lists no other node.',
-    'Such a node is reported if another ring has the same datacenter and subnet.',
+    'If there are no configuration files, the rule reports a node only when two conditions are met.',
+    'The output of the node lists no other node, and another ring has the same datacenter and subnet.',
   ),
   rationale: joinSentences(
     'A node that is its own seed and reaches no other seed starts a new cluster without any error.',
@@ -62,7 +62,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         msg`[Node|Nodes] ${separated.map(({ address }) => address!)} [is|are] not in the same ring as ${members}.`,
         'They form separate clusters, each with its own data.',
         'If they should be one cluster, check their seeds and the network.',
-        'Do not connect the rings if both have accepted writes.',
+        'However, if both rings have accepted writes, do not connect them.',
       ),
       entities: [cluster],
     }

@@ -88,7 +88,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
           effect: 'informs',
           message: joinSentences(
             msg`Node ${node} is ${observed.mode}.`,
-            'This topology change will fail if you restart a node that streams data for the change.',
+            'If you restart a node that is streaming data for this topology change, the change will fail.',
             'Wait until the change has finished.',
           ),
         }

@@ -77,7 +77,7 @@ UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
         msg`Node ${node} holds a replica of ${formatPercent(ownership.value)} of the data,`,
         msg`but the average in datacenter ${datacenter} is ${formatPercent(mean)}.`,
         'This node will run out of disk space and capacity before the others.',
-        'Check the rack sizes and the token allocation.',
+        'Check the number of nodes in each rack, and the token allocation.',
       ),
       entities: [datacenter],
       relatedEntities: [node],

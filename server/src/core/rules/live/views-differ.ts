@@ -59,7 +59,7 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         message: joinSentences(
           msg`Node ${node} is down according to ${downIn}, but up according to ${upIn}.`,
           'The same request can succeed through one coordinator and fail through another.',
-          'If the outputs were saved at the same time, check the network of that node.',
+          'If both outputs were saved at the same time, check the network of the node that is shown as down.',
           'Also run `nodetool info` on it to see whether gossip is active.',
         ),
         related: up.slice(0, 20).map(({ record }) => ({ span: record.span, message: 'the node is up in this view' })),

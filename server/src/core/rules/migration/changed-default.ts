@@ -17,7 +17,7 @@ import { defineRule, type Violation } from '../rule.ts'
 /** Settings whose changed default an operator would notice, with the effect of the new default. */
 const notableSettings: { readonly [setting: string]: string } = {
   internode_timeout: joinSentences(
-    "Nodes will then use the sender's timestamp to decide whether a request has timed out and is dropped.",
+    "Nodes will then use the sender's timestamp to decide whether to drop a request as timed out.",
     'Keep all clocks in sync, or add this setting to cassandra.yaml with its old default.',
   ),
   compaction_throughput: 'Compaction may then use more disk bandwidth.',

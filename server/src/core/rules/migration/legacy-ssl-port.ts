@@ -25,8 +25,9 @@ export default defineRule({
     'legacy TLS port is enabled. Otherwise, old nodes cannot connect to upgraded nodes.',
   ),
   remedy: joinSentences(
-    'On each upgraded node, set `legacy_ssl_storage_port_enabled: true` in server_encryption_options until the last',
-    'node is upgraded. In Cassandra 4.0, the setting is called enable_legacy_ssl_storage_port.',
+    'On each upgraded node, set `legacy_ssl_storage_port_enabled: true` in server_encryption_options.',
+    'Keep this setting until the last node is upgraded.',
+    'In Cassandra 4.0, the setting is called enable_legacy_ssl_storage_port.',
   ),
   sources: ['Cassandra: InboundSockets (legacy_ssl_storage_port_enabled)'],
   invalid: `
@@ -82,8 +83,8 @@ upgradeTo: "4.1"
       message: joinSentences(
         `Nodes that still run Cassandra ${first.version.series} will not be able to connect to upgraded nodes.`,
         `The old nodes use ssl_storage_port for TLS, and ${target} does not listen on that port by default.`,
-        `On each upgraded node, set \`${legacyPortKey}: true\` in server_encryption_options until the last node is`,
-        'upgraded.',
+        `On each upgraded node, set \`${legacyPortKey}: true\` in server_encryption_options.`,
+        'Keep this setting until the last node is upgraded.',
       ),
       entities: [cluster],
       relatedEntities: affectedNodes.slice(0, 100).map(node => nodeSettingEntity(node, settingName)),

@@ -29,8 +29,8 @@ export default defineRule({
   remedy: joinSentences(
     'Finish the upgrade.',
     'Until then, keep `storage_compatibility_mode: CASSANDRA_4` on the 5.0 nodes.',
-    'If a node has already run with `UPGRADING` or `NONE`, do not set it back to `CASSANDRA_4`. The node would not',
-    'start.',
+    'However, if a node has already run with `UPGRADING` or `NONE`, do not go back to `CASSANDRA_4` on that node.',
+    'The node would not start.',
   ),
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
   supersededBy: [{ rule: 'live/mixed-versions', sharing: 'cluster' }],

@@ -24,7 +24,7 @@ export default defineRule({
   remedy: joinSentences(
     'Foretell skips the settings in this cassandra.yaml, but still checks addresses, seeds,',
     'topology and tunnels.',
-    'To check the settings anyway, name the closest supported version in foretell.yaml, such as `cassandra: "4.0"`.',
+    'To check the settings too, specify the closest supported version in foretell.yaml, such as `cassandra: "4.0"`.',
   ),
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',

@@ -19,8 +19,8 @@ export default defineRule({
   description: joinSentences(
     'Reports a cassandra.yaml that does not fit the Cassandra version that you specified, for example in',
     'foretell.yaml.',
-    'The specified version rejects three or more setting names in the file.',
-    'Another version accepts all of the names.',
+    'The file is reported if the specified version rejects three or more of its setting names,',
+    'and another version accepts all names in the file.',
   ),
   rationale: joinSentences(
     'The Cassandra version that you specified rejects several setting names in cassandra.yaml.',
@@ -67,8 +67,8 @@ seed_provider:
       span: toAnchorSpan(anchor.key.span),
       message: joinSentences(
         'This file seems to be written for another Cassandra version.',
-        msg`It is checked as Cassandra ${version.series}.`,
-        msg`That version rejects ${rejected.length} of its settings (${rejected}).`,
+        msg`Foretell checks it against Cassandra ${version.series}.`,
+        msg`That version rejects ${rejected.length} settings in the file (${rejected}).`,
         `Cassandra ${matchingSeries.join(' or ')} accepts all of them.`,
         'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
       ),

@@ -27,7 +27,7 @@ export default defineRule({
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'The internet carries at most 1500 bytes, and PPPoE, DS-Lite, VXLAN and cloud networks carry less.',
+    'On the internet, the path MTU is at most 1500 bytes. It is lower with PPPoE, DS-Lite, VXLAN and cloud networks.',
   ),
   sources: [
     'wireguard list, 2016-December/000787: overhead of 60 and 80 bytes',

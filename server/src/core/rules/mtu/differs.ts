@@ -24,10 +24,10 @@ export default defineRule({
     'TCP sizes its packets for the smaller MTU, but WireGuard then adds padding.',
     'It pads each packet to a multiple of 16 bytes, up to the MTU of the sender.',
     'So the host with the larger MTU can send packets that are a few bytes longer.',
-    'A path with a small MTU drops them.',
+    'If the path MTU is too small for these longer packets, they are dropped.',
   ),
   remedy: joinSentences(
-    'Give all hosts of the mesh the smallest of their MTUs.',
+    'Find the smallest MTU in the mesh, and set it on all hosts.',
     'Alternatively, set `network.underlayMtu` in foretell.yaml, so that Foretell can check whether the packets fit.',
   ),
   sources: [

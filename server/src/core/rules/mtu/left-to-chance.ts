@@ -105,7 +105,7 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
         ? [`so the interface will have the default of ${autoMtu}, whatever the links on the path allow.`]
         : [
             `so wg-quick will probably use ${autoMtu}.`,
-            'That may be too large, because wg-quick only subtracts 80 from the MTU of the local network card.',
+            'That may be too large, because wg-quick looks only at the local network card and uses its MTU minus 80.',
           ]),
       safeMtu === undefined
         ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'

@@ -37,7 +37,8 @@ export default defineRule({
     'A row can be deleted just after a repair has checked its token range.',
     'The tombstone must then wait for the next repair of that range.',
     'That wait is the repair interval plus the duration of a whole repair.',
-    'If the wait exceeds gc_grace_seconds, the tombstone is purged first and the deleted row can come back.',
+    'If the wait exceeds gc_grace_seconds, the tombstone is purged before that repair.',
+    'The deleted row can then come back.',
   ),
   remedy: joinSentences(
     'Repair more often or in smaller parts, or raise gc_grace_seconds above the repair interval',

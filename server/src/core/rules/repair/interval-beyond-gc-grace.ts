@@ -23,7 +23,7 @@ export default defineRule({
   rationale: joinSentences(
     'A deletion leaves a tombstone, which is kept for gc_grace_seconds.',
     'If a replica missed the deletion and is not repaired in that time,',
-    'it brings the deleted row back on all other replicas.',
+    'the deleted row spreads from that replica back to all other replicas.',
   ),
   remedy: 'Repair every table well within its gc_grace_seconds, or raise gc_grace_seconds.',
   sources: ['Apache Cassandra documentation: Repair, and Tombstones', 'Cassandra: TableParams.gcGraceSeconds'],

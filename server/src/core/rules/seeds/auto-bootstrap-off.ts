@@ -28,7 +28,8 @@ export default defineRule({
     'empty results for reads. Cassandra also does not allow such a node to replace a dead node.',
   ),
   remedy: joinSentences(
-    'Remove the line. Keep it only while you build a new datacenter that `nodetool rebuild` will fill. In that case,',
+    'Remove the line, unless you are building a new datacenter that `nodetool rebuild` will fill.',
+    'In that case, keep the line only until the datacenter is built, and',
     'set `state: joining` for the datacenter in foretell.yaml.',
   ),
   errorMessages: ['Replacing a node without bootstrapping risks invalidating consistency guarantees'],

@@ -28,8 +28,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'On its first start, a node finds the cluster only through its seeds.',
-    'Suppose that two groups of nodes each list only their own members as seeds.',
-    'They then form two clusters with the same name.',
+    'Suppose that there are two groups of nodes, and each group lists only its own members as seeds.',
+    'The groups then form two clusters with the same name.',
     'Nodes that have already joined remember each other, so the problem may appear only when you add a node.',
     'The default seed is 127.0.0.1.',
     'A node with only that seed will not start unless it listens on 127.0.0.1.',

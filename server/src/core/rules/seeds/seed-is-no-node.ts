@@ -25,8 +25,8 @@ export default defineRule({
     'A seed list is skipped if none of its entries matches a known node.',
   ),
   rationale: joinSentences(
-    'A new node contacts its seeds first, and gets no answer from a wrong address. While the other seeds are down,',
-    'the node cannot find the cluster.',
+    'A new node contacts its seeds first, and gets no answer from a wrong address.',
+    'If the other seeds are down at that time, the node cannot find the cluster.',
   ),
   remedy: joinSentences(
     'Replace the entry with the address of an existing node, or remove the entry.',
