@@ -25,9 +25,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A node that is not a seed bootstraps on its first start, and exits if it sees another node bootstrapping.',
-    'Nodes that do not see each other in time may also choose the same tokens.',
-    'A plain `depends_on` does not wait until Cassandra is ready.',
-    'A StatefulSet waits only with the OrderedReady policy and a readiness probe.',
+    'If two nodes bootstrap before they see each other, they may choose the same tokens.',
+    'In Compose, `depends_on` without a condition does not wait until Cassandra is ready.',
+    'In Kubernetes, a StatefulSet waits only if it has both the OrderedReady policy and a readiness probe.',
   ),
   remedy: joinSentences(
     'In Compose, add a health check, and make each node depend on the previous one with `condition: service_healthy`.',

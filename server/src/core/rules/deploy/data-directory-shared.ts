@@ -21,9 +21,10 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A node keeps its host ID and tokens in the system keyspace of its data directory.',
-    'Nodes that share the directory take the same identity, and overwrite and delete the files of each other.',
+    'Nodes that share the directory therefore get the same host ID and tokens.',
+    "They also overwrite and delete each other's files.",
   ),
-  remedy: 'Give each node its own service and its own empty volume. Back up the shared directory first.',
+  remedy: 'Back up the shared directory. Then give each node its own service and its own empty volume.',
   sources: ['cassandra.yaml: data_file_directories', 'Docker documentation: Volumes'],
   invalid: `
 #- compose.yaml

@@ -28,7 +28,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a container whose data directory or commit log is not on a persistent volume.',
     'The rule is less strict for a single node, and for a Compose project on one machine.',
-    'There it reports only a volume that is mounted at the wrong path.',
+    'In these two cases, it does not report a container that has no persistent volume at all.',
   ),
   rationale: joinSentences(
     'Files outside a persistent volume are deleted with the container.',
@@ -40,7 +40,8 @@ export default defineRule({
   remedy: joinSentences(
     'Mount a named volume or a PersistentVolumeClaim at the data directory of the image.',
     'The change replaces the container, so if the node is running, copy its data out first.',
-    'Do not move an existing volume to the parent directory, because Cassandra would no longer find its files.',
+    'If a volume already holds data, do not change its mount path to the parent directory.',
+    'Cassandra would no longer find the files on that volume.',
   ),
   sources: [
     'Kubernetes: Volumes, emptyDir',

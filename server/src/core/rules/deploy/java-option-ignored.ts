@@ -69,7 +69,8 @@ spec:
           option === 'gc'
             ? '`gc` has no effect, so the pods will use the G1 garbage collector.'
             : msg`${code(option)} has no effect.`,
-          'The operator writes it to jvm11-server.options, but the image of this Cassandra version runs a later Java.',
+          'The operator writes this option to jvm11-server.options.',
+          'The image of this Cassandra version runs a later Java, which does not read that file.',
           describeAlternative(option),
         ),
         cause: option,

@@ -18,7 +18,8 @@ export default defineRule({
     'parts that Kubernetes does not allow. Two clusters in one namespace can therefore get the same service, ' +
     'which lists the seeds of both. A node ignores the seeds of the other cluster. If it finds no seed of its own ' +
     'cluster, it will not start.',
-  remedy: 'Give the clusters names that differ in their first letters or digits, or put them in separate namespaces.',
+  remedy:
+    'Choose cluster names that start with different letters or digits, or put the clusters in separate namespaces.',
   errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
     'Measured: cass-operator converts both `Ring 8` and `Ring 9` to `ring`',

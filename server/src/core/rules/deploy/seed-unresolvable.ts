@@ -19,14 +19,14 @@ export default defineRule({
     'Reports a seed name that will not resolve inside a container.',
     'In Kubernetes, a seed must be a pod of a StatefulSet, not of a Deployment.',
     'The seed name must contain the right namespace and Service.',
-    'That Service must be headless and select the pods.',
+    'That Service must be headless, and its selector must match the pods.',
     'In Compose, a seed must be a service on the same network.',
-    'The rule also reports names that do not resolve on the host network.',
+    'The rule also checks the seed names of containers that use the host network.',
   ),
   rationale: joinSentences(
     'Cassandra skips a seed that does not resolve, and will not start if no seed is left.',
     'In Kubernetes, only the pods of a StatefulSet have stable names, of the form POD.SERVICE.NAMESPACE.svc.DOMAIN.',
-    'SERVICE is the headless Service that `serviceName` names.',
+    'SERVICE is the headless Service in the `serviceName` field of the StatefulSet.',
     'In Compose, a service name only resolves on the networks of that service.',
   ),
   remedy: joinSentences(

@@ -26,7 +26,7 @@ export default defineRule({
     'In a name, use only letters, digits, spaces, dots, hyphens and underscores.',
     'With the official image, you can keep ` #` or `: ` in the cluster name by adding single quotes inside the value.',
     'In a Compose file, write `"\'Shop #2\'"`.',
-    'Such quotes do not help with `&`, `/` or `\\`.',
+    'These inner quotes do not protect `&`, `/` or `\\`.',
     'Do not add inner quotes to CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK.',
     'In these variables, the quotes become part of the value.',
   ),

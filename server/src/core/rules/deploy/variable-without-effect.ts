@@ -28,8 +28,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use the variable name that this image reads, or set the value in the mounted file.',
-    'With the Bitnami image, you can also stop mounting the file.',
-    'Then pass each setting in a variable whose name starts with CASSANDRA_CFG_YAML_.',
+    'With the Bitnami image, another option is to remove the mount.',
+    'In that case, pass each setting in a variable whose name starts with CASSANDRA_CFG_YAML_.',
   ),
   sources: [
     'Measured: docker-entrypoint.sh with CASSANDRA_DATACENTER=ams leaves dc=dc1',
@@ -122,7 +122,7 @@ function describeUnwrittenVariables(
 
 /** The variables for values that a node stores with its data. */
 const identityVariablePattern = /^CASSANDRA_(?:DC|DATACENTER|RACK|CLUSTER_NAME|NUM_TOKENS|ENDPOINT_SNITCH)$/
-const identityWarning = 'A node that already has data may not start after this change.'
+const identityWarning = 'If a node already has data, it might fail to start after this change.'
 
 function describeIgnoredVariable(variable: string, alternative: string | undefined, isCompose: boolean): string {
   if (variable.endsWith(':'))

@@ -76,7 +76,7 @@ export default defineRule({
   rationale: joinSentences(
     'The nodes of a datacenter carry the same load.',
     'A node with different timeouts, throttles, caches or heap size behaves differently under that load.',
-    'The difference is usually left over from an experiment that was never rolled out or reverted.',
+    'Usually, someone tried a value on one node, and then neither reverted it nor applied it to the other nodes.',
   ),
   remedy: 'Use the value of the other nodes, or roll out the new value to all of them.',
   sources: [

@@ -38,8 +38,8 @@ export default defineRule({
     'Reports a node without cassandra-rackdc.properties or without a WireGuard file, when all other nodes of the ' +
     'cluster have that file.',
   rationale: joinSentences(
-    'If the file is not in the repository, it is either maintained manually on the node or missing there too.',
-    'You cannot recreate the node from the repository.',
+    'The file may exist only on the node, where someone maintains it manually. It may also be missing on the node.',
+    'In both cases, you cannot recreate the node from the repository.',
     'Without cassandra-rackdc.properties, Foretell cannot tell which datacenter and rack the node is in.',
     'Without the WireGuard file, Foretell cannot tell how the node is reached.',
   ),

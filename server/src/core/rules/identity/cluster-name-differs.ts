@@ -22,7 +22,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Give a new node the same cluster_name as the other nodes.',
-    'A node that already has data will not start under another name, so first find out which cluster it belongs to.',
+    'If the node already has data, it will not start after you change its cluster_name.',
+    'In that case, first find out which cluster the node belongs to.',
   ),
   errorMessages: [
     'ClusterName mismatch from …',

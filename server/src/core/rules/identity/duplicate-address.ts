@@ -20,7 +20,7 @@ export default defineRule({
   remedy: joinSentences(
     'Give each node a unique listen_address.',
     'If you set broadcast_address, it must be unique too.',
-    'The usual cause is a copied file in which the address was not changed.',
+    'A duplicate address usually comes from a file that was copied from another node.',
   ),
   errorMessages: ['A node with address … already exists, cancelling join.'],
   sources: ['Cassandra: StorageService.checkForEndpointCollision (A node with address … already exists)'],

@@ -31,7 +31,7 @@ export default defineRule({
   remedy: joinSentences(
     'Use an address that the other nodes can reach, such as the WireGuard or private network address of the node.',
     'For clients, set rpc_address to an address that they can reach.',
-    'If you set rpc_address to 0.0.0.0 instead, put the reachable address in broadcast_rpc_address.',
+    'If you set rpc_address to 0.0.0.0, also set broadcast_rpc_address to an address that clients can reach.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [

@@ -61,7 +61,7 @@ seed_provider:
       span: span ?? first.span,
       message: joinSentences(
         msg`${defaultNamed.length} nodes use the default cluster_name "Test Cluster".`,
-        'If a node is given a seed from another cluster with the same name, the two clusters will merge.',
+        'If another cluster also uses this name and one of its nodes is in your seed list, the clusters will merge.',
         'Choose a unique name before the first start, because it cannot be changed later.',
       ),
       entities: [cluster],

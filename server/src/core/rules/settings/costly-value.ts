@@ -14,8 +14,8 @@ export default defineRule({
   title: 'value that costs throughput, memory or disk space',
   description: joinSentences(
     'Reports values that make a node slow or waste its resources.',
-    'These are concurrent_reads or concurrent_writes below 8, and native_transport_max_threads below 16.',
-    'The rule also reports `snapshot_before_compaction: true`,',
+    'The rule reports concurrent_reads or concurrent_writes below 8, and native_transport_max_threads below 16.',
+    'It also reports `snapshot_before_compaction: true`,',
     'disabled authentication caches and an enabled row cache.',
   ),
   rationale: joinSentences(

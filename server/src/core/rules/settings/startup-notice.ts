@@ -29,7 +29,8 @@ export default defineRule({
   description: 'Reports a value that Cassandra adjusts, ignores or warns about at startup. The node still starts.',
   rationale: joinSentences(
     'The node starts, so the problem is easy to miss. At most, Cassandra logs one line about it.',
-    'Cassandra may raise the value or ignore the setting. Some settings also let users bypass a protection.',
+    'Cassandra may use a higher value than you set, or ignore the setting.',
+    'Some of the reported settings let users bypass a protection.',
   ),
   remedy: joinSentences(
     'If Cassandra adjusts or ignores the value, remove the line, or change it to the value that Cassandra actually',

@@ -26,7 +26,7 @@ export default defineRule({
     'Since Cassandra 4.1, durations, sizes and rates include their unit.',
     'Cassandra will not start if the unit is missing or wrong.',
     'Common mistakes are a space before the unit, KB instead of KiB, and a rate in megabits.',
-    'Some settings also reject units that are too small.',
+    'Some settings also have a minimum unit, and Cassandra rejects any smaller unit.',
   ),
   remedy: 'Use an integer followed by an accepted unit, without a space. Match the case of the unit exactly.',
   errorMessages: [

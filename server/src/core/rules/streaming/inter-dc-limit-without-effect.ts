@@ -29,7 +29,7 @@ export default defineRule({
   remedy: joinSentences(
     'To throttle cross-datacenter streams further,',
     'set inter_dc_stream_throughput_outbound below stream_throughput_outbound.',
-    'Removing inter_dc_stream_throughput_outbound does not remove the limit, because the default is about 24 MiB/s.',
+    'If you remove inter_dc_stream_throughput_outbound, its default limit of about 24 MiB/s applies.',
     'That default can slow down rebuilds and repairs.',
   ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],

@@ -28,7 +28,7 @@ export default defineRule({
     'A new node gets its data only from the nodes that have replicas of that data.',
     'stream_throughput_outbound limits how fast each of these nodes streams, even on a fast network.',
     'If a node replacement takes longer than the hint window, the new node needs a repair afterward.',
-    'If a rebuild is late, the datacenter must not serve clients until the rebuild has finished.',
+    'A datacenter must not serve clients until its rebuild has finished, even if that takes longer than planned.',
   ),
   remedy: joinSentences(
     'Raise the streaming limits during the operation with `nodetool setstreamthroughput` and',

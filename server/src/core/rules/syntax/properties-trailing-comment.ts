@@ -23,7 +23,7 @@ export default defineRule({
   rationale: joinSentences(
     'In a properties file, `#` and `!` start a comment only at the start of a line.',
     'After a value, they are part of the value. For example, `dc=dc1 # Berlin` names the datacenter `dc1 # Berlin`.',
-    'No keyspace has that name in its replication settings.',
+    'That name does not match `dc1` in the replication settings of a keyspace.',
   ),
   remedy: joinSentences(
     'Move the comment to its own line.',
@@ -62,7 +62,7 @@ rack=r3
           `The ${label} is "${truncate(entry.value.trimEnd())}",`,
           `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
           'Move the comment to its own line.',
-          setsLocation && 'Moving it changes the name, so a node that already has data will not start.',
+          setsLocation && 'That changes the name, so if the node already has data, it will not start after the move.',
         ),
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),

@@ -66,7 +66,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span: other.span,
         message: joinSentences(
           msg`Datacenter ${first} has ${describeTopology(first)}, but ${other} has ${describeTopology(other)}.`,
-          'A rack failure or a failover will affect them differently, although they have the same replication factor.',
+          'Both datacenters have the same replication factor,',
+          'but a rack failure or a failover will affect them differently.',
           'Give them the same number of racks and about the same number of nodes.',
         ),
         related: [{ span: first.span, message: msg`datacenter ${first} has ${describeTopology(first)}` }],

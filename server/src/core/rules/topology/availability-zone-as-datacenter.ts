@@ -16,9 +16,9 @@ export default defineRule({
   description:
     'Reports datacenters whose names look like availability zones of one region, such as us-east-1a and us-east-1b.',
   rationale: joinSentences(
-    'If each zone is a datacenter, each zone needs its own quorum.',
-    'LOCAL_QUORUM then fails when the zone is down.',
-    'It is better to make three zones the racks of one datacenter.',
+    'If each zone is a datacenter, LOCAL_QUORUM counts only the replicas in one zone.',
+    'When that zone is down, LOCAL_QUORUM fails for its clients.',
+    'It is better to use one datacenter with three racks, one rack for each zone.',
     'Each zone then holds one replica, and LOCAL_QUORUM tolerates one zone down.',
   ),
   remedy: 'Use the region as the datacenter and the zone as the rack. Do this only in a cluster that has no data yet.',

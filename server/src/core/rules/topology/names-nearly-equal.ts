@@ -29,7 +29,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use one spelling on all nodes. A node that already has data cannot change its datacenter or rack.',
-    'Decommission the node and bootstrap it again.',
+    'To correct such a node, decommission it, change the name, and bootstrap the node again.',
   ),
   errorMessages: ['UnavailableException'],
   sources: ['Cassandra: TokenMetadata.Topology', 'Java: String.equals'],

@@ -21,7 +21,7 @@ export default defineRule({
     'In a properties file, quotes become part of the name.',
     'Java reads the file as ISO-8859-1, so a UTF-8 character such as an umlaut becomes two characters.',
     'Colons and commas separate names in topology files and in tools.',
-    'The replication settings of a keyspace are unlikely to match such a datacenter name.',
+    'A datacenter name with these characters probably does not match the name in your replication settings.',
   ),
   remedy: joinSentences(
     'Use only ASCII letters, digits, `-` and `_`, without quotes.',
@@ -53,7 +53,8 @@ rack="r3"
         span,
         message: joinSentences(
           msg`The ${kind} name of node ${node} is ${quoteName(fact.value)}. ${problem}`,
-          'If the node already has data, it must keep the name. Otherwise, use only ASCII letters and digits.',
+          'If the node already has data, do not change this name.',
+          'If the node has no data yet, choose a name with only ASCII letters and digits.',
         ),
         entities: [node],
         relatedEntities: [kind === 'datacenter' ? claimedDatacenterEntity(node) : claimedRackEntity(node)],
