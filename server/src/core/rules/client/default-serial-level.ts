@@ -74,7 +74,8 @@ datastax-java-driver {
         effect: 'informs',
         message: joinSentences(
           `${name} uses ${consistency.value}, but its lightweight transactions use the default SERIAL.`,
-          msg`They need a majority of the replicas of keyspace ${code(keyspace)} across datacenters ${datacenters}.`,
+          msg`SERIAL needs a majority of all replicas of keyspace ${code(keyspace)},`,
+          msg`counted across datacenters ${datacenters}.`,
           'If each row is always updated from the same datacenter, set `serial-consistency` to LOCAL_SERIAL.',
           'Ignore this finding if the client runs no lightweight transactions.',
         ),

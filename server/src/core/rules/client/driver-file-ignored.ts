@@ -21,8 +21,9 @@ export default defineRule({
     'It reads application.conf only if `spring.cassandra.config` names that file.',
   ),
   remedy: joinSentences(
-    "Set `spring.cassandra.config` to `classpath:application.conf`. Spring's properties take precedence over",
-    'that file.',
+    'Set `spring.cassandra.config` to `classpath:application.conf`.',
+    'Even then, if an option is set both in that file and in the Spring Boot properties, the properties take',
+    'precedence.',
   ),
   sources: ['Spring Boot: CassandraAutoConfiguration.cassandraConfiguration'],
   invalid: `

@@ -29,18 +29,19 @@ export default defineRule({
     'Either the driver never fails over, or requests fail in the other datacenter.',
   ),
   rationale: joinSentences(
-    'The driver fails over only if `max-nodes-per-remote-dc` is above 0.',
-    'At LOCAL_ONE and LOCAL_QUORUM, you must also enable `allow-for-local-consistency-levels`.',
+    'The driver fails over only if `max-nodes-per-remote-dc` is above 0. At LOCAL_ONE and LOCAL_QUORUM, you must also',
+    'enable `allow-for-local-consistency-levels`.',
     'The driver may pick a datacenter that has no replicas, unless you choose one with `preferred-remote-dcs`.',
     'An execution profile normally fails over only if the default profile also fails over.',
-    'The exception is a profile whose `basic.load-balancing-policy` differs from the default profile.',
+    'The exception is a profile that has different `basic.load-balancing-policy` settings than the default profile.',
   ),
   remedy: joinSentences(
     'Decide whether the application can tolerate stale reads after a failover.',
     "If it can, set `max-nodes-per-remote-dc` above 0 and enable `allow-for-local-consistency-levels` in the driver's",
     'configuration.',
     'If it cannot, remove both options.',
-    'You can still fail over by sending your traffic to application instances that run in the other datacenter.',
+    'Without these options, you can still fail over by sending your traffic to application instances that run in the',
+    'other datacenter.',
   ),
   sources: [
     'Java driver: BasicLoadBalancingPolicy.maybeAddDcFailover',

@@ -30,7 +30,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'List two or three nodes of the local datacenter, in different racks.',
-    'If the client fails over, add a node of the other datacenter.',
+    'If the client is configured to fail over to another datacenter, also list a node of that datacenter.',
     'The driver logs a warning about that remote node, but still works.',
   ),
   errorMessages: [

@@ -20,7 +20,7 @@ export default defineRule({
     'LOCAL_ONE and LOCAL_QUORUM count only the replicas in the datacenter of the coordinator.',
     'If that datacenter has no replicas, requests at these levels always fail.',
     'Failover does not help, because the driver tries the local nodes first and retries only once.',
-    'At other consistency levels, every request waits for another datacenter.',
+    'At other consistency levels, every request waits for replicas in another datacenter.',
   ),
   remedy: joinSentences(
     'Point the client at a datacenter that has replicas, or add replicas in its local datacenter.',

@@ -26,8 +26,8 @@ export default defineRule({
   description: 'Reports a client whose `local-datacenter` is not set, or names a datacenter that has no nodes.',
   rationale: joinSentences(
     'The driver ignores all nodes outside its local datacenter.',
-    'The name is case-sensitive.',
-    'If no node matches, the session opens, but every request fails.',
+    'The datacenter name is case-sensitive.',
+    'If no node is in a datacenter with that name, the session opens, but every request fails.',
     'The name `datacenter1` is often copied from examples.',
     'It is the name that SimpleSnitch gives to the datacenter, and your nodes may use a different name.',
   ),

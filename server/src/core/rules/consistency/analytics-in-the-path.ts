@@ -28,7 +28,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'An analytics or search datacenter is kept separate so that long scans do not slow down the application.',
-    'If a consistency level counts the replicas in that datacenter, requests go there anyway.',
+    "But if a consistency level counts the replicas in that datacenter, the application's requests also go there.",
     'These requests become slow whenever that datacenter is busy.',
   ),
   remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the datacenter that serves the application.',

@@ -47,8 +47,9 @@ export default defineRule({
     'If too few replicas exist, every request fails as unavailable although all nodes are up.',
   ),
   remedy: joinSentences(
-    'Add replicas in the datacenter of the clients, match the replication factor to the number of nodes,',
-    'or use another consistency level.',
+    'If the datacenter of the clients has too few replicas, add replicas there.',
+    'If the replication factor is higher than the number of nodes, make the two numbers match.',
+    'In both cases, you can use another consistency level instead.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: [

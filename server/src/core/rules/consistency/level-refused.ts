@@ -35,7 +35,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a consistency level that Cassandra rejects.',
     'Either the level is invalid for the operation, or it is not allowed on the nodes that clients connect to.',
-    'Uses the consistency levels under `workloads` in foretell.yaml, and those in the files of clients.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Some consistency levels are valid only for reads or only for writes.',

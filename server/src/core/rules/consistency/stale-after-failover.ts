@@ -17,18 +17,22 @@ export default defineRule({
   versions: 'all',
   title: 'stale reads after a failover',
   description: joinSentences(
-    'Reports clients that write at a local consistency level and can fail over to another datacenter with replicas.',
+    'Reports clients that write at a local consistency level and can fail over to another datacenter that has',
+    'replicas.',
+    'After a failover, their reads may miss the latest writes.',
     'Uses `workloads` in foretell.yaml.',
   ),
-  rationale:
-    'Only local replicas acknowledge a write at a LOCAL_* level. Other datacenters normally receive the write a ' +
-    'moment later. A datacenter that misses the write gets it later from hints or, without hints, only from a ' +
-    'repair. Clients that fail over may ' +
-    'therefore miss the latest writes. They may miss writes again if they move back before their original ' +
-    'datacenter has caught up.',
+  rationale: joinSentences(
+    'Only local replicas acknowledge a write at a LOCAL_* level.',
+    'Other datacenters normally receive the write a moment later.',
+    'If a datacenter misses the write, hints deliver it later.',
+    'If there are no hints, only a repair delivers it.',
+    'After a failover, reads may therefore miss the latest writes.',
+    'Clients may read stale data again if they move back before their original datacenter has caught up.',
+  ),
   remedy: joinSentences(
-    'Move clients back only after hints have been delivered,',
-    'or after a repair if the outage was longer than the hint window.',
+    'Move clients back to their original datacenter only after all hints have been delivered.',
+    'If the outage was longer than the hint window, also run a repair before you move them back.',
     'If reads must never miss a write, write at EACH_QUORUM.',
     'However, EACH_QUORUM writes fail while any datacenter is down.',
   ),
@@ -69,7 +73,8 @@ workloads:
           msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${code(keyspace)}`,
           msg`may miss the latest ${use.level} writes.`,
           'The same can happen when clients return to their original datacenter.',
-          'Move them back only after hints have been delivered or a repair has finished.',
+          'Move them back only after all hints have been delivered.',
+          'If the outage was longer than the hint window, also run a repair before you move them back.',
         ),
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace), ...failover.map(name => datacenterEntity(cluster, name))],

@@ -27,7 +27,7 @@ export default defineRule({
   rationale: joinSentences(
     'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
     'Without keepalive, traffic stalls for up to 16.1 seconds.',
-    'With a phi_convict_threshold below 7, a node can mark a healthy node as down before the stall ends.',
+    'With a phi_convict_threshold below 7, a healthy node can be marked down before traffic flows again.',
   ),
   remedy: 'Set `PersistentKeepalive = 25` on the peers, or set phi_convict_threshold to 10 or more.',
   errorMessages: ['InetAddress … is now DOWN'],

@@ -22,10 +22,11 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set auto_snapshot to true, or remove the line.',
-    'To free disk space, list the snapshots with `nodetool listsnapshots` and remove the ones that you no longer',
-    'need with `nodetool clearsnapshot -t NAME`.',
+    'To free disk space, list the snapshots with `nodetool listsnapshots` and remove the ones that you no longer need',
+    'with `nodetool clearsnapshot -t NAME`.',
     'Always give a snapshot name.',
-    'Without a name, Cassandra 3.11 deletes all snapshots, including backups. Later versions reject the command.',
+    'If you give no name, Cassandra 3.11 deletes all snapshots, including backups, and later versions reject the',
+    'command.',
   ),
   sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: ColumnFamilyStore.truncateBlocking'],
   invalid: `

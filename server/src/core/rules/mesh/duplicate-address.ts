@@ -28,7 +28,7 @@ export default defineRule({
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
   rationale: joinSentences(
     'Each peer links an address to the public key of only one host.',
-    'If a second host uses the same address, the peer drops its packets.',
+    'If a second host uses the same address, the peer drops the packets from that second host.',
     'Packets that are meant for the second host go to the first host.',
     'The usual cause is a copied file in which Address was not changed.',
   ),
@@ -115,7 +115,7 @@ function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner):
   return {
     span: offender.assigned.span,
     message: joinSentences(
-      msg`This host has the same address as host ${remoteName}, ${addressText}.`,
+      msg`Host ${localName} has the same address as host ${remoteName} (${addressText}).`,
       'The other hosts will send packets for this address to only one of the two hosts.',
       intended
         ? msg`Change the address to ${code(formatIpAddress(intended))}, which the cassandra.yaml of ${localName} uses.`

@@ -31,7 +31,7 @@ export default defineRule({
     'In its [Peer] section for the other host, add an Endpoint and `PersistentKeepalive = 25`.',
     'If you want the traffic to go through a gateway instead, delete the [Peer] sections that the two hosts have for',
     'each other.',
-    'While those sections exist, WireGuard uses them instead of the gateway.',
+    'As long as those sections exist, WireGuard does not send this traffic to the gateway.',
   ),
   errorMessages: ['Destination address required'],
   sources: [

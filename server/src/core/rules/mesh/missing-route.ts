@@ -53,7 +53,7 @@ export default defineRule({
     'Reports an AllowedIPs entry that has no route into the tunnel.',
     'Checks .netdev files and netplan tunnels.',
     'A wide prefix such as `10.0.0.0/8` is reported only if it contains the address of a Cassandra node.',
-    'The reason is that a routing daemon usually adds the routes for wide prefixes.',
+    'Other wide prefixes are skipped, because a routing daemon usually adds their routes.',
   ),
   rationale: joinSentences(
     'wg-quick adds a route for every entry of AllowedIPs, but systemd-networkd and netplan do not.',

@@ -22,10 +22,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer that is listed on only one side',
-  description: 'Reports a host that lists another host as a peer, while the other host has no [Peer] section for it.',
+  description: 'Reports two hosts where only one lists the other as a peer.',
   rationale: joinSentences(
     'A host ignores handshakes from public keys that its own file does not list.',
-    'On the other side, `wg show` reports bytes sent and none received. Neither side shows an error.',
+    'On the host that sends the handshakes, `wg show` reports bytes sent and none received.',
+    'Neither side shows an error.',
   ),
   remedy: 'Add the missing [Peer] section on the other host, or delete the one-sided section.',
   errorMessages: ['Received invalid initiation message'],

@@ -121,7 +121,7 @@ function* checkHost(host: MeshHost): Generator<Violation> {
         message: joinSentences(
           msg`On host ${host}, this interface and interface ${other.iface.interfaceName} both route ${prefix}.`,
           failsToStart
-            ? 'The interface that starts second will fail with "File exists", and wg-quick will remove it.'
+            ? 'The interface that starts second will fail with "File exists", and wg-quick will remove that interface.'
             : 'All packets for this prefix will go to only one of the two interfaces.',
           'Give each interface its own networks.',
         ),

@@ -25,7 +25,7 @@ export default defineRule({
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',
     'The mistake can stay hidden, because the tunnel works if the peer connects first.',
-    'The tunnel then fails when the host with the wrong Endpoint restarts.',
+    'However, the tunnel fails when the host with the wrong Endpoint restarts.',
     'A peer without ListenPort picks a new random port at every start.',
   ),
   remedy: 'Use the ListenPort of the peer in Endpoint. If the peer has no ListenPort, set one.',

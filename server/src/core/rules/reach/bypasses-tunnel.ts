@@ -25,7 +25,8 @@ export default defineRule({
   versions: 'all',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports a node whose broadcast address is not its tunnel address, but a public address or its WireGuard endpoint.',
+    'Reports a node whose broadcast address is a public address or its WireGuard endpoint, instead of its tunnel',
+    'address.',
     'Only meshes with several datacenters are checked.',
   ),
   rationale: joinSentences(

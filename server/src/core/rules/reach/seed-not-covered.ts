@@ -29,7 +29,7 @@ export default defineRule({
   rationale: joinSentences(
     'A node contacts its seeds when it starts.',
     'It can reach a seed in the tunnel network only if a peer has the seed address in AllowedIPs.',
-    'The node starts if it can reach another seed, and fails to start otherwise.',
+    'If one seed is unreachable, the node starts only if it can reach another seed.',
   ),
   remedy: 'Add the seed address to the AllowedIPs of a WireGuard peer, or remove the address from the seed list.',
   errorMessages: ['Unable to gossip with any peers'],

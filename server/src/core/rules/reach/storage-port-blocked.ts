@@ -15,8 +15,8 @@ export default defineRule({
   versions: 'all',
   title: 'firewall rule in a WireGuard hook that blocks the storage port',
   description: joinSentences(
-    "Reports a firewall command that drops incoming traffic to Cassandra's storage port on the tunnel interface.",
-    'Checks the commands in WireGuard hooks, such as PostUp.',
+    "Reports a firewall command in a WireGuard hook, such as PostUp, that blocks Cassandra's storage port.",
+    'The command drops traffic that arrives for this port on the tunnel interface.',
   ),
   rationale: joinSentences(
     'Gossip, writes and streaming all arrive on the storage port.',

@@ -24,15 +24,17 @@ export default defineRule({
     'Applies only to clusters with several datacenters. Skips nodes that listen for clients on a WireGuard address.',
   ),
   rationale: joinSentences(
-    'Without TLS, anyone on the network path can read queries, data and passwords. A tunnel between the nodes',
-    'protects clients only if they connect to an address inside that tunnel. With native_transport_port_ssl, the',
-    'regular client port stays open and unencrypted.',
+    'Without TLS, anyone on the network path can read queries, data and passwords.',
+    'A tunnel between the nodes protects clients only if they connect to an address inside that tunnel.',
+    'If native_transport_port_ssl is set, only that port uses TLS.',
+    'The regular client port stays open and unencrypted.',
   ),
   remedy: joinSentences(
     'Set `enabled: true` in client_encryption_options.',
-    'While you migrate clients, `optional: true` in the same section still allows unencrypted connections.',
-    'If cassandra.yaml sets native_transport_port_ssl, remove it,',
-    'because the regular port can serve both encrypted and unencrypted clients.',
+    'Until all clients use TLS, also set `optional: true` in that section, so that unencrypted connections still',
+    'work.',
+    'If cassandra.yaml sets native_transport_port_ssl, remove it, because the regular port can serve both encrypted',
+    'and unencrypted clients.',
   ),
   sources: [
     'cassandra.yaml: client_encryption_options',

@@ -22,9 +22,11 @@ export default defineRule({
     'It rejects connections from a node that does not encrypt, and the two nodes mark each other as down.',
   ),
   remedy: joinSentences(
-    'Use the same internode_encryption on all nodes. On a running cluster with Cassandra 4.0 or later, change it in',
-    'three steps. First give all nodes their keystores while the value is still `none`. Then set the new value',
-    'together with `optional: true`. Finally, remove `optional: true`.',
+    'Use the same internode_encryption on all nodes.',
+    'On a running cluster with Cassandra 4.0 or later, change it in three steps.',
+    'First give all nodes their keystores while internode_encryption is still `none`.',
+    'Then set the new value together with `optional: true`.',
+    'Finally, remove `optional: true`.',
   ),
   errorMessages: [
     'Failed to properly handshake with peer …. Closing the channel.',

@@ -31,9 +31,11 @@ export default defineRule({
     'network path can read it, and anyone who can reach the storage port can impersonate a node.',
   ),
   remedy: joinSentences(
-    'Set `internode_encryption: all`. On a running cluster with Cassandra 4.0 or later, this takes three rolling',
-    'restarts. First add the keystores while the value is still `none`. Then set `all` together with `optional:',
-    'true`. Finally, remove `optional: true`.',
+    'Set `internode_encryption: all`.',
+    'On a running cluster with Cassandra 4.0 or later, this takes three rolling restarts.',
+    'First add the keystores while internode_encryption is still `none`.',
+    'Then set `all` together with `optional: true`.',
+    'Finally, remove `optional: true`.',
   ),
   sources: [
     'cassandra.yaml: server_encryption_options',

@@ -26,8 +26,11 @@ export default defineRule({
     'Any host can therefore connect without a certificate, even as another cluster node.',
   ),
   remedy: joinSentences(
-    'Set `require_client_auth: true`. Give each side a certificate and a truststore that contains the certificate',
-    'authority (CA).',
+    'First give both sides of the connection a certificate, and a truststore that contains the certificate authority',
+    '(CA).',
+    'Then set `require_client_auth: true`.',
+    'For traffic between nodes, set it in server_encryption_options.',
+    'For clients, set it in client_encryption_options.',
   ),
   sources: ['Cassandra: EncryptionOptions.require_client_auth', 'Apache Cassandra documentation: TLS/SSL encryption'],
   invalid: `

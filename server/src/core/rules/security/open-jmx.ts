@@ -31,8 +31,10 @@ export default defineRule({
     'can reach the JMX port can do all of this.',
   ),
   remedy: joinSentences(
-    'Allow only local JMX with `LOCAL_JMX=yes` in cassandra-env.sh.',
-    'Alternatively, set the JMX option `authenticate=true`, with a password file and TLS.',
+    'If you do not need remote JMX, set `LOCAL_JMX=yes` in cassandra-env.sh.',
+    'If you need it, set the JVM option `-Dcom.sun.management.jmxremote.authenticate=true`, and configure a password',
+    'file and TLS.',
+    'If you configure JMX in jmx_server_options, set `authenticate: true` there instead.',
   ),
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
   invalid: `

@@ -22,8 +22,9 @@ export default defineRule({
     'password can impersonate the node.',
   ),
   remedy: joinSentences(
-    'Insert the password at deployment time, from a vault or a variable. Since Cassandra 6.0, the `…_password_file`',
-    'settings can name a file that contains it. Change any password that has been exposed.',
+    'Insert the password at deployment time, from a vault or a variable.',
+    'Since Cassandra 6.0, the `…_password_file` settings can name a file that contains the password.',
+    'Change any password that has been exposed.',
   ),
   sources: [
     'cassandra.yaml: server_encryption_options, client_encryption_options',
