@@ -200,7 +200,7 @@ const parameterDescriptions: { readonly [className: string]: Descriptions } = {
   SimpleSeedProvider: {
     seeds:
       'The addresses of the seed nodes, as one comma-separated string. ' +
-      'Use the same list on every node, with two seeds per datacenter in different racks. ' +
+      'Use the same list on every node. From each datacenter, list two nodes that are in different racks. ' +
       'Use addresses that all other nodes can reach.',
     resolve_multiple_ip_addresses_per_dns_record:
       'Whether to use every IP address of a seed host name, not only the first (5.0 and later).',

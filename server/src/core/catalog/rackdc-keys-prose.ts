@@ -26,7 +26,7 @@ export const rackdcKeys: readonly RackdcKeyDoc[] = [
   {
     key: 'prefer_local',
     description:
-      'Whether this node connects to nodes in the same datacenter at their listen_address. ' +
+      'Whether this node uses the listen_address of other nodes in the same datacenter to connect to them. ' +
       'Only the value `true` enables it.',
     source: 'GossipingPropertyFileSnitch',
   },
@@ -40,7 +40,8 @@ export const rackdcKeys: readonly RackdcKeyDoc[] = [
   {
     key: 'ec2_naming_scheme',
     description:
-      'How Ec2Snitch names datacenters and racks, `standard` or `legacy`. All nodes must use the same scheme.',
+      'The scheme that Ec2Snitch uses for datacenter and rack names: `standard` or `legacy`. ' +
+      'All nodes must use the same scheme.',
     source: 'Ec2Snitch',
   },
 ]

@@ -82,7 +82,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Give each cluster its own name. Two clusters with the default name will merge if their nodes contact each other.',
   ],
   num_tokens: [
-    'The number of tokens (vnodes) of this node. More tokens give it more token ranges and a larger share of the data.',
+    'The number of tokens (vnodes) of this node.',
+    'A node with more tokens than the other nodes gets more token ranges and a larger share of the data.',
     'The number cannot be changed after the node has joined.',
     'Since 4.0, the default file sets 16 tokens and allocates them for replication factor 3.',
     'Fewer tokens lower the risk that two failed nodes cause an outage.',
@@ -94,7 +95,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   allocate_tokens_for_local_replication_factor: [
     'A new node chooses its tokens so that data is spread evenly for this replication factor (RF).',
     'Set it to the RF that most keyspaces have in this datacenter.',
-    'The number of racks in the datacenter must be either exactly one, or equal to or higher than the RF.',
+    'The datacenter must have either a single rack or at least as many racks as the RF.',
   ],
   allocate_tokens_for_keyspace: [
     'Makes a new node choose tokens that balance the data of this keyspace across the nodes.',
@@ -106,8 +107,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   endpoint_snitch: [
     'The snitch, which tells Cassandra the datacenter and rack of each node.',
-    'Replica placement and the LOCAL consistency levels depend on it.',
-    'With several datacenters, use `GossipingPropertyFileSnitch` and a cassandra-rackdc.properties on each node.',
+    'Replica placement and local consistency levels, such as LOCAL_QUORUM, depend on the snitch.',
+    'With several datacenters, use `GossipingPropertyFileSnitch`.',
+    'That snitch needs the file cassandra-rackdc.properties on each node.',
     'If a node already has data and you change its datacenter or rack, reads can miss data.',
   ],
   initial_location_provider: [
@@ -121,7 +123,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   addresses_config: ['The class that finds the public and private address of this node in a cloud environment.'],
   seed_provider: [
     'Provides the seed list. A starting node contacts the seeds to find the cluster.',
-    'Use the same list on all nodes, with two seeds per datacenter in different racks.',
+    'Use the same list on all nodes. From each datacenter, list two nodes that are in different racks.',
     'A seed does not bootstrap, so it joins without streaming any data.',
   ],
   listen_address: [
@@ -130,8 +132,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'In a WireGuard mesh, use the tunnel address. Never use 0.0.0.0.',
   ],
   listen_interface: [
-    'The network interface for connections from other nodes. Cassandra listens on its address.',
-    'Set either this or listen_address, never both. `wg0` works if the tunnel is up before Cassandra starts.',
+    'The network interface for connections from other nodes. Cassandra listens on the address of this interface.',
+    'Set either listen_interface or listen_address, never both.',
+    'You can use a WireGuard interface such as `wg0` if the tunnel is up before Cassandra starts.',
   ],
   broadcast_address: [
     'The address that this node advertises to other nodes, if it differs from listen_address.',
@@ -146,8 +149,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'If you use 0.0.0.0, you must also set broadcast_rpc_address to the address that drivers should connect to.',
   ],
   rpc_interface: [
-    'The network interface for client connections. Cassandra listens on its address.',
-    'Set either this or rpc_address, never both.',
+    'The network interface for client connections. Cassandra listens on the address of this interface.',
+    'Set either rpc_interface or rpc_address, never both.',
   ],
   broadcast_rpc_address: [
     'The address that this node advertises to client drivers.',
@@ -190,8 +193,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   authenticator: [
     'The class that authenticates clients, by password or by certificate.',
     '`AllowAllAuthenticator` lets anyone connect without logging in.',
-    'Switch to `PasswordAuthenticator` before a node is reachable from outside your network.',
-    'Before you switch, replicate keyspace `system_auth` to every datacenter.',
+    'Require logins before you make a node reachable from outside your network.',
+    'To do so, first replicate keyspace `system_auth` to every datacenter, then switch to `PasswordAuthenticator`.',
   ],
   authorizer: [
     'The class that checks the permissions of roles.',
@@ -208,19 +211,19 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   roles_validity: [
     'How long a node caches roles and role memberships before it reads them again.',
     'A longer time means fewer reads of keyspace `system_auth`, whose replicas may be in a remote datacenter.',
-    'It also means that a revoked role keeps working for longer.',
+    'However, a revoked role also keeps working for longer.',
   ],
   roles_update_interval: ['How often cached roles are refreshed in the background.'],
   permissions_validity: [
     'How long a node caches permissions before it reads them again.',
     'A longer time means fewer reads of keyspace `system_auth`, whose replicas may be in a remote datacenter.',
-    'It also means that a revoked permission keeps working for longer.',
+    'However, a revoked permission also keeps working for longer.',
   ],
   permissions_update_interval: ['How often cached permissions are refreshed in the background.'],
   credentials_validity: [
     'How long a node caches login credentials before it reads them again.',
     'A longer time means fewer reads of keyspace `system_auth`, whose replicas may be in a remote datacenter.',
-    'It also means that an old password keeps working for longer.',
+    'However, an old password also keeps working for longer.',
   ],
   credentials_update_interval: ['How often cached login credentials are refreshed in the background.'],
   hinted_handoff_enabled: [
@@ -233,13 +236,14 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   max_hint_window: [
     'How long coordinators keep storing hints for a node that is down.',
-    'Set it to at least the longest outage that you expect. After a longer outage, the node needs a repair.',
+    'Choose a time that covers the longest outage that you expect.',
+    'If a node is down for longer than this time, it needs a repair.',
   ],
   hinted_handoff_throttle: [
-    'Limits how fast a node receives hints after an outage, from all other nodes together.',
+    'Limits the total rate at which a node receives hints from all other nodes after an outage.',
     'The sending nodes share this limit equally, so each one sends more slowly in a larger cluster.',
-    'With many writes, delivery can take longer than the outage itself.',
-    'To speed up delivery, raise the limit before the nodes that are down come back.',
+    'If the node missed many writes, delivering the hints can take longer than the outage itself.',
+    'To speed up delivery, raise the limit on the sending nodes while the receiving node is still down.',
   ],
   max_hints_delivery_threads: [
     'The number of nodes to which this node delivers hints at the same time.',
@@ -266,10 +270,11 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Each node divides this rate by the number of nodes and rounds down to whole KiB. A result of 0 means no limit.',
   ],
   commitlog_sync: [
-    'Controls when the commit log is synced to disk, which makes a write durable on this node.',
+    'Controls when the commit log is synced to disk. A write is durable on this node only after the sync.',
     '`periodic` syncs at a fixed interval and does not make writes wait.',
     '`batch` syncs each write before acknowledging it. `group` syncs several writes together before acknowledging them.',
-    'Use `periodic` if replicas are in several racks. Use `batch` if one power failure can hit all replicas.',
+    'If one power failure can hit all replicas, use `batch`.',
+    'If the replicas are in racks that do not lose power together, use `periodic`.',
   ],
   commitlog_sync_period: [
     'How often the commit log is synced to disk when commitlog_sync is `periodic`.',
@@ -309,7 +314,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   data_file_directories: [
     'The directories in which SSTables are stored.',
-    'Put each on a disk of its own. They must differ from the other Cassandra directories.',
+    'Put each directory on a separate disk. These directories must differ from the other Cassandra directories.',
   ],
   local_system_data_file_directory: [
     'A separate directory for the local system tables of this node, outside data_file_directories.',
@@ -369,7 +374,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The maximum rate at which this node streams entire SSTables (zero-copy streaming) to other datacenters.',
   ],
   streaming_keep_alive_period: [
-    'How often a streaming session sends a keep-alive message. A session fails if it stalls for twice this time.',
+    'How often a streaming session sends a keep-alive message. The session fails if it stalls for two periods.',
     'A tunnel can pause while it renews its keys, so choose a period longer than that pause.',
   ],
   streaming_connections_per_host: [
@@ -381,14 +386,14 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   read_request_timeout: [
     'How long a coordinator waits for the replicas in a read of one partition.',
-    'It must be longer than the round-trip time to the slowest replica that the consistency level needs.',
-    'Add a margin for pauses.',
+    'The timeout must be longer than the round-trip time to the slowest replica that the consistency level needs.',
+    'Allow extra time for pauses, such as garbage collection.',
   ],
   range_request_timeout: ['How long a coordinator waits for the replicas in a range scan.'],
   write_request_timeout: [
     'How long a coordinator waits for the replicas to acknowledge a write.',
-    'It stores a hint for each replica that does not respond in time.',
-    'Set it higher than the round-trip time to the farthest datacenter that the consistency level needs.',
+    'The coordinator stores a hint for each replica that does not respond in time.',
+    'Set the timeout higher than the round-trip time to the farthest datacenter that the consistency level needs.',
   ],
   counter_write_request_timeout: ['How long a coordinator waits for the replicas to acknowledge a counter write.'],
   cas_contention_timeout: [
@@ -400,9 +405,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],
   internode_timeout: [
     'With `true`, a timeout starts when the coordinator sends the request, not when the replica receives it.',
-    'The replica drops requests that have already timed out.',
-    'This works only if the clocks of all nodes are synchronized.',
-    'By default, it is on from 4.0 onward.',
+    'The replica then drops requests that have already timed out.',
+    'The value `true` works correctly only if the clocks of all nodes are synchronized.',
+    'By default, this setting is on from 4.0 onward.',
   ],
   slow_query_log_timeout: ['How long a query may take before it is logged as slow, or 0 to log no slow queries.'],
   phi_convict_threshold: [
@@ -412,7 +417,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   failure_detector: ['The class that decides when another node is marked as down.'],
   internode_compression: [
     'Which traffic between nodes is compressed: `all`, `dc` (only traffic between datacenters) or `none`.',
-    '`dc` saves bandwidth on tunnels. Within a datacenter, compression costs more than it saves.',
+    '`dc` saves bandwidth on tunnels.',
+    'Within a datacenter, the saved bandwidth is not worth the CPU time for compression.',
   ],
   inter_dc_tcp_nodelay: [
     'Whether small packets to other datacenters are sent immediately (TCP_NODELAY).',
@@ -420,7 +426,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   internode_tcp_connect_timeout: [
     'How long this node waits for a TCP connection to another node to open.',
-    'Set it to more than a few times the round-trip time.',
+    'Choose a timeout that is at least several times longer than the round-trip time.',
   ],
   internode_tcp_user_timeout: [
     'How long data sent to another node may stay unacknowledged before the TCP connection is closed.',
@@ -440,14 +446,15 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   internode_max_message_size: ['The maximum size of a message between nodes.'],
   internode_socket_send_buffer_size: [
     'The TCP send buffer size for connections between nodes, or 0 to let the operating system choose.',
-    'If the operating system does not tune the size, set it to the round-trip time multiplied by the bandwidth.',
+    'Set a size only if the operating system does not tune it automatically.',
+    'In that case, use the round-trip time multiplied by the bandwidth.',
   ],
   internode_socket_receive_buffer_size: [
     'The TCP receive buffer size for connections between nodes, or 0 to let the operating system choose.',
   ],
   server_encryption_options: [
     'The TLS settings for connections between nodes.',
-    'Use `internode_encryption: all`. Use it inside a tunnel too, if other systems may share that tunnel.',
+    'Use `internode_encryption: all`. Even traffic inside a tunnel needs TLS if other systems may share the tunnel.',
     'Since 4.0, storage_port carries both encrypted and unencrypted connections.',
   ],
   client_encryption_options: [
@@ -533,7 +540,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Cassandra indexes the rows of a partition in blocks of this size. ' +
       'A partition smaller than one block has no row index.',
   ],
-  column_index_cache_size: ['The size of the largest row index that is kept in the key cache.'],
+  column_index_cache_size: ['A row index is kept in the key cache only if it is no larger than this size.'],
   sstable_preemptive_open_interval: [
     'How much data a compaction writes before it opens its unfinished SSTable for reads.',
     'An empty value disables early opening.',
@@ -569,8 +576,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often the dynamic snitch resets its latency scores, so that a slow replica gets another chance.',
   ],
   dynamic_snitch_badness_threshold: [
-    'How much slower the nearest replica may be before reads go to a faster one.',
-    'The value is the allowed difference in latency score, as a fraction of the score of the fastest replica.',
+    'Reads go to the nearest replica unless it is too slow compared with the fastest replica.',
+    'This setting is the allowed difference between their latency scores, as a fraction of the best score.',
   ],
   user_defined_functions_enabled: [
     'Whether users may create user-defined functions (UDFs) in CQL.',
@@ -582,7 +589,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   materialized_views_enabled: [
     'Whether users may create materialized views.',
-    'By default, it is off from 4.0 onward, because a view can become permanently inconsistent with its base table.',
+    'By default, this setting is off from 4.0 onward.',
+    'The reason is that a view can become permanently inconsistent with its base table.',
   ],
   sasi_indexes_enabled: ['Whether users may create SASI indexes.'],
   transient_replication_enabled: [
@@ -606,23 +614,23 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   diagnostic_events_enabled: ['Whether the node publishes diagnostic events about its internal activity.'],
   ideal_consistency_level: [
     'A consistency level to monitor. Metrics show how often writes would have succeeded at this level.',
-    'For example, EACH_QUORUM shows how far other datacenters lag behind.',
+    'For example, with EACH_QUORUM, the metrics show how far other datacenters lag behind.',
   ],
   default_keyspace_rf: ['The replication factor of a new keyspace that does not specify one.'],
   minimum_replication_factor_fail_threshold: [
-    'Guardrail that rejects keyspaces with a replication factor below this number, or -1 for no limit.',
+    'Guardrail that rejects keyspaces with a replication factor below this number. Use -1 for no limit.',
   ],
   minimum_replication_factor_warn_threshold: [
-    'Guardrail that warns about keyspaces with a replication factor below this number, or -1 for no limit.',
+    'Guardrail that warns about keyspaces with a replication factor below this number. Use -1 for no limit.',
   ],
   maximum_replication_factor_fail_threshold: [
-    'Guardrail that rejects keyspaces with a replication factor above this number, or -1 for no limit.',
+    'Guardrail that rejects keyspaces with a replication factor above this number. Use -1 for no limit.',
   ],
   tables_warn_threshold: [
-    'Guardrail that warns when users create more than this number of tables, or -1 for no limit.',
+    'Guardrail that warns when users create more than this number of tables. Use -1 for no limit.',
   ],
   keyspaces_warn_threshold: [
-    'Guardrail that warns when users create more than this number of keyspaces, or -1 for no limit.',
+    'Guardrail that warns when users create more than this number of keyspaces. Use -1 for no limit.',
   ],
   read_consistency_levels_disallowed: [
     'Guardrail that rejects reads at these consistency levels.',
@@ -648,7 +656,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   use_offheap_merkle_trees: ['Whether repairs keep their Merkle trees off the Java heap.'],
   dump_heap_on_uncaught_exception: [
     'Whether the node writes a heap dump when an uncaught exception occurs.',
-    'It needs heap_dump_path and enough free disk space for the whole heap.',
+    'The dump needs a directory (heap_dump_path) with enough free disk space for the whole heap.',
   ],
   heap_dump_path: ['The directory in which heap dumps are written.'],
   uuid_sstable_identifiers_enabled: [
@@ -677,11 +685,11 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   repaired_data_tracking_for_range_reads_enabled: [
     'Whether range reads check that the replicas have the same repaired data.',
-    'It makes reads more expensive. Use it to find the cause of inconsistent replicas.',
+    'This check makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   repaired_data_tracking_for_partition_reads_enabled: [
     'Whether single-partition reads compare the repaired data of replicas when their responses differ.',
-    'It makes reads more expensive. Use it to find the cause of inconsistent replicas.',
+    'This check makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   report_unconfirmed_repaired_data_mismatches: [
     'Whether metrics also count unconfirmed mismatches in repaired data, which may be due to an unfinished repair.',
@@ -706,7 +714,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'With `false`, a statement without `USING` is rejected.',
   ],
   allow_filtering_enabled: [
-    'Whether queries may use `ALLOW FILTERING`, which can read much more data than it returns.',
+    'Whether queries may use `ALLOW FILTERING`. Such a query can read much more data than it returns.',
   ],
   alter_table_enabled: ['Whether users may run `ALTER TABLE`.'],
   auth_cache_warming_enabled: [
@@ -727,7 +735,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   automatic_sstable_upgrade: [
     'Whether SSTables from older versions of Cassandra are rewritten in the current format in the background.',
-    'Do not enable it until every node runs the new version, because the rewrite cannot be undone.',
+    'The rewrite cannot be undone, so enable this setting only after every node runs the new version.',
   ],
   max_concurrent_automatic_sstable_upgrades: [
     'The number of SSTables that automatic_sstable_upgrade rewrites at the same time.',
@@ -790,7 +798,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'QUORUM spans all datacenters. If too few replicas respond, the denylist on this node may be stale or empty.',
   ],
   denylist_initial_load_retry: [
-    'How long the node waits before it retries after the first load of the partition denylist fails.',
+    'If the first load of the partition denylist fails, the node waits this long before it tries again.',
   ],
   denylist_max_keys_per_table: ['The maximum number of partitions of one table on the denylist.'],
   denylist_max_keys_total: ['The maximum number of partitions on the denylist, across all tables.'],
@@ -808,10 +816,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   group_by_enabled: ['Whether queries may use `GROUP BY`.'],
   hint_window_persistent_enabled: [
-    'Whether max_hint_window is measured from the oldest undelivered hint for a node.',
-    'With `true`, restarting that node does not reset the window.',
+    'Whether max_hint_window starts when the oldest undelivered hint for a node was stored.',
+    'With `true`, the window does not start again when that node restarts.',
     'If the oldest undelivered hint is older than max_hint_window, no new hints are stored for that node.',
-    'This also applies in a second outage.',
+    'This is true even if that hint is left over from an earlier outage.',
   ],
   internode_application_receive_queue_reserve_endpoint_capacity: [
     'The reserve memory for incoming messages from one node, used when the queue of a connection is full.',
@@ -862,7 +870,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How long messages to another node are collected before they are sent together. It is only used in 3.x.',
   ],
   periodic_commitlog_sync_lag_block: [
-    'How far commit log syncs may fall behind before writes have to wait. Applies when commitlog_sync is `periodic`.',
+    'If commit log syncs are late by more than this time, writes wait. Applies when commitlog_sync is `periodic`.',
   ],
   prefer_local_connections: [
     'Whether this node connects to nodes in the same datacenter at their local addresses (listen_address).',
@@ -895,7 +903,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   streaming_stats_enabled: ['Whether the node collects stream statistics for table `system_views.streaming`.'],
   tombstone_read_purgeable_metric_granularity: [
     'Reads can count the tombstones that compaction could already remove. ' +
-      'This setting selects whether reads count them by row or by cell.',
+      'This setting selects whether the count is per row or per cell.',
   ],
   traverse_auth_from_root: [
     'The order in which permissions are looked up.',
@@ -907,13 +915,13 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   user_timestamps_enabled: ['Whether clients may set write timestamps with `USING TIMESTAMP`.'],
   zero_ttl_on_twcs_enabled: ['Whether tables may use `TimeWindowCompactionStrategy` without a default TTL.'],
   auto_repair: [
-    'The settings for the built-in repair scheduler, which makes the nodes repair their data in turn.',
-    'It replaces an external repair schedule. A full repair cycle must finish within gc_grace_seconds.',
+    'The settings for the built-in repair scheduler, with which the nodes take turns repairing their data.',
+    'The scheduler replaces an external repair schedule. All nodes must be repaired within gc_grace_seconds.',
   ],
   paxos_variant: [
     'The version of the Paxos protocol that lightweight transactions use.',
-    '`v2` is available since 4.1 and needs fewer round trips than `v1`, which helps most on high-latency links.',
-    'Use `v2` on all nodes, and run Paxos repairs before you switch.',
+    '`v2` is available since 4.1 and needs fewer round trips than `v1`. The gain is largest on high-latency links.',
+    'First run Paxos repairs, then switch all nodes to `v2`.',
   ],
   paxos_state_purging: [
     'Controls when Cassandra deletes the Paxos state of lightweight transactions.',

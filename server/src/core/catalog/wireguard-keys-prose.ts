@@ -28,7 +28,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg',
     description:
       'The UDP port on which this host receives packets from its peers. ' +
-      'If it is not set, the port is random at every start, so no peer can use it in an Endpoint. ' +
+      'Without ListenPort, WireGuard picks a random port at every start. ' +
+      'Peers then have no fixed port to use in their Endpoint. ' +
       'A number above 65535 is truncated to 16 bits.',
     example: '51820',
   },
@@ -47,7 +48,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
-      'The addresses are checked by ip(8), the `ip` command, only when the interface comes up.',
+      'An invalid address causes an error only when the interface comes up and the address is checked by ip(8).',
     example: '10.20.1.11/24',
     repeatable: true,
   },
@@ -67,7 +68,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'The size of the largest packet inside the tunnel. ' +
-      'Set it to the path MTU minus 60, or minus 80 over IPv6. ' +
+      'Set it to the path MTU minus 60, or minus 80 if the peers connect over IPv6. ' +
       'The path MTU is the size of the largest packet that the network between the peers can carry. ' +
       'If MTU is not set, wg-quick uses the MTU of a local link minus 80, because it cannot detect the path MTU.',
     example: '1420',
@@ -79,7 +80,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     description:
       'The routing table that gets the routes for AllowedIPs. The value is case-sensitive. ' +
       '`auto` uses the main table, and `off` adds no routes. ' +
-      'A number selects the routing table with that ID. You must then add a routing rule for that table yourself.',
+      'A number selects the routing table with that ID. ' +
+      'If you use a number, add a routing rule for that table yourself.',
     example: 'auto',
   },
   {
@@ -88,7 +90,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'A command that is run as root before the interface is configured. ' +
-      'With wireguard-tools older than 1.0.20250521, the interface does not exist yet at that point.',
+      'With wireguard-tools older than 1.0.20250521, the command runs before the interface is created.',
     example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
   },
@@ -150,7 +152,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     description:
       'WireGuard sends traffic for these addresses to this peer. The peer may send only from these addresses. ' +
       'If an address matches several peers, WireGuard uses the peer with the longest matching prefix. ' +
-      'If several peers list the same prefix, only the last of these peers in the file keeps the prefix. ' +
+      'If several peers list the same prefix, WireGuard assigns it only to the one that comes last in the file. ' +
       'An address without a prefix length means /32 (IPv4) or /128 (IPv6).',
     example: '10.20.1.12/32',
     repeatable: true,
