@@ -72,7 +72,8 @@ function* checkProperty(
   yield {
     span: configured.span,
     message: joinSentences(
-      msg`foretell.yaml gives node ${node} the ${property} ${configured.value}, but ${span.file.path} has ${value}.`,
+      msg`The ${property} of node ${node} is ${configured.value} in foretell.yaml,`,
+      msg`but ${value} in ${span.file.path}.`,
       msg`Foretell uses ${value}. Correct the value that is wrong.`,
     ),
     related: [{ span, message: `${property} of node ${node.name}` }],

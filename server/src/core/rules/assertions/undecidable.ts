@@ -26,7 +26,7 @@ export default defineRule({
     'Without these facts, Foretell cannot tell whether the assertion passes or fails.',
   ),
   remedy: joinSentences(
-    'Add what is missing.',
+    'Add the missing information that the finding names.',
     'This can be the files of a node, its tokens, or the datacenter of the clients (`clients` in foretell.yaml).',
   ),
   sources: ['Foretell: unknown facts are never guessed'],

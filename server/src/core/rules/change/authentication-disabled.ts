@@ -36,7 +36,8 @@ export default defineRule({
   title: 'edit that turns off authentication or authorization',
   description: joinSentences(
     'Reports a node whose authenticator changes to AllowAllAuthenticator, or whose authorizer changes to',
-    'AllowAllAuthorizer. Deleting the setting has the same effect.',
+    'AllowAllAuthorizer.',
+    'Deleting either setting has the same effect, because these classes are the defaults.',
   ),
   rationale: joinSentences(
     'Any node can serve requests for all data. So one node without authentication or authorization exposes the data',

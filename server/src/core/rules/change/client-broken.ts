@@ -23,13 +23,14 @@ export default defineRule({
   title: 'edit that disconnects a client',
   description: joinSentences(
     'Reports an edit after which a client cannot connect.',
-    "The edit may remove the client's last contact point or its local datacenter.",
-    'It may also require TLS or a password that the client is not configured for.',
+    "This happens if the edit removes the client's last contact point or local datacenter.",
+    'It also happens if the nodes start to require TLS or a password, and the client is not configured for that.',
   ),
   rationale: joinSentences(
     'An application needs its contact points only when it starts.',
-    'If they are gone, the application fails at its next restart, long after the edit. It fails immediately if its',
-    'local datacenter is gone, or if the nodes require TLS or a password that it does not use.',
+    'If they are gone, the application fails at its next restart, long after the edit.',
+    'The application fails immediately if its local datacenter is gone.',
+    'It also fails immediately if the nodes require TLS or a password, and the application connects without them.',
   ),
   remedy: 'Change and restart the client first. Then edit the cluster.',
   sources: ['Java driver: BasicLoadBalancingPolicy.computeNodeDistance', 'Java driver: ContactPoints.merge'],

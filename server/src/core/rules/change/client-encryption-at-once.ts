@@ -24,8 +24,8 @@ export default defineRule({
     'node rejects clients with TLS. These clients lose their connections, one node after another.',
   remedy:
     'First set `enabled: true` and `optional: true` in client_encryption_options, so that nodes accept both kinds ' +
-    'of client. Then switch the clients, and finally set `optional: false`. To turn TLS off, also set `enabled: ' +
-    'false` in that last step.',
+    'of client. Then turn TLS on or off in the clients. Finally, set `optional: false`. If you are turning TLS off, ' +
+    'also set `enabled: false` in that last step.',
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Measured: plain clients after a restart, 3.11.19, 4.1.10 and 5.0.9',

@@ -34,9 +34,9 @@ export default defineRule({
     'Reports a cluster of two or more nodes that skips a step of storage_compatibility_mode.',
     'The order is the old mode (such as CASSANDRA_4), then UPGRADING, then NONE.',
     'It is a mistake to go from the old mode directly to NONE.',
-    'It is also a mistake to upgrade directly into UPGRADING or NONE.',
-    'This can happen even if you do not set the mode. The default is NONE in Cassandra 6.0, and also in 5.0 with',
-    'cass-operator or K8ssandra.',
+    'It is also a mistake to use UPGRADING or NONE while you upgrade the Cassandra version.',
+    'This can happen even if you do not set the mode, because NONE is the default in Cassandra 6.0.',
+    'With cass-operator or K8ssandra, NONE is also the default in 5.0.',
   ),
   rationale:
     'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +

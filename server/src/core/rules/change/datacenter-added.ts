@@ -27,10 +27,10 @@ export default defineRule({
     'clients in other datacenters may miss data. For example, reads at ONE or QUORUM can use the new replicas ' +
     'while they are still empty.',
   rationale:
-    'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. ' +
-    'If only the new replicas answer a read, it finds none of the existing rows. If they are part of a quorum, the ' +
-    'read can miss recent writes. LOCAL_QUORUM reads in other datacenters are safe, because they never use the new ' +
-    'replicas.',
+    'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. A ' +
+    'read that uses only the new replicas finds none of the existing rows. A quorum read that uses some of the new ' +
+    'replicas can miss recent writes. LOCAL_QUORUM reads in other datacenters are safe, because they never use the ' +
+    'new replicas.',
   remedy:
     'Start the new nodes with `auto_bootstrap: false`, alter the keyspace, and run `nodetool rebuild -- SOURCE_DC` ' +
     'on each new node. Only then send clients to the new datacenter. Until the rebuild is done, use LOCAL_QUORUM in ' +

@@ -28,8 +28,8 @@ export default defineRule({
     'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
-    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the latest writes reach ' +
-    'that datacenter. Then alter the keyspace. If you are removing the old datacenter, run `nodetool ' +
+    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the remaining datacenters ' +
+    'have the latest writes. Then alter the keyspace. If you are removing the old datacenter, run `nodetool ' +
     'decommission` on each of its nodes as the last step.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
@@ -90,7 +90,7 @@ CREATE KEYSPACE shop WITH replication =
                   'but that datacenter still has nodes.',
                   'Before this change, move the clients to another datacenter and run a full repair.',
                   !remainingDatacenter.nodes.every(isOperatorManaged) &&
-                    'If you are removing the datacenter, decommission its nodes one at a time afterward.',
+                    `If you are removing datacenter ${datacenter}, decommission its nodes one at a time afterward.`,
                 )
               : joinSentences(
                   `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,

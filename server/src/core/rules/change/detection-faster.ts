@@ -21,7 +21,9 @@ export default defineRule({
   rationale:
     'With a lower phi_convict_threshold, a node marks an unresponsive node down sooner. A short interruption of a ' +
     'link can then cause a whole datacenter to be marked down and up again.',
-  remedy: 'Keep phi_convict_threshold at 12 if the datacenters are far apart.',
+  remedy:
+    'If the datacenters are far apart, set phi_convict_threshold to 12. Otherwise, restore the old value, unless ' +
+    'you need to detect failures sooner.',
   sources: ['Cassandra: FailureDetector', 'cassandra.yaml: phi_convict_threshold'],
   invalid: `
 #- cluster: 1x3

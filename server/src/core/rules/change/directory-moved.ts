@@ -22,7 +22,8 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra does not move files to a new directory.',
     'Without its data, a node acts like a new node.',
-    'If another running node knows its address, it will not start. Otherwise, it can start with no data.',
+    'It will not start if its address is already known to another running node.',
+    'Otherwise, it can start with no data.',
     'Without its commit log, a node loses unflushed writes, unless it was shut down cleanly.',
     'Hints in the old directory are never delivered.',
   ),

@@ -28,11 +28,12 @@ export default defineRule({
     'Reports a change of internode encryption that breaks a rolling restart. Restarted nodes and nodes with the old ' +
     'settings cannot connect to each other.',
   rationale: joinSentences(
-    'A node that restarts with encryption connects to its peers with TLS,',
-    'and peers that still run with the old settings reject the connection.',
-    'The node finds no peer and will not start.',
+    'A node that restarts with encryption connects to its peers with TLS, and peers that still run with the old',
+    'settings reject the connection.',
+    'The restarted node then finds no peer, and its startup fails.',
     'Before 5.0, `optional: true` on the restarted node does not help, because the option affects only incoming',
-    'connections. In 5.0 and later, the option also makes the node retry outgoing connections without TLS.',
+    'connections.',
+    'In 5.0 and later, the option also makes the node retry outgoing connections without TLS.',
   ),
   remedy:
     'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +

@@ -19,8 +19,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'The tag `latest` moves to each new major version.',
-    'A node then upgrades whenever its image is pulled.',
-    'Nobody takes a snapshot first or controls the order of the nodes.',
+    'A node then upgrades the next time that its image is pulled.',
+    'This upgrade is unplanned, so no snapshot is taken first and the nodes upgrade in any order.',
     'You may be unable to roll back.',
   ),
   remedy: 'Use a tag with the version that the nodes run. `nodetool version` shows it. Upgrade in a separate edit.',

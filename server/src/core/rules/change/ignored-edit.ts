@@ -28,8 +28,8 @@ export default defineRule({
     'affect only new nodes. In Cassandra 6.0, a node also keeps its original datacenter, rack and number of ' +
     'tokens.',
   remedy:
-    'Keep the edit if it is intended for future nodes, or revert it. To change an existing node, decommission ' +
-    'it and add it again as a new node.',
+    'If the edit is intended for future nodes, keep it. Otherwise, revert it. To change an existing node, ' +
+    'decommission it and add it again as a new node.',
   sources: [
     'Cassandra: StorageService (Using saved tokens)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10, 5.0.9 and 6.0-alpha2',

@@ -29,8 +29,9 @@ export default defineRule({
   remedy: joinSentences(
     'Restore the old value.',
     'To change the number of tokens, the datacenter or the rack, you need new nodes.',
-    'Either add a new datacenter, or decommission each node and add it again, one at a time. Neither method can',
-    'change cluster_name or partitioner, because nodes with different values ignore each other.',
+    'Either add a new datacenter, or decommission one node at a time and add it again as a new node.',
+    'You cannot change cluster_name or partitioner in this way, because nodes ignore each other if these settings',
+    'differ.',
   ),
   errorMessages: [
     'Saved cluster name … != configured name …',

@@ -54,7 +54,8 @@ authenticator: AllowAllAuthenticator
         message: joinSentences(
           `${describeNodeCapitalized(after)} will reject clients without credentials after its restart.`,
           'First replicate keyspace `system_auth` to every datacenter and repair it.',
-          'Then create the roles on one node that no client uses, and configure all clients with credentials.',
+          'Then enable the authenticator on one node that no client uses, and create the roles there.',
+          'Configure all clients with credentials before you change the other nodes.',
         ),
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],

@@ -21,9 +21,9 @@ export default defineRule({
   title: 'new node in an existing datacenter',
   description: 'Reports nodes that are added to an existing datacenter and do not set `auto_bootstrap: false`.',
   rationale:
-    'A new node streams its share of the data while it bootstraps. In 3.11 to 5.0, another new node will not ' +
-    'start until that bootstrap has finished. Until you run a cleanup, the existing nodes keep the data that they no ' +
-    'longer own.',
+    'A new node streams its share of the data while it bootstraps. In 3.11 to 5.0, a second new node will not start ' +
+    'while the first one is still bootstrapping. Until you run a cleanup, the existing nodes keep the data that ' +
+    'they no longer own.',
   remedy:
     'Start the new nodes one at a time. After all of them have joined, run `nodetool cleanup` on the other nodes of ' +
     'the datacenter. K8ssandra and cass-operator start the nodes themselves, and by default also run the cleanup.',

@@ -30,9 +30,9 @@ export default defineRule({
     'Some writes may exist only on the replicas that you remove. Reads can then miss those writes, and a cleanup ' +
     'can delete them permanently. The keyspace may also tolerate fewer node failures.',
   remedy:
-    'Lower the replication factor only if the remaining replicas are enough. Run a full repair first, because some ' +
-    'writes may exist only on the replicas that are dropped. After the change, run `nodetool cleanup` for the ' +
-    'keyspace on each node of the datacenter.',
+    'Lower the replication factor only if the keyspace will still tolerate the failures that you expect. Run a full ' +
+    'repair first, because some writes may exist only on the replicas that are dropped. After the change, run ' +
+    '`nodetool cleanup` for the keyspace on each node of the datacenter.',
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
   invalid: `
 #- cluster: 1x5

@@ -21,9 +21,10 @@ export default defineRule({
   description: joinSentences(
     'Reports a schema edit that an existing cluster will never apply.',
     'This happens if you change `CREATE … IF NOT EXISTS` for an existing object, or if you change an existing',
-    'numbered migration script. It also happens if you change a primary key, clustering order or column type in a',
-    'CREATE statement.',
-    'A CREATE statement is not reported if you also add the matching ALTER statement.',
+    'numbered migration script.',
+    'It also happens if you change a primary key, clustering order or column type in a CREATE statement.',
+    'The rule does not report a changed CREATE statement if you also add an ALTER statement that makes the same',
+    'change.',
   ),
   rationale: joinSentences(
     'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',

@@ -22,13 +22,13 @@ export default defineRule({
   title: 'seed list with every seed replaced',
   description: joinSentences(
     'Reports a node whose new seed list keeps none of the old seeds.',
-    'Before Cassandra 6.0, the finding is an error if no seed is a known node and the cluster has no other node to',
-    'contact.',
+    'Before Cassandra 6.0, the finding is an error if the cluster has only one node and none of its new seeds is a',
+    'known node.',
   ),
   rationale:
-    'After every seed is replaced, a restarting node depends on the new seeds. ' +
-    'A node that is not in its own seed list contacts its seeds at every start, even if it already has data. If no ' +
-    'seed responds, it tries the peers that it has saved. If no peer responds either, the node will not start.',
+    'After every seed is replaced, a restarting node depends on the new seeds. A node that is not in its own seed ' +
+    'list contacts its seeds at every start, even if it already has data. If no seed responds, the node tries the ' +
+    'peers that it knew before the restart. If no peer responds either, the node will not start.',
   remedy:
     'First add the new seeds to every seed list, and restart the nodes or run `nodetool reloadseeds` (4.0 and ' +
     'later). Then remove the old seeds.',

@@ -16,7 +16,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Each step of a procedure is safe only once the previous step is finished on all nodes.',
-    'If one edit contains several steps, they reach each node together.',
+    'If one edit contains several steps, a node applies them all at once, before the other nodes have finished the',
+    'first step.',
   ),
   remedy: 'Run `foretell plan` on the files as they were before this edit. Then make one edit for each step.',
   sources: ['Foretell: comparison of the edit with the steps of each procedure'],

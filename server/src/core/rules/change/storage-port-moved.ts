@@ -23,9 +23,9 @@ export default defineRule({
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
   remedy: joinSentences(
     'Stop all nodes for this change.',
-    'In Cassandra 4.0 and later, also put the new port in the seed lists, as `address:port`. In these versions, you',
-    'can instead migrate to a new datacenter that uses the new port. This avoids the shutdown, but the seed lists',
-    'still need the port.',
+    'In Cassandra 4.0 and later, also put the new port in the seed lists, as `address:port`.',
+    'To avoid the shutdown in 4.0 and later, migrate to a new datacenter that uses the new port.',
+    'You must put the port in the seed lists in that case too.',
   ),
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],

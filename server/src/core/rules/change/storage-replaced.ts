@@ -22,8 +22,9 @@ export default defineRule({
   description: joinSentences(
     'Reports a container that will no longer find its data or commit log, because its volume changes or is removed.',
     'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
-    'The finding is only a warning if just the commit log moves, or if the old storage was not persistent.',
-    'It is also only a warning for a single development node.',
+    'The finding is a warning instead of an error if only the commit log moves, or if the old storage was not',
+    'persistent.',
+    'It is also a warning for a single development node.',
   ),
   rationale: joinSentences(
     'Neither Docker nor Kubernetes copies data to a new volume. A node without its data counts as a new node, and will',

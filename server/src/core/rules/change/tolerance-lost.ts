@@ -25,8 +25,8 @@ export default defineRule({
     'Before the edit, requests to the keyspace succeeded while any one node, rack or datacenter was down. After ' +
     'the edit, requests for part of the data fail during such an outage.',
   remedy:
-    'Revert the edit, or make sure that no client needs the keyspace during this failure. `foretell resilience` ' +
-    'shows the failures that each keyspace tolerates.',
+    'Revert the edit, or make sure that no client needs the keyspace during the failure that the finding names. ' +
+    '`foretell resilience` shows the failures that each keyspace tolerates.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Foretell: simulation of every failure before and after the edit', 'Cassandra: ConsistencyLevel'],
   // Another new finding about the keyspace names the cause.

@@ -19,8 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'changed WireGuard listen port',
   description:
-    'Reports a WireGuard interface whose ListenPort changes. Applies only if the new port appears in the Endpoint ' +
-    'that a peer uses to reach this interface.',
+    'Reports a WireGuard interface whose ListenPort changes. Applies only if at least one peer has the new port in ' +
+    'its Endpoint for this interface.',
   rationale:
     'Until both ends have loaded the new WireGuard configuration, peers send to a port on which nothing listens. ' +
     'If the host with the new port has PersistentKeepalive set, its peers learn the new port from its next ' +
@@ -78,8 +78,8 @@ PersistentKeepalive = 25
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
           'Its tunnels will be down until both ends have loaded the new WireGuard configuration.',
           keepalive > 0
-            ? `The tunnels can recover sooner, when this host sends its next keepalive (within ${keepalive} s).`
-            : 'The tunnels recover sooner if this host sends a packet.',
+            ? `Keepalives tell peers the new port, so the tunnels can recover sooner (within ${keepalive} s).`
+            : 'They recover sooner if this host sends a packet, because peers learn the new port from it.',
           'Open the new port in the firewall first.',
         ),
         entities: [hostEntity(after)],

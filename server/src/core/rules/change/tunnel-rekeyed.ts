@@ -21,9 +21,9 @@ export default defineRule({
     'two hosts fail while only one of them has loaded its new WireGuard configuration. An established session ' +
     'keeps working for at most three more minutes.',
   remedy:
-    'Apply the new WireGuard configuration on all hosts within the hint window (max_hint_window). Choose a time ' +
-    'when the cluster can tolerate an outage of the host whose key changes. To avoid any interruption, add a ' +
-    'second interface with the new key and then move the routes to that interface.',
+    'Apply the new WireGuard configuration on all hosts within the hint window (max_hint_window), so that hints ' +
+    'cover the interruption. Choose a time when the cluster can tolerate an outage of the host whose key changes. ' +
+    'To avoid any interruption, add a second interface with the new key and then move the routes to that interface.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
@@ -71,7 +71,7 @@ PersistentKeepalive = 25
         message: joinSentences(
           `Host ${name} gets a new WireGuard key.`,
           'Once one end of a tunnel loads the new configuration, the tunnel will be down until the other end does too.',
-          'Apply the new configuration on all hosts within the hint window.',
+          'Apply the new configuration on all hosts within the hint window, so that hints cover the interruption.',
           `Choose a time when the cluster can tolerate ${name} being down.`,
         ),
         entities: [hostEntity(after)],

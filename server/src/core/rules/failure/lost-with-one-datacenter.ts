@@ -32,9 +32,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'QUORUM counts the replicas in all datacenters.',
-    'With two equal datacenters, neither has a majority on its own.',
+    'If two datacenters have the same number of replicas, neither has a majority on its own.',
     'EACH_QUORUM and ALL need every datacenter.',
-    'While the other datacenter is down or unreachable, requests fail although all local replicas are up.',
+    'So while a remote datacenter is down or unreachable, these requests fail although all local replicas are up.',
   ),
   remedy: 'Use LOCAL_QUORUM. If you need a majority across datacenters, place replicas in three datacenters.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],

@@ -27,7 +27,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Raise max_hints_size_per_host to the amount of data that is written during max_hint_window.',
-    'Alternatively, run a repair even after an outage that is shorter than max_hint_window.',
+    'Alternatively, run a repair after every outage in which the hints reach the size limit, even if the outage is',
+    'shorter than max_hint_window.',
   ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
   invalid: `

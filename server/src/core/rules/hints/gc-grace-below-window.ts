@@ -31,7 +31,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set gc_grace_seconds to at least max_hint_window, and preferably to more than the repair interval.',
-    'Otherwise, run a repair after every outage.',
+    'If you keep the lower value, run a repair after every outage.',
   ),
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],
   supersededBy: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],

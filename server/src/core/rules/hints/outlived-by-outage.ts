@@ -27,7 +27,8 @@ export default defineRule({
     'If the outage was longer than gc_grace_seconds, it can also return deleted rows.',
   ),
   remedy: joinSentences(
-    'Run a repair before the datacenter serves clients again, or raise max_hint_window.',
+    'After a long outage, repair the nodes that were down before you let them serve clients again.',
+    'Alternatively, raise max_hint_window in advance.',
     'A longer window needs more disk space on the coordinators.',
   ),
   sources: [

@@ -59,7 +59,7 @@ hinted_handoff_disabled_datacenters: [dc1]
         span: first.span,
         message: joinSentences(
           msg`[Node|Nodes] ${disabledOn} [stores|store] no hints.`,
-          'Only a repair will restore the writes that another node misses while it is down.',
+          'If a replica is down and misses writes, only a repair will restore them.',
           'Set hinted_handoff_enabled to true.',
         ),
         related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
