@@ -21,18 +21,18 @@ export default defineRule({
     'Reports materialized views, SASI indexes, legacy secondary indexes, lists that are not frozen, and partition',
     'keys that consist only of booleans.',
     'You get one finding for each kind of problem.',
-    'It lists the affected tables or indexes.',
+    'Each finding lists the affected tables or indexes.',
   ),
   rationale: joinSentences(
     'Materialized views and SASI are experimental, and Cassandra does not recommend them for production.',
-    'A query on a secondary index may contact every node unless it also names a partition.',
+    'A query on a secondary index may contact every node, unless the query also specifies the partition key.',
     'Appending to a list is not idempotent, and overwriting a list writes a tombstone.',
     'A boolean partition key puts all rows into two partitions, regardless of the number of nodes.',
   ),
   remedy: joinSentences(
-    'Instead of a view, a SASI index or a legacy secondary index, create one table for each query.',
-    'Instead of a list that is not frozen, use a set or a frozen list.',
-    'Choose a partition key with many values.',
+    'If you use a materialized view, a SASI index or a legacy secondary index, replace it with one table per query.',
+    'If you use a list that is not frozen, replace it with a set or a frozen list.',
+    'If the partition key is boolean, choose a key that has many possible values.',
     'If you have tested the design with your data, suppress the finding.',
   ),
   errorMessages: [

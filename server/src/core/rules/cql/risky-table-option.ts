@@ -14,12 +14,12 @@ export default defineRule({
   title: 'table option that is rarely a good choice',
   description: joinSentences(
     'Reports table options that make a table slow or unsafe.',
-    'Compaction: `enabled: false`, or leveled SSTables of 16 MiB or less.',
-    'TimeWindowCompactionStrategy: more than 100 windows, or no default TTL.',
-    'Caching: a row cache for whole partitions, or a disabled key cache.',
-    'Compression: disabled, chunks above 64 KiB, or `crc_check_chance = 0`.',
-    "Reads: `speculative_retry = 'ALWAYS'`, a read_repair_chance above 0,",
-    'or a bloom_filter_fp_chance outside 0.001 to 0.1.',
+    'For compaction, it reports `enabled: false`, and leveled SSTables of 16 MiB or less.',
+    'For TimeWindowCompactionStrategy, it reports more than 100 windows, and a missing default TTL.',
+    'For caching, it reports a row cache for whole partitions, and a disabled key cache.',
+    'It also reports disabled compression, compression chunks above 64 KiB, and `crc_check_chance = 0`.',
+    "For reads, it reports `speculative_retry = 'ALWAYS'`, a read_repair_chance above 0,",
+    'and a bloom_filter_fp_chance below 0.001 or above 0.1.',
   ),
   rationale: joinSentences(
     'These values are right only for rare workloads. Often they were copied from another table or left over from an',

@@ -30,7 +30,7 @@ export default defineRule({
     'then run a full repair of the keyspace.',
     'ALTER KEYSPACE reassigns replicas immediately but moves no data,',
     'so reads can miss existing data until the repair has finished.',
-    'Do not run `nodetool cleanup` before then.',
+    'Do not run `nodetool cleanup` until the repair has finished.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Dynamo, replication strategies', 'Cassandra: SimpleStrategy'],

@@ -49,8 +49,8 @@ export default defineRule({
   title: 'system_auth with too few replicas for logins',
   description: joinSentences(
     'Reports that keyspace `system_auth` has too few replicas for logins.',
-    'This means that logins fail while one node is down, or that logins depend on another datacenter.',
-    'If no file changes the replication of `system_auth`, its default replication is checked.',
+    'There are too few replicas if one node failure can block logins, or if logins depend on another datacenter.',
+    'If none of your files changes the replication of `system_auth`, the rule checks the default replication.',
   ),
   rationale: joinSentences(
     'With authentication enabled, every login reads its role from `system_auth`.',

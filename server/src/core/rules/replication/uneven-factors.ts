@@ -19,10 +19,10 @@ export default defineRule({
   description: 'Reports a keyspace whose replication factor differs between the datacenters that serve clients.',
   rationale: joinSentences(
     'A datacenter with fewer replicas tolerates fewer failures at LOCAL_ONE, and often at LOCAL_QUORUM too.',
-    'Clients that fail over to it can be less protected than before.',
+    'Clients that fail over to this datacenter can therefore be less protected against node failures.',
     'With RF 1 or 2, LOCAL_QUORUM needs every replica.',
-    'With RF 3 or 4, it tolerates one replica down.',
-    'With RF 5 or 6, it tolerates two.',
+    'With RF 3 or 4, one replica can be down.',
+    'With RF 5 or 6, two replicas can be down.',
   ),
   remedy: joinSentences(
     'Use the same replication factor in all datacenters that serve clients.',

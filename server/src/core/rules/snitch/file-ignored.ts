@@ -35,9 +35,9 @@ export default defineRule({
   rationale: joinSentences(
     'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties.',
     'SimpleSnitch, the default in container images, puts every node in datacenter1 and rack1.',
-    'An outdated cassandra-topology.properties is also harmful before Cassandra 6.0.',
-    'After a restart, GossipingPropertyFileSnitch takes the locations of other nodes from that file',
-    'until it receives their gossip.',
+    'Before Cassandra 6.0, an outdated cassandra-topology.properties causes a different problem.',
+    'After a restart, GossipingPropertyFileSnitch uses the outdated locations of other nodes',
+    'until it receives gossip from those nodes.',
   ),
   remedy: joinSentences(
     'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch.',
@@ -101,7 +101,8 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
             describeEffectiveLocation(nodes),
             'On new nodes, use GossipingPropertyFileSnitch.',
             'A node with data will not start if its datacenter or rack changes.',
-            'Before you change its snitch, put its current datacenter and rack in cassandra-rackdc.properties.',
+            'Before you change the snitch of a node with data,',
+            'put its current datacenter and rack in cassandra-rackdc.properties.',
           ),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),

@@ -19,14 +19,15 @@ export default defineRule({
   description: joinSentences(
     'Reports `prefer_local=true` when it makes traffic bypass the WireGuard tunnel.',
     "With this setting, nodes of one datacenter connect to each other's listen_address.",
-    'The rule applies if that address is outside the tunnel, while the broadcast address is inside.',
+    'The rule applies if listen_address is outside the WireGuard mesh and the broadcast address is in the mesh.',
   ),
   rationale: joinSentences(
     'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',
     'of their broadcast_address. If only the broadcast address is in the WireGuard mesh, that traffic bypasses the',
     'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
   ),
-  remedy: 'Set `prefer_local=false`. If the traffic is meant to bypass the tunnel, enable internode encryption.',
+  remedy:
+    'Set `prefer_local=false`. If the traffic is meant to bypass the tunnel, enable internode encryption instead.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
   invalid: `
 #- cluster: 1x2

@@ -37,7 +37,8 @@ export default defineRule({
   remedy: joinSentences(
     'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
     'A node with data will not start if its datacenter or rack changes.',
-    'When you change the snitch of such a node, set `dc=datacenter1` and `rack=rack1` in that file.',
+    'Before you change the snitch of a node with data,',
+    'set `dc=datacenter1` and `rack=rack1` in its cassandra-rackdc.properties.',
     'Build the other datacenters from new nodes.',
   ),
   errorMessages: [

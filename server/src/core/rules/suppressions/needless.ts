@@ -18,11 +18,11 @@ export default defineRule({
   title: 'unused suppression',
   description: joinSentences(
     'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
-    'Also reports an entry whose `entity` field matches several objects.',
+    'Also reports a `suppress` entry whose `entity` field matches several objects.',
     'The `entity` field must match exactly one object, such as one node or one keyspace.',
   ),
   rationale: joinSentences(
-    'The original finding is gone.',
+    'The finding that the suppression was written for is no longer reported.',
     'If you keep the suppression, it will silently hide any new finding of the same rule in this place.',
   ),
   remedy: joinSentences(

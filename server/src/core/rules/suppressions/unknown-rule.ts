@@ -16,8 +16,8 @@ export default defineRule({
   title: 'suppression of an unknown rule',
   description: joinSentences(
     'Reports an unknown rule id in a suppression or in a severity setting.',
-    'Also reports an attempt to hide an error with a pattern such as `seeds/*`.',
-    'To hide an error, you must use the exact rule id.',
+    'Also reports a pattern, such as `seeds/*`, that is used to hide a finding of severity error.',
+    'Only the exact rule id can hide such a finding.',
   ),
   rationale: joinSentences(
     'A suppression with an unknown rule id hides nothing, so the finding is still reported.',

@@ -25,11 +25,11 @@ export default defineRule({
   description: joinSentences(
     'Reports a datacenter whose new nodes must join in a certain order.',
     'Token allocation fails if the nodes join before the ring has enough racks.',
-    'Uses the `state` of nodes and datacenters in foretell.yaml to tell which nodes are new.',
+    'The rule uses the `state` of nodes and datacenters in foretell.yaml to tell which nodes are new.',
   ),
   rationale: joinSentences(
     'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails if the ring has exactly two racks.',
-    'You cannot add nodes to these two racks until a node has joined in a third rack.',
+    'You cannot add nodes to these two racks until the ring has a node in a third rack.',
     'The first node of a rack can always join.',
   ),
   remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',

@@ -99,7 +99,7 @@ allocate_tokens_for_local_replication_factor: 3
         describeJoinFailure(rejected, nodes),
         msg`Token allocation for RF ${rf} needs ${rf} racks, but datacenter ${name} has ${racks.length} racks.`,
         msg`Add a rack, or set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
-        msg`Lower this setting only if no keyspace has an RF above ${racks.length} in this datacenter.`,
+        msg`Lower this setting only if every keyspace has RF ${racks.length} or less in this datacenter.`,
       ),
       related: racks.slice(0, 5).flatMap(rack => {
         const rackFact = rack.nodes[0]!.location.rack

@@ -20,8 +20,9 @@ export default defineRule({
     'A node with four times as many tokens gets about four times as much data and four times as many requests.',
   ),
   remedy: joinSentences(
-    'Set the same num_tokens on equal machines before they join. A node cannot change num_tokens after it has joined.',
-    'To change it, decommission the node and bootstrap it again.',
+    'Give nodes with the same hardware the same num_tokens before they join the cluster.',
+    'A node cannot change num_tokens after it has joined.',
+    'If such a node needs a different value, decommission the node and bootstrap it again.',
   ),
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
   supersededBy: [supersededByOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
@@ -49,7 +50,7 @@ num_tokens: 64
               ? msg`so ${node.name} gets about 1/${Math.round(1 / ratio)} as much data.`
               : msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
             'Use the same num_tokens on all nodes of the datacenter.',
-            'To change it on a node that has joined, decommission the node and bootstrap it again.',
+            'To change num_tokens on a node that has joined, decommission the node and bootstrap it again.',
           ),
           related: reference.span
             ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]

@@ -25,7 +25,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'In a new datacenter, give each node either 4 tokens, or 16 tokens with token allocation.',
-    'A datacenter that already has data cannot change num_tokens, so add a new datacenter and migrate to it.',
+    'If your datacenter already has data, you cannot change its num_tokens. Add a new datacenter and migrate to it.',
   ),
   sources: [
     'cassandra.yaml: num_tokens',
@@ -54,7 +54,7 @@ cassandra: "4.1"
       span: first.span,
       message: joinSentences(
         msg`With ${tokens} tokens per node, a node shares data with up to ${maxNeighbors} other nodes.`,
-        'The more nodes share data, the more likely it is that two failed nodes hold replicas of the same data.',
+        'Sharing data with more nodes raises the risk that two failed nodes hold replicas of the same data.',
         'You can change num_tokens only by migrating to a new datacenter.',
       ),
       related: rest

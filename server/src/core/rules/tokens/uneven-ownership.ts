@@ -18,15 +18,16 @@ export default defineRule({
   title: 'uneven token ownership',
   description: joinSentences(
     'Reports a datacenter in which one node owns more than 1.2 times the average share of the token ring.',
-    'The rule needs Murmur3Partitioner and the tokens of every node in the datacenter.',
+    'The rule applies only to clusters that use Murmur3Partitioner,',
+    'and only if Foretell knows the tokens of every node in the datacenter.',
   ),
   rationale: joinSentences(
-    'A node owns the token range that ends at each of its tokens.',
+    'For each of its tokens, a node owns the range that ends at that token.',
     'If the tokens are unevenly spaced, one node stores more data and serves more requests than the others,',
     'and its disk fills up first.',
   ),
   remedy: joinSentences(
-    'Space the tokens evenly before the nodes join. `foretell tokens` calculates such tokens.',
+    'Space the tokens evenly before the nodes join. `foretell tokens` calculates evenly spaced tokens.',
     'A node that has already joined can be moved with `nodetool move`, but only if it has a single token.',
   ),
   sources: [

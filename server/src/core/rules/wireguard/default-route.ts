@@ -18,12 +18,13 @@ export default defineRule({
   title: 'WireGuard default route on a Cassandra node',
   description: joinSentences(
     'Reports a default route in AllowedIPs on a Cassandra node.',
-    'That is 0.0.0.0/0, ::/0, or a pair of /1 prefixes such as 0.0.0.0/1 and 128.0.0.0/1.',
+    'A default route is 0.0.0.0/0, ::/0, or a pair of /1 prefixes such as 0.0.0.0/1 and 128.0.0.0/1.',
     'Files with `Table = off` are not reported.',
   ),
   rationale: joinSentences(
     'With 0.0.0.0/0, wg-quick sends all traffic of the host into the tunnel.',
-    "With the pair 0.0.0.0/1 and 128.0.0.0/1, even WireGuard's own encrypted packets are routed back into the tunnel.",
+    'The pair 0.0.0.0/1 and 128.0.0.0/1 does the same,',
+    "and also routes WireGuard's own encrypted packets back into the tunnel.",
     'While the peer with the default route is down, the node also loses access to backups, package mirrors and',
     'monitoring.',
   ),

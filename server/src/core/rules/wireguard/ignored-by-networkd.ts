@@ -38,8 +38,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'systemd-networkd logs a warning for an invalid line and starts anyway.',
-    'If PublicKey, Endpoint or PersistentKeepalive is invalid, it drops the whole peer.',
-    'Without a valid private key, it does not create the interface.',
+    'If PublicKey, Endpoint or PersistentKeepalive is invalid, systemd-networkd ignores the whole peer.',
+    'Without a valid private key, systemd-networkd does not create the interface.',
     'systemd-networkd is also stricter than wg-quick.',
     'Section and setting names are case-sensitive, and a comment after a value becomes part of the value.',
   ),

@@ -17,9 +17,9 @@ export default defineRule({
   rationale: joinSentences(
     'wg resolves the name once, when it loads the file.',
     'If no DNS server responds at that time, wg retries for 72 seconds.',
-    'Then the whole interface fails, including all other peers.',
-    'If the address changes later, wg does not resolve the name again.',
-    'systemd-networkd retries until the name resolves, but does not notice later changes either.',
+    'If there is still no response, the whole interface fails, including the tunnels to all other peers.',
+    'If the IP address of the peer changes later, wg does not resolve the name again.',
+    'systemd-networkd retries until the name resolves, but it does not notice a new IP address either.',
   ),
   remedy: 'Use the IP address of the peer in Endpoint.',
   errorMessages: ['Temporary failure in name resolution: …', 'Name or service not known: …'],

@@ -54,7 +54,7 @@ PersistentKeepalive = 25
       span: setting.lineSpan,
       message: joinSentences(
         'If resolvconf is not installed on this host, wg-quick will fail at the DNS setting and remove the interface.',
-        'Delete the line. Cassandra nodes do not need it, because they find each other by IP address.',
+        'Delete the line. Cassandra nodes do not need a DNS setting, because they find each other by IP address.',
       ),
       entities: [settingEntity(parsed, 'DNS')],
       fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],

@@ -16,7 +16,10 @@ export default defineRule({
     'AllowedIPs lists the addresses that are routed to a peer and that the peer may send from.',
     'A peer without AllowedIPs completes its handshake and looks healthy in `wg show`, but carries no traffic.',
   ),
-  remedy: 'Set AllowedIPs to the address of the peer with /32 (/128 for IPv6), and add any networks behind the peer.',
+  remedy: joinSentences(
+    'Set AllowedIPs to the address of the peer, followed by `/32` (`/128` for IPv6).',
+    'Also list any networks behind the peer.',
+  ),
   sources: ['Measured with three nodes: a peer without AllowedIPs'],
   invalid: `
 #- wg0.conf
@@ -63,7 +66,7 @@ PersistentKeepalive = 25
         span: peer.header,
         message: joinSentences(
           'This peer has no AllowedIPs. The tunnel will come up but carry no traffic.',
-          'Set AllowedIPs to the address of the peer with `/32`, and add any networks behind the peer.',
+          'Set AllowedIPs to the address of the peer, followed by `/32`. Also list any networks behind the peer.',
         ),
         entities: [settingEntity(parsed, 'AllowedIPs')],
       }

@@ -19,7 +19,7 @@ export default defineRule({
   rationale: joinSentences(
     'Two [Peer] sections with the same PublicKey count as one peer.',
     'The later section replaces the AllowedIPs and Endpoint of the earlier one.',
-    'The earlier prefixes are lost, even if the later section has no AllowedIPs.',
+    'The prefixes of the earlier section are lost, even if the later section has no AllowedIPs.',
     'With systemd-networkd and netplan, the earlier section wins instead.',
   ),
   remedy: 'Merge the two [Peer] sections.',

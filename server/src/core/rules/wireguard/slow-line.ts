@@ -29,7 +29,7 @@ export default defineRule({
     'wg-quick is slow to read long lines.',
     'A line that is twice as long takes four times as long to read.',
     'One line with 1,000 prefixes adds 7 seconds to every start of the interface.',
-    'With wireguard-tools from 2026, the delay is twice as long.',
+    'With wireguard-tools from 2026, the same line adds twice as much time.',
   ),
   remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',
   sources: [

@@ -15,7 +15,7 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard file with values that are not filled in',
   description: joinSentences(
-    'Reports a cryptographic key, such as PrivateKey, that is empty in a WireGuard file.',
+    'Reports a WireGuard file in which a cryptographic key, such as PrivateKey, has no value.',
     'Also reports placeholder text where a key, address or port should be.',
     'Template files are not reported, because their values are filled in later.',
   ),
