@@ -28,9 +28,10 @@ export default defineRule({
     'By default, the operator does not decommission the nodes of a deleted CassandraDatacenter.',
   ),
   remedy: joinSentences(
-    'Restore the name. To remove one CassandraDatacenter of a cluster, first move its clients to another datacenter',
+    'If you changed the name or namespace, restore it.',
+    'If you want to remove one CassandraDatacenter from a cluster, first move its clients to another datacenter',
     'and run a repair. Next, remove the datacenter from the replication of every keyspace. Then add the annotation',
-    `${code(decommissionAnnotation)} and apply it. Delete the resource in a later edit.`,
+    `${code(decommissionAnnotation)} to the resource and apply that change. Delete the resource in a later edit.`,
   ),
   sources: ['cass-operator: ProcessDeletion', 'k8ssandra-operator: checkDeletion'],
   invalid: `

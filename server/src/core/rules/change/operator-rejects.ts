@@ -25,8 +25,8 @@ export default defineRule({
   description: joinSentences(
     'Reports an edit that the Kubernetes operator does not allow.',
     'You cannot rename, reorder or remove racks, or add a rack without enough nodes.',
-    'You cannot change the data volume claim or fixed fields, such as the cluster or datacenter name.',
-    'In K8ssandra, you also cannot change num_tokens, or add and remove datacenters in the same edit.',
+    'You cannot change the data volume claim or an immutable field, such as the cluster or datacenter name.',
+    'In K8ssandra, you also cannot change num_tokens, and one edit cannot both add and remove datacenters.',
     `The finding is only a warning if you turn off validation with the annotation ${code(bypassAnnotation)}.`,
   ),
   rationale: joinSentences(
