@@ -108,8 +108,11 @@ export const commandTable = {
       format: format('pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'),
       'output-file': outputFile,
       quiet: { ...flag('Print findings without the summary'), short: 'q' },
-      select: { ...value('RULE,…', 'Only these rules or groups, such as seeds,mtu/left-to-chance'), multiple: true },
-      ignore: { ...value('RULE,…', 'Skip these rules or groups'), multiple: true },
+      select: {
+        ...value('RULE,…', 'Report only these rules or rule groups, such as seeds,mtu/left-to-chance'),
+        multiple: true,
+      },
+      ignore: { ...value('RULE,…', 'Skip these rules or rule groups'), multiple: true },
       'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', severityThresholds),
       ...coverageOptions,
       fix: flag('Apply safe fixes, then report the remaining findings'),
@@ -141,7 +144,10 @@ export const commandTable = {
     maxPositionals: 1,
     options: {
       settings: {
-        ...value('KEY,…', 'Also show these settings and where each node sets them. Use dots for nested settings'),
+        ...value(
+          'KEY,…',
+          'Also show these settings and where each node sets them. Write a nested setting as parent.child',
+        ),
         multiple: true,
       },
       verbose: flag('List every file of every node'),
@@ -211,7 +217,7 @@ export const commandTable = {
     summary: 'Plan a change to a running cluster',
     description:
       'Prints a step-by-step procedure for your cluster. Each step lists its file edits, commands and conditions. ' +
-      'A simulation shows which client requests will succeed after the step.',
+      'Foretell simulates each step and shows which client requests will succeed after it.',
     maxPositionals: 2,
     requiredArgument: 'procedure',
     listFirstArguments: () => allProcedures.map(({ name }) => name),
@@ -221,14 +227,15 @@ export const commandTable = {
       node: value('NAME', 'Node to change'),
       keyspace: value('NAME', 'Keyspace to change. For add-datacenter, a comma-separated list'),
       dead: flag('For remove-datacenter: the nodes of the datacenter are permanently down'),
-      'accept-data-loss': flag('Print the plan even if the dead nodes had the only replicas of some data'),
+      'accept-data-loss': flag('Print the plan even if some data has no replica outside the dead nodes'),
       new: {
         ...value(
           'HOST',
           'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. NAME is your name for the host. ' +
             'ADDRESS is its IP address in the cluster (with WireGuard, its tunnel address). ' +
-            'RACK is its Cassandra rack. Leave RACK empty for add-site. ' +
-            'ENDPOINT (optional) is the address outside the tunnels that WireGuard peers connect to, without a port',
+            'RACK is its Cassandra rack. For the add-site procedure, leave RACK empty. ' +
+            'ENDPOINT (optional) is the address that WireGuard peers connect to. ' +
+            'It is outside the tunnels and has no port',
         ),
         multiple: true,
       },
@@ -273,7 +280,7 @@ export const commandTable = {
       'nodes, reduced failure tolerance, and data that has to move. No files are changed.',
     maxPositionals: 1,
     options: {
-      base: { ...value('REF|DIR', 'Branch, tag, commit or directory to compare PATH with'), required: true },
+      base: { ...value('REF|DIR', 'Compare PATH with this branch, tag, commit or directory'), required: true },
       format: format('pretty', 'json', 'markdown', 'sarif', 'github'),
       'output-file': outputFile,
       'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', severityThresholds),

@@ -49,13 +49,12 @@ export function describeRepairAfterDowntime(
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
     : joinSentences(
         `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')},`,
-        `run \`nodetool repair -full\` on it. Hints do not cover a longer outage.`,
+        `run \`nodetool repair -full\` on it. Hints cover only that much downtime.`,
       )
 }
 
 export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
-  verify:
-    'For each table, the time from the previous repair to the end of the next one must not exceed gc_grace_seconds.',
+  verify: "The next repair of each table must finish within gc_grace_seconds of the table's previous repair.",
 }

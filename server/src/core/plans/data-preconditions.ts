@@ -12,7 +12,7 @@ import { getRfIn } from './replication-edits.ts'
 /** `nodetool netstats` shows a repair only while it streams, and not while it compares the replicas. */
 export const noRepairPrecondition: PlanPrecondition = {
   description: joinSentences(
-    'Scheduled repairs, such as those of Reaper or cron, are paused until this plan is finished.',
+    'Scheduled repairs (for example, in Reaper or cron) are paused until this plan is finished.',
     'No node has active or pending tasks in `ValidationExecutor`.',
   ),
   verifyWith: 'nodetool tpstats',
@@ -26,7 +26,7 @@ export function checkKeyspacesKnown(which: string, detail: string): PlanPrecondi
     description: joinSentences(
       `Your schema files match the live replication settings of every keyspace ${which}.`,
       detail,
-      'If a keyspace is missing or differs, correct the files and run the plan again.',
+      'If the files omit a keyspace or show different replication, correct them and run `foretell plan` again.',
     ),
     verifyWith: listKeyspacesCommand,
   }

@@ -143,7 +143,7 @@ export function buildTunnelCommands(
       command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
       verify: joinSentences(
         'The command prints the public key.',
-        'In the edited files, replace the placeholder with this key. Then deploy the files.',
+        'In the edited files, replace the public key placeholder of each host with its key. Then deploy the files.',
         iface.file.interface.privateKey.kind !== 'absent' &&
           `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),

@@ -121,7 +121,7 @@ function describeSuccess(plan: Plan): string {
     ? `${prefix}, failure tolerance is the same as now. ${tolerance}`
     : joinSentences(
         `${prefix}, requests that succeed now will still succeed.`,
-        'Requests that tolerate one node down will still tolerate it.',
+        'Requests that tolerate one node failure now will still tolerate one.',
       )
 }
 

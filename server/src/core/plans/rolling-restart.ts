@@ -45,11 +45,13 @@ export function groupNodesByDatacenter(
 
 /** A node's own `nodetool status` shows it as UN even while it is drained or the other nodes cannot reach it. */
 export function describeRestartCheck(batches: readonly (readonly string[])[]): string {
+  const isBatched = batches.some(batch => batch.length > 1)
   return joinSentences(
-    batches.length > 1 &&
-      `Check the following before you go on to the next ${batches.some(batch => batch.length > 1) ? 'batch' : 'node'}.`,
-    'On a node that you did not just restart, `nodetool status` must show every node as UN.',
-    'On each restarted node, `nodetool statusbinary` must print "running".',
+    batches.length > 1 && `Check the following before you restart the next ${isBatched ? 'batch' : 'node'}.`,
+    `On ${isBatched ? 'each node of the restarted batch' : 'the restarted node'},`,
+    '`nodetool statusbinary` must print "running".',
+    `On ${isBatched ? 'a node outside that batch' : 'another node'},`,
+    '`nodetool status` must show every node as UN.',
   )
 }
 

@@ -18,7 +18,7 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
     case 'likely-peers':
       return joinSentences(
         msg`Some WireGuard peers of ${names} were identified by address, endpoint or comment instead of by key.`,
-        'To match a peer by key, Foretell needs the PrivateKey of that peer, which it cannot read from the files.',
+        "To identify a peer by key, Foretell needs the peer's PrivateKey, which could not be read from the files.",
       )
     case 'refused-files':
       return msg`${names} [has|have] no tunnel, because the WireGuard file is rejected.`

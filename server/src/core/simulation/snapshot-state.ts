@@ -133,5 +133,5 @@ export function listOutageAssumptions({ nodes, keyspaces }: Cluster): readonly s
   const lacksTables = keyspaces.some(({ isSystem, tables }) => !isSystem && tables.length === 0)
   const names = [...settings, ...(lacksTables ? ['gc_grace_seconds'] : [])]
   if (names.length === 0) return []
-  return [`The snapshot does not show ${formatList(names, 5)}. The timeline and the advice use the defaults.`]
+  return [`The snapshot does not show ${formatList(names, 5)}. The timeline and the advice assume default values.`]
 }

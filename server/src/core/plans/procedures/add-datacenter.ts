@@ -133,7 +133,7 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
     },
     checkKeyspacesKnown(
       'that holds your data',
-      'If a keyspace uses SimpleStrategy, a new node becomes its replica before the node has any data.',
+      'If a keyspace uses SimpleStrategy, a new node becomes a replica of that keyspace while the node is still empty.',
     ),
     { description: `The local datacenter is set in every driver, so that no driver will start using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),

@@ -103,7 +103,12 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node): 
   preconditions: ({ cluster }) => [
     stableRingPrecondition,
     noRepairPrecondition,
-    { description: `Node ${host.name} can reach every other host, and does not have \`auto_bootstrap: false\`.` },
+    {
+      description: joinSentences(
+        `Node ${host.name} can reach every other host.`,
+        'Its cassandra.yaml does not set `auto_bootstrap: false`.',
+      ),
+    },
     checkRackBalance(cluster, host),
     ...cluster.nodes.flatMap(node => (node.name === referenceName ? listTokenPreconditions(cluster, node) : [])),
   ],
@@ -139,7 +144,8 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   return {
     description: joinSentences(
       `The racks of datacenter ${datacenter} should stay balanced.`,
-      msg`Rack ${rack} will have ${newSize} [node|nodes] (nodes in other racks: ${otherSizes.join(', ') || 'none'}).`,
+      msg`Rack ${rack} will have ${newSize} [node|nodes]`,
+      `(node counts of the other racks: ${otherSizes.join(', ') || 'none'}).`,
     ),
     isMet: isBalanced,
   }

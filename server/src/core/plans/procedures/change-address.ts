@@ -118,7 +118,7 @@ function draftAddress(state: PlanClusterState, { node: { name }, to }: AddressCh
 const listPreconditions = (state: PlanClusterState, { node, to }: AddressChange) => [
   stableRingPrecondition,
   buildOutagePrecondition(state, `node ${node.name}`, [`node:${node.name}`]),
-  { description: `You have added ${to} to every firewall, certificate and client that uses the old address.` },
+  { description: `Every firewall, certificate and client that uses the old address also has the new address ${to}.` },
 ]
 
 const describeRingCheck = ({ from, to }: AddressChange) =>

@@ -49,13 +49,14 @@ export const decommissionProcedure: Procedure = {
       title: `Decommission node ${name}`,
       rationale: joinSentences(
         'If you shut a node down without decommissioning it, it stays in the ring as a down node.',
-        'Its replicas are unavailable, but consistency levels still count them.',
+        'Its replicas are unavailable.',
+        'But they still count when Cassandra calculates how many replicas a request needs.',
         `If the node is dead, use ${code('foretell plan remove-node')} instead.`,
       ),
       steps: [
         ...listRepairSteps(
           listShrinkingKeyspaces(cluster, node),
-          `Repair, so that the other nodes have the writes of node ${name}`,
+          `Repair, so that the other nodes have all writes stored on node ${name}`,
           `No other node can take over the replicas of node ${name}, so a write that only this node has will be lost.`,
         ),
         ...listSeedRemovalSteps(state, [node]),

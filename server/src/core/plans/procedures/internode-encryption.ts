@@ -81,7 +81,7 @@ export const internodeEncryptionProcedure: Procedure = {
       rationale: joinSentences(
         'Restarted nodes must stay connected to the nodes that have not restarted yet.',
         'So all nodes first accept incoming connections with and without TLS.',
-        'After that, they change their outgoing connections.',
+        'Only then do the nodes change the TLS setting for their outgoing connections.',
       ),
       steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, nodes),
     })
@@ -104,7 +104,7 @@ const createOptionsStep = (
 
 /** Cassandra logs its inbound policy at startup (InboundConnectionInitiator.bind). */
 const describeListenerCheck = (policy: 'unencrypted' | 'optionally encrypted' | 'encrypted') =>
-  `The line "Listening on address" in system.log must show "encryption: ${policy}".`
+  `In the system.log of each restarted node, the line "Listening on address" must show "encryption: ${policy}".`
 
 /** Cassandra opens the keystore whenever `optional` is true, even if internode_encryption is none. */
 const listOperatorPreconditions = (nodes: readonly Node[]): readonly PlanPrecondition[] =>
@@ -176,8 +176,9 @@ const createConnectStep = (mode: InternodeEncryption, fallsBack: boolean): PlanS
     {
       title: 'Connect with TLS, and still accept unencrypted connections',
       verify: joinSentences(
-        'The new "successfully connected" lines in system.log must show "encryption = encrypted"',
-        mode === 'all' ? 'for every node.' : `for nodes in other ${mode === 'dc' ? 'datacenters' : 'racks'}.`,
+        'In the system.log of each restarted node,',
+        'the new "successfully connected" lines must show "encryption = encrypted"',
+        mode === 'all' ? 'for all peers.' : `for peers in other ${mode === 'dc' ? 'datacenters' : 'racks'}.`,
       ),
       isCombinable: fallsBack,
       outOfOrder: 'Without `optional: true`, a restarted node rejects the nodes that have not restarted yet.',
@@ -206,7 +207,10 @@ const createDisableSteps = (nodes: readonly Node[]): readonly PlanStep[] => [
     {
       title: 'Connect without TLS, and still accept TLS',
       preconditions: listOperatorPreconditions(nodes),
-      verify: 'The new "successfully connected" lines in system.log must show "encryption = unencrypted".',
+      verify: joinSentences(
+        'In the system.log of each restarted node,',
+        'the new "successfully connected" lines must show "encryption = unencrypted".',
+      ),
       outOfOrder: 'If a node stops accepting TLS in this step, it will reject the nodes that have not restarted yet.',
     },
     connectsWithTls,

@@ -125,7 +125,7 @@ function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
       createMoveClientsStep(removal),
       ...listRepairSteps(
         filterDurableKeyspaces(listNames(listReplicatedKeyspaces(cluster, datacenter))),
-        `Repair, so that ${successor} has the last writes of datacenter ${datacenter}`,
+        `Repair, so that ${successor} has the latest writes from datacenter ${datacenter}`,
         joinSentences(
           `Without the repair, writes that reached only datacenter ${datacenter} will be lost.`,
           `This includes writes whose hints have expired.`,

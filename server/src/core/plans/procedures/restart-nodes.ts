@@ -51,7 +51,7 @@ export const rollingRestartProcedure: Procedure = {
         nodes.length > 1 &&
           (sequentialReason === undefined
             ? joinSentences(
-                'The first node restarts alone, in case its configuration has an error.',
+                'The first node restarts alone, so that you notice a configuration error before more nodes restart.',
                 'The other nodes restart in batches. The nodes of one batch can be down together.',
               )
             : `The nodes restart one at a time, because ${sequentialReason}.`),

@@ -100,7 +100,7 @@ function checkTargetReplicas({ cluster }: PlanClusterState, from: string, to: st
     const factors = findRfByDatacenter(keyspace)
     return factors !== undefined && (factors.get(from) ?? 0) > 0 && (factors.get(to) ?? 0) === 0
   })
-  const description = `Datacenter ${to} must have replicas of every keyspace that ${from} has.`
+  const description = `Every keyspace with replicas in datacenter ${from} must also have replicas in ${to}.`
   return missing.length === 0
     ? { description, isMet: true }
     : { description: `${description} It has no replicas of ${missing.map(code).join(', ')}.`, isMet: false }
@@ -154,14 +154,15 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
     {
       description:
         `If datacenter ${from} was down for longer than the hint window, ` +
-        'first run `nodetool repair -full` on each of its nodes.',
+        'run `nodetool repair -full` on each of its nodes before you move the clients back.',
     },
     ...(gcGrace === undefined
       ? []
       : [
           {
             description: joinSentences(
-              `If datacenter ${from} was down for more than ${gcGrace}, wipe and rebuild it first.`,
+              `If datacenter ${from} was down for more than ${gcGrace} (gc_grace_seconds),`,
+              'wipe and rebuild it instead of repairing it.',
               'Otherwise, deleted data can come back.',
             ),
           },

@@ -157,7 +157,7 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
     title: 'Set storage_compatibility_mode to NONE',
     preconditions: [{ description: 'Every node has restarted in mode UPGRADING.' }],
     ...buildModeChange('NONE', node => !isInFinalMode(node)),
-    undo: 'Set the mode to `UPGRADING` and restart the node. It will not start in a mode earlier than `UPGRADING`.',
+    undo: 'Set storage_compatibility_mode to `UPGRADING` and restart the node. It will not start in an earlier mode.',
     outOfOrder:
       'Every node must be in mode UPGRADING first. Otherwise, NONE enables features that some nodes do not support.',
   })

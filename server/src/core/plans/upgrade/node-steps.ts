@@ -149,7 +149,7 @@ function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequireme
   )
   if (canRollBackInPlace)
     return joinSentences(
-      `${reinstall} The node should start with its current data. If it does not, restore snapshot ${snapshot}.`,
+      `${reinstall} Start the node with its current data. If it fails to start, restore snapshot ${snapshot}.`,
       'If you restored the snapshot, wait until all nodes run the old version, and then repair the node.',
     )
   return joinSentences(

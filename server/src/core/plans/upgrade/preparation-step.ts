@@ -41,7 +41,7 @@ export const createPreparationStep = (
     schemaAgreementPrecondition,
     {
       description:
-        'Each node has disk space for a snapshot, which can grow to the size of the data as compaction runs.',
+        'Each node has free disk space for a snapshot. As compaction runs, the snapshot can grow as large as the data.',
       verifyWith: 'df -h',
     },
   ],

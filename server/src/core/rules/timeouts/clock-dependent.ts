@@ -19,7 +19,8 @@ export default defineRule({
   description: 'Reports `cross_node_timeout: true` in Cassandra versions before 4.0.',
   rationale: joinSentences(
     'With cross_node_timeout, a replica measures the age of a request from a timestamp that the sending node sets.',
-    'If the clock of the sender is behind by more than the timeout, the replica drops all requests from the sender.',
+    "If the sender's clock is behind the replica's clock by more than the timeout,",
+    'the replica drops all requests from the sender.',
     'If the clock of the sender is ahead, the replica ignores the timestamp.',
     'The replica then measures the age from the arrival of the request.',
   ),

@@ -42,7 +42,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'If a consistency level needs replicas in another datacenter,',
-    'each request spends a round trip on the network in addition to the work on the replicas.',
+    'each request waits for a round trip to that datacenter, and also for the replicas to do their work.',
     'If the round trip takes half of the timeout or more,',
     'a pause on the link or on a node is enough to time out the request.',
     'If it takes the whole timeout, every request times out.',
