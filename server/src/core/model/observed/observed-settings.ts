@@ -38,7 +38,7 @@ export function findPrintedSetting(
 export function findPrintedSeeds(output: SettingsOutput): Located<readonly string[]> | undefined {
   const settings = indexSettings(output)
   const printed = (settings.get('seed_provider.parameters') ?? settings.get('seed_provider'))?.value
-  const list = printed && /\{"?seeds(?:=|":")([\w.:,[\] -]{1,5000})"?\}/.exec(printed.value)?.[1]
+  const list = printed && /^[\w.$]*\{"?seeds(?:=|":")([\w.:,[\] -]+)"?\}/.exec(printed.value)?.[1]
   if (!printed || !list) return undefined
   return located(
     list
