@@ -3,7 +3,13 @@ import { describe, expect, test } from 'vitest'
 import type { CheckReport } from '../../server/src/cli/print-json.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport, type ResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { createRunningNodes, formatDescribeCluster, formatRing, formatSettingsTable, formatStatus } from '../saved-outputs.ts'
+import {
+  createRunningNodes,
+  formatDescribeCluster,
+  formatRing,
+  formatSettingsTable,
+  formatStatus,
+} from '../saved-outputs.ts'
 import { unwrap } from '../unwrap.ts'
 import {
   declareNode,

@@ -81,7 +81,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           message: joinSentences(
             msg`Versions of wireguard-tools before ${error.acceptedFrom} reject \`${error.value}\`,`,
             'so the interface will not be configured.',
-            'Remove the `+` or `-` sign before the prefix.',
+            'List only the prefixes that the peer should have, without `+` or `-`.',
           ),
           entities: [settingEntity(parsed, 'AllowedIPs')],
         }
