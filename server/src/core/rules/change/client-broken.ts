@@ -28,8 +28,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'An application needs its contact points only when it starts.',
-    'If they are gone, the application fails at its next restart, long after the edit.',
-    'The application fails immediately if its local datacenter is gone.',
+    'If you remove those nodes, the application fails at its next restart, long after the edit.',
+    'The application fails immediately if you remove its local datacenter.',
     'It also fails immediately if the nodes require TLS or a password, and the application connects without them.',
   ),
   remedy: 'Change and restart the client first. Then edit the cluster.',

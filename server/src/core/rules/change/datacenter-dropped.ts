@@ -22,8 +22,8 @@ export default defineRule({
   title: 'keyspace removed from a datacenter that still has nodes',
   description:
     'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
-    'if clients there use a level such as LOCAL_QUORUM. Foretell reads the consistency level from foretell.yaml or ' +
-    'from the client configuration files.',
+    'if clients there use a local consistency level, such as LOCAL_QUORUM. Foretell reads that level from ' +
+    'foretell.yaml or from the client configuration files.',
   rationale:
     'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',

@@ -15,7 +15,7 @@ export default defineRule({
   appliesTo: 'production',
   title: 'system property that disables a safety check',
   description: joinSentences(
-    'Reports a configuration file that sets a system property for emergencies, such as',
+    'Reports a configuration file that sets an emergency-only system property, such as',
     '`-Dcassandra.ignore_rack=true`.',
   ),
   rationale: joinSentences(

@@ -17,7 +17,7 @@ export default defineRule({
   title: 'down node that is shown in the wrong datacenter',
   description: joinSentences(
     'Reports a down node that `nodetool status` shows in the wrong datacenter.',
-    'Typical signs are `UNKNOWN_DC`, or `DC1` with rack `r1`.',
+    'Typical signs are the fallback names: `UNKNOWN_DC`, or `DC1` with rack `r1`.',
     'Another sign is that other saved output shows a different datacenter.',
     'The rule checks only nodes whose load is unknown (`?` in the Load column).',
   ),

@@ -15,7 +15,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'cassandra.yaml for a different version than the specified one',
+  title: 'cassandra.yaml that does not match the configured Cassandra version',
   description: joinSentences(
     'Reports a cassandra.yaml that does not fit the Cassandra version that you specified, for example in',
     'foretell.yaml.',

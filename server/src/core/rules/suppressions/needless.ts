@@ -27,8 +27,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Delete the suppression.',
-    'If the finding says that `entity` is ambiguous, keep the suppression and set `entity` to one of the names that',
-    'the finding lists.',
+    'The exception is a suppression in foretell.yaml whose `entity` field is ambiguous.',
+    'In that case, set `entity` to one of the names that the finding lists.',
   ),
   sources: ['Foretell: suppressions'],
   invalid: `
