@@ -37,7 +37,7 @@ const getVerdict = async (args: string[], operation: string, level: string, clie
 describe('JSON output', () => {
   test('has exactly the keys of version 1', async () => {
     const report = await simulate('--lose', 'node:db1')
-    expect(Object.keys(report)).toEqual(['version', 'clusters', 'coverage'])
+    expect(Object.keys(report)).toEqual(['version', 'clusters', 'meshes', 'coverage'])
     expect(report.version).toBe(1)
     const [cluster] = report.clusters
     expect(Object.keys(cluster)).toEqual([

@@ -48,13 +48,17 @@ function sharesKeys(first: NamedWorkspace, second: NamedWorkspace): boolean {
 }
 
 /**
- * Changes the cluster name and addresses. Nodes with the same cluster name and a shared seed form one cluster, wherever
- * their files are.
+ * Changes the cluster name, addresses and host IDs. Nodes with the same cluster name and a shared seed form one
+ * cluster, wherever their files are, and so do saved outputs with the same host IDs.
  */
 function renameCluster(files: readonly SourceFile[]): readonly SourceFile[] {
   return files.map(({ path, text }) => ({
     path,
-    text: text.replaceAll('cluster_name: prod', 'cluster_name: late').replaceAll(/\b10\.(?=\d+\.\d+\.\d)/g, '11.'),
+    text: text
+      .replaceAll('cluster_name: prod', 'cluster_name: late')
+      .replaceAll('Name: prod', 'Name: late')
+      .replaceAll(/\b10\.(?=\d+\.\d+\.\d)/g, '11.')
+      .replaceAll(/(?<=\b[\da-f]{8}-)[\da-f]{4}(?=-[\da-f]{4}-)/g, 'ffff'),
   }))
 }
 

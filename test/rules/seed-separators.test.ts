@@ -181,7 +181,9 @@ ${cassandraYaml('{{ ansible_host }}', seeds)}`
   })
 
   test('a join whose result is converted later is not reported', () => {
-    expect(listProblems(findAll(playbook(`"{{ discovered | join(' ') | replace(' ', ',') }}"`)))).toEqual([])
+    expect(
+      listProblems(findAll(playbook(`"{{ ansible_all_ipv4_addresses | join(' ') | replace(' ', ',') }}"`))),
+    ).toEqual([])
   })
 
   test('a loop gets no fix that would leave a trailing comma', () => {

@@ -8,6 +8,8 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { listEnclosingLines } from '../../syntax/comments/comment-syntax.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { type ExpiryDate, parseExpiryDate } from './expiry-date.ts'
 
 export interface DateProblem {
@@ -41,9 +43,13 @@ const marker = 'foretell:'
 const directivePattern = /^([ \t]*)(?:#+|--|\/\/|[!;]|\{#-?)[ \t]*foretell:[ \t]*ignore(-file)?/
 const emptyOrCommentPattern = /^[ \t]*(?:#|--|\/\/|[!;]|\{#|$)/
 
+/** Such code is not checked. A bundle of Foretell itself is full of example comments. */
+const isGeneratedCode = (file: SourceFile): boolean =>
+  detectProgrammingLanguage(file.path) !== undefined && classifySourceCodeFile(file, '') === 'generated'
+
 /** Returns every suppression comment of a file, in order. */
 export const getSuppressionComments = memoize((file: SourceFile): readonly SuppressionComment[] => {
-  if (!file.text.includes(marker)) return []
+  if (!file.text.includes(marker) || isGeneratedCode(file)) return []
   const comments: SuppressionComment[] = []
   const starts = getLineStarts(file)
   let markerOffset = file.text.indexOf(marker)

@@ -112,7 +112,6 @@ function checkTemplateText(list: Span): Problem | undefined {
     newText: ',',
   }))
   if (edits.length === 0) return undefined
-  const editsByOrigin = new Map(edits.map(edit => [getOriginKey(edit.span), edit]))
   return {
     effect: 'breaks-later',
     message: joinSentences(
@@ -121,7 +120,7 @@ function checkTemplateText(list: Span): Problem | undefined {
       'It cannot resolve seeds that are joined this way, and a node without a usable seed will not start.',
       'Separate the seeds with commas.',
     ),
-    fixes: () => [{ title: fixTitle, safe: false, edits: [...editsByOrigin.values()] }],
+    fixes: () => [{ title: fixTitle, safe: false, edits }],
   }
 }
 
@@ -151,7 +150,8 @@ function separateWithCommas(node: Node): readonly Fix[] {
 
 /** Edits only the separators, so that the fix also applies where a template assembles the list from variables. */
 function replaceSeparators(list: Span): readonly TextEdit[] {
-  const editsByOrigin = new Map<string, TextEdit>()
+  const edits: TextEdit[] = []
+  const textByOrigin = new Map<string, string>()
   for (const { 0: separator, index } of getSpanText(list).matchAll(/[\s;,]+/g)) {
     const span = createSpan(list.file, list.start + index, list.start + index + separator.length)
     const isAtEdge = span.start === list.start || span.end === list.end
@@ -160,11 +160,11 @@ function replaceSeparators(list: Span): readonly TextEdit[] {
     const newText = isHarmless ? separator : replacement
     const key = getOriginKey(span)
     // A template loop that also emits its separator after the last seed needs more than a comma.
-    if ((editsByOrigin.get(key)?.newText ?? newText) !== newText || isUnquotedInFlowCollection(resolveOrigin(span)))
-      return []
-    editsByOrigin.set(key, { span, newText })
+    if ((textByOrigin.get(key) ?? newText) !== newText || isUnquotedInFlowCollection(resolveOrigin(span))) return []
+    textByOrigin.set(key, newText)
+    if (separator !== newText) edits.push({ span, newText })
   }
-  return [...editsByOrigin.values()].filter(({ span, newText }) => getSpanText(span) !== newText)
+  return edits
 }
 
 /**
