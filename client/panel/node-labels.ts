@@ -17,16 +17,19 @@ export function abbreviateNodeNames(
   const fits = (labels: readonly string[]) => labels.every(label => label.length <= maxLength)
   const names = sites.flat()
   const labels =
-    [names, dropSharedParts(names)].find(fits) ??
+    [names, dropSharedParts(names, maxLength)].find(fits) ??
     sites.flatMap(siteNames => {
-      const siteLabels = fits(siteNames) ? siteNames : dropSharedParts(siteNames)
+      const siteLabels = fits(siteNames) ? siteNames : dropSharedParts(siteNames, maxLength)
       return siteLabels.map(label => cropAroundDifference(label, siteLabels, maxLength))
     })
   return new Map(names.map((name, index) => [name, labels[index]!]))
 }
 
-/** Drops the leading and trailing parts that all names have. An ellipsis stands for the leading ones. */
-function dropSharedParts(names: readonly string[]): readonly string[] {
+/**
+ * Drops the leading and trailing parts that all names have. An ellipsis stands for the leading ones. A suffix other than
+ * a domain stays if it fits, because the label `…r1` for pod `shop-dc1-r1-sts-0` would read as the name of its rack.
+ */
+function dropSharedParts(names: readonly string[], maxLength: number): readonly string[] {
   if (names.length < 2) return names
   const partLists = names.map(splitName)
   const minLength = partLists.reduce((min, { length }) => Math.min(min, length), Number.POSITIVE_INFINITY)
@@ -34,10 +37,14 @@ function dropSharedParts(names: readonly string[]): readonly string[] {
   let [leading, trailing] = [0, 0]
   while (leading < minLength - 1 && isShared(leading)) leading++
   while (leading + trailing < minLength - 1 && isShared(-1 - trailing)) trailing++
-  return partLists.map(parts => {
-    const rest = parts.slice(leading, parts.length - trailing).join('')
-    return leading > 0 ? `…${rest.slice(1)}` : rest
-  })
+  const buildLabels = (droppedCount: number) =>
+    partLists.map(parts => {
+      const rest = parts.slice(leading, parts.length - droppedCount).join('')
+      return leading > 0 ? `…${rest.slice(1)}` : rest
+    })
+  const withSuffix = buildLabels(0)
+  const keepsSuffix = withSuffix.every(label => label.length <= maxLength && !label.includes('.'))
+  return keepsSuffix ? withSuffix : buildLabels(trailing)
 }
 
 /** Crops a label so that it ends with the part in which it differs from the most similar other label. */

@@ -25,7 +25,7 @@ describe('node labels', () => {
         ['payments-newyork-a-sts-0', 'payments-newyork-b-sts-0'],
       ],
       12,
-      ['…0', '…1', '…a', '…b'],
+      ['…0', '…1', '…a-sts-0', '…b-sts-0'],
     ],
     [
       'one name that is unlike the others',
@@ -33,6 +33,7 @@ describe('node labels', () => {
       10,
       ['…rod-lon-1', '…od-lon-12', 'backup'],
     ],
+    ['a suffix that does not fit', [['shop-r1-sts-0', 'shop-r2-sts-0']], 8, ['…r1', '…r2']],
     ['no separators', [['cassandraprod001', 'cassandraprod002']], 8, ['…prod001', '…prod002']],
     ['a single node', [['cass-prod-lon-1.example.com']], 8, ['…d-lon-1']],
   ])('keep the part that differs: %s', (_, sites, maxLength, expected) => {
