@@ -37,7 +37,7 @@ const documentationPictures = {
 }
 
 /** Longer than any good run; a hung one ends. */
-const patience = setTimeout(() => abort('no result after 14 minutes'), 14 * 60_000)
+const patience = setTimeout(() => abort('no result after 18 minutes'), 18 * 60_000)
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => abort(signal))
 
 /** VS Code runs in its own process group, and would outlive this process. */

@@ -36,6 +36,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await page.keyboard.press('Enter')
     await word('phi_convict_threshold').waitFor()
     await problem('phi_convict_treshold').waitFor({ state: 'detached' })
+    await page.keyboard.press('Control+S')
   })
 
   await step('a WireGuard file is coloured and judged against its network', async () => {
@@ -86,7 +87,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await whatIf.locator('.sentence.fail', { hasText: 'Keyspace shop, clients in frankfurt: LOCAL_QUORUM' }).waitFor()
     await runCommand('View: Toggle Panel Visibility')
     await runCommand('View: Toggle Primary Side Bar Visibility')
-    await whatIf.locator('td.fails').first().click()
+    await whatIf.locator('td.chosen.fails[title^="Keyspace shop, clients in frankfurt: LOCAL_QUORUM"]').waitFor()
     await whatIf.locator('.why', { hasText: /needs \d live replica/ }).waitFor()
     await picture('simulate')
   })
