@@ -1,6 +1,6 @@
 /** Tests that the files that are recognized by their content are watched, synchronized and have editor features. */
 import { afterEach, expect, test } from 'vitest'
-import type { CodeAction, Connection, Hover, RegistrationParams } from 'vscode-languageserver'
+import type { CodeAction, CodeLens, Connection, Hover, RegistrationParams } from 'vscode-languageserver'
 import { createClientFileAccess } from '../../server/src/entry/client-files.ts'
 import { createRunningNodes, formatStatus } from '../saved-outputs.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
@@ -157,4 +157,17 @@ test('saved output is registered for highlighting, and a Spring file for rename'
   expect(findSelector('semanticTokens')).toEqual([{ scheme: 'file', pattern: '**/workspace/incident' }])
   expect(findSelector('rename')).toEqual([{ scheme: 'file', pattern: '**/workspace/app/application.yml' }])
   expect(lsp.published.get('incident')!.map(({ code }) => code)).toContain('live/nodes-down')
+})
+
+test('only the lenses of a file with keyspaces wait for a resolve request', async () => {
+  const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
+  const capabilities = { textDocument: { codeLens: { resolveSupport: { properties: ['command'] } } } }
+  const lsp = await startLspSession({ 'cluster.yaml': resource, 'schema.cql': schema }, { capabilities })
+  sessions.push(lsp)
+  const listTitles = async (path: string) => {
+    const lenses = await lsp.request<CodeLens[]>('textDocument/codeLens', { textDocument: { uri: lsp.uri(path) } })
+    return lenses.map(({ command }) => command?.title)
+  }
+  expect(await listTitles('cluster.yaml')).toEqual(['Simulate outage of one of these 3 nodes…'])
+  expect(new Set(await listTitles('schema.cql'))).toEqual(new Set([undefined]))
 })

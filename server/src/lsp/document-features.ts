@@ -42,14 +42,15 @@ function registerAnnotationHandlers(connection: Connection, runner: LspRequestRu
   const lenses = createLspResolveCache<CodeLens>()
   const hints = createLspResolveCache<InlayHint>()
   connection.onCodeLens(params => {
-    const isLazy = getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command') === true
-    const items = withDocument('code lens', params, [], ({ snapshot, path, toUri }) =>
-      (getSettings()?.codeLenses ? getCodeLenses(snapshot, path) : []).map(lens => {
-        const codeLens = toCodeLens(lens, toUri, hasClientCommands())
-        return isLazy ? codeLens : { ...codeLens }
-      }),
-    )
-    return lenses.defer(items, isLazy ? ['command'] : [])
+    const canResolve = getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command')
+    return withDocument('code lens', params, [], ({ snapshot, path, toUri }) => {
+      const found = getSettings()?.codeLenses ? getCodeLenses(snapshot, path) : []
+      const items = found.map(lens => toCodeLens(lens, toUri, hasClientCommands()))
+      // Only the title of a keyspace is slow enough to defer. If a refresh overtakes a resolve request, VS Code keeps
+      // the disposed command of the old lens, and a click fails until the next refresh.
+      const isLazy = canResolve && found.some(({ command }) => command?.name === 'foretell.showKeyspace')
+      return isLazy ? lenses.defer(items, ['command']) : items.map(item => ({ ...item }))
+    })
   })
   connection.onCodeLensResolve(lens => withFallback('code lens', lens, () => lenses.resolve(lens)))
   connection.languages.inlayHint.on(params => {

@@ -7,25 +7,9 @@ import type { Stage } from './stage-types.ts'
 
 const findLens = (page: Page, text: string) => page.locator('.codelens-decoration a', { hasText: text }).first()
 
-/** Opening a file refreshes its lenses, and a click on a lens that is being replaced does nothing. */
-async function openPanelWithLens(page: Page, text: string): Promise<void> {
-  for (let attempt = 1; ; attempt++) {
-    await findLens(page, text).click()
-    try {
-      return await page.locator('.tab.active', { hasText: 'What if' }).waitFor({ timeout: 8000 })
-    } catch (error) {
-      if (attempt === 3) throw error
-    }
-  }
-}
-
 /** Moves the cursor to a position such as `7:21`, and runs a command there. */
-async function runAt({ page, typeInPalette, runCommand }: Stage['editor'], position: string, command: string) {
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('F1')
-  await typeInPalette(`:${position}`)
-  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'line' }).first().waitFor()
-  await page.keyboard.press('Enter')
+async function runAt({ goTo, runCommand }: Stage['editor'], position: string, command: string) {
+  await goTo(position)
   await runCommand(command)
 }
 
@@ -51,7 +35,7 @@ export async function nodetoolOutput({ editor, folder, step, picture, whatIf, st
     await page.locator('.monaco-hover', { hasText: 'Other nodes that are down' }).first().waitFor()
     await picture('saved')
     await page.keyboard.press('Escape')
-    await openPanelWithLens(page, 'Show what fails')
+    await findLens(page, 'Show what fails').click()
     await whatIf.locator('.snapshot', { hasText: 'cluster.txt' }).waitFor()
     await runCommand('View: Close All Editors')
   })
@@ -103,7 +87,7 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
   })
   await step('the lens of a HOCON file opens the map with its clients', async () => {
     await openFile('application.conf')
-    await openPanelWithLens(page, 'datacenter us-east')
+    await findLens(page, 'datacenter us-east').click()
     await whatIf.locator('.clients li', { hasText: 'Client orders' }).waitFor()
     await whatIf.locator('.sentence', { hasText: 'Down: datacenter us-east' }).waitFor()
     await picture('failover')
