@@ -165,7 +165,7 @@ function renderFootnotes(failure: ClusterFailureReport, visibleOutcomes: readonl
     ...(visibleOutcomes.some(({ verdict }) => verdict === 'partial' || verdict === 'unknown')
       ? ['◐ Part of the data is unavailable. The percentage is the unavailable share, and ~ marks an estimate.']
       : []),
-    ...(visibleOutcomes.some(isPreexistingOutcome) ? ['Gray: the request fails even with all nodes up.'] : []),
+    ...(visibleOutcomes.some(isPreexistingOutcome) ? ['Unshaded failures occur even with all nodes up.'] : []),
     ...(visibleOutcomes.some(outcome => outcome.dependsOnCoordinator)
       ? ['* The request fails on some coordinators.']
       : []),
