@@ -236,6 +236,6 @@ async function requestActions(lsp: LspSession, only?: readonly string[]): Promis
 }
 
 const requestLenses = (lsp: LspSession) =>
-  lsp.request<CodeLens[]>('textDocument/codeLens', selectAll(lsp, pathByFormat['cassandra.yaml']))
+  lsp.request<CodeLens[]>('textDocument/codeLens', selectAll(lsp, pathByFormat.CQL))
 const requestHints = (lsp: LspSession) =>
   lsp.request<InlayHint[]>('textDocument/inlayHint', selectAll(lsp, pathByFormat.WireGuard))
