@@ -78,6 +78,13 @@ describe('two workspaces side by side have the same findings as each alone', () 
   for (const [i, first] of samples.entries())
     for (const second of samples.slice(i)) test(`${first.name} and ${second.name}`, () => expectUnion(first, second))
 
+  test('a table of keyspaces stays with the files beside it, not with the status of another folder', () => {
+    const [keyspaces, status] = ['live/drift-keyspace', 'live/topology-changing'].map(
+      id => examples.find(({ name }) => name === id)!,
+    )
+    expectUnion(keyspaces!, status!)
+  })
+
   test(`${pairCount} random pairs, seed ${seed}, ${corpus ? 'with' : 'without'} the corpus`, () => {
     const workspaceArbitrary = fc.constantFrom(...workspacesWithCluster)
     const property = fc.property(workspaceArbitrary, workspaceArbitrary, (first, second) => {

@@ -4,6 +4,7 @@
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { dirName } from '../../source/source-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -41,7 +42,9 @@ export function joinOutputs(
     return cache.getOrCompute(`${file.path} ${start} ${group.length}`, inputs, () => mergeOutputs(group))
   }
   const drafts = groups.map((declared): ClusterDraft => ({ declared, outputs: [], hasMembers: false }))
-  const outputGroups = groupOutputs(keyed).map(group => ({ group, merged: merge(group) }))
+  const outputGroups = [...groupBy(keyed, output => isNearerToFiles(output, keyed, drafts)).values()]
+    .flatMap(groupOutputs)
+    .map(group => ({ group, merged: merge(group) }))
   const leftovers = assignToDeclaredClusters(outputGroups, drafts)
   const isCluster = ({ merged }: OutputGroup) =>
     [...merged.nodes.keys()].some(node => node.isMember || node.logSettings || node.tableSettings)
@@ -190,6 +193,20 @@ function measureProximity(group: readonly KeyedOutput[], { declared, outputs }: 
   const paths =
     declared.length > 0 ? declared.map(getDeclaringPath) : outputs.map(({ output }) => output.span.file.path)
   return paths.reduce((max, other) => Math.max(max, countCommonFolders(path, other)), -1)
+}
+
+/**
+ * An output that names no node, such as a table of keyspaces, must not go with the `nodetool status` of another folder
+ * if the files of some cluster are nearer.
+ */
+function isNearerToFiles(keyed: KeyedOutput, all: readonly KeyedOutput[], drafts: readonly ClusterDraft[]): boolean {
+  const namesNodes = ({ keys }: KeyedOutput) => keys.some(own => own.length > 0)
+  if (namesNodes(keyed)) return false
+  const depth = Math.max(0, ...drafts.map(draft => measureProximity([keyed], draft)))
+  const { path } = keyed.output.span.file
+  return (
+    depth > 0 && !all.some(other => namesNodes(other) && countCommonFolders(path, other.output.span.file.path) >= depth)
+  )
 }
 
 function findNearest(group: readonly KeyedOutput[], drafts: readonly ClusterDraft[]): ClusterDraft | undefined {
