@@ -45,6 +45,8 @@ function showTargetPicker(items: readonly TargetItem[]): Promise<readonly Target
   picker.placeholder = 'Type a name and press Enter, or check everything that is down at the same time'
   picker.canSelectMany = true
   picker.matchOnDescription = true
+  // When the palette closes over the what-if panel, the panel takes the focus back late, which would close the picker.
+  picker.ignoreFocusOut = true
   picker.items = items
   return new Promise(resolve => {
     picker.onDidAccept(() => {

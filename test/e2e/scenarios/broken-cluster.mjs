@@ -95,13 +95,15 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   await step('Simulate Failure… takes the typed name, or the highlighted row, when nothing is checked', async () => {
     await runCommand('Foretell: Simulate Failure…')
     await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
+    // The panel may take the focus back, so the keys go to the input itself.
+    const input = quickInput.locator('input[type=text]').first()
     await typeInPalette('ams3')
-    await page.keyboard.press('Enter')
+    await input.press('Enter')
     await whatIf.locator('.sentence', { hasText: 'Down: node ams3' }).waitFor()
     await runCommand('Foretell: Simulate Failure…')
     await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
-    await page.keyboard.press('ArrowDown')
-    await page.keyboard.press('Enter')
+    await input.press('ArrowDown')
+    await input.press('Enter')
     await whatIf.locator('.sentence', { hasText: 'Down: datacenter' }).waitFor()
     await whatIf.locator('td.chosen.fails').waitFor()
   })
