@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 
 const root = join(import.meta.dirname, '..')
 
-/** Limits for one bundle. The size limit is a little above the actual size, so review any larger growth before raising it. */
+/** Limits for one bundle. The size limit is a little above the actual size. Review the growth before raising it. */
 interface BundleLimits {
   readonly file: string
   /** Input files that the bundle must not contain. */

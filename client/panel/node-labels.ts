@@ -26,8 +26,8 @@ export function abbreviateNodeNames(
 }
 
 /**
- * Drops the leading and trailing parts that all names have. An ellipsis stands for the leading ones. A suffix other than
- * a domain stays if it fits, because the label `…r1` for pod `shop-dc1-r1-sts-0` would read as the name of its rack.
+ * Drops the leading and trailing parts that all names have. An ellipsis stands for the leading ones. A suffix other
+ * than a domain stays if it fits, because the label `…r1` for pod `shop-dc1-r1-sts-0` would read as its rack's name.
  */
 function dropSharedParts(names: readonly string[], maxLength: number): readonly string[] {
   if (names.length < 2) return names

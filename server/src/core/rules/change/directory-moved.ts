@@ -24,7 +24,7 @@ export default defineRule({
     'Without its data, a node acts like a new node.',
     'It will not start if its address is already known to another running node.',
     'Otherwise, it can start with no data.',
-    'Without its commit log, a node loses unflushed writes, unless it was shut down cleanly.',
+    'Without its commit log, a node loses the writes that it has not flushed, unless it was shut down cleanly.',
     'Hints in the old directory are never delivered.',
   ),
   remedy:

@@ -58,7 +58,7 @@ MTU = 1420
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 AllowedIPs = +10.20.1.12/32
-#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: sign
+#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: without
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
