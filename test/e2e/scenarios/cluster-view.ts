@@ -147,7 +147,8 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     assert.match(readFileSync(join(folder, migration), 'utf8'), /'frankfurt': 2/)
   })
   await step('the checklist keeps its ticks after a reload', async () => {
-    await page.reload()
+    // Unlike the browser's reload, the command first saves the list of open editors.
+    await Promise.all([page.waitForEvent('load'), runCommand('Developer: Reload Window')])
     await plan.getByRole('checkbox', { checked: true }).waitFor()
   })
 }
