@@ -18,7 +18,7 @@ export default defineRule({
     'If the versions differ only in the patch number, such as 4.1.9 and 4.1.10, the finding is informational.',
   ),
   rationale: joinSentences(
-    'A cluster with mixed versions is meant to last only as long as a rolling upgrade.',
+    'A cluster should run mixed versions only during a rolling upgrade.',
     'Repairs, schema changes and topology changes are not safe between major versions.',
   ),
   remedy: 'Finish the upgrade. `foretell plan upgrade` lists the steps.',

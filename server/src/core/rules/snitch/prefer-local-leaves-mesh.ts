@@ -27,7 +27,7 @@ export default defineRule({
     'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
   ),
   remedy:
-    'Set `prefer_local=false`. If the traffic is meant to bypass the tunnel, enable internode encryption instead.',
+    'Set `prefer_local=false`. If you want the traffic to bypass the tunnel, enable internode encryption instead.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
   invalid: `
 #- cluster: 1x2
