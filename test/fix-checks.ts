@@ -80,9 +80,12 @@ function listNewProblems(fixed: Finding, before: readonly Finding[], after: read
     .map(({ severity, rule, message }) => `new ${severity} ${rule}: ${message}`)
 }
 
-/** Maps a rule to another rule that cannot be evaluated until the first rule's finding is resolved. */
-const blockedRules: Readonly<Record<string, string>> = {
+/** Maps a rule to another rule that may take over once the first rule's finding is gone. */
+const successorRules: Readonly<Record<string, string>> = {
+  // An assertion cannot fail until it can be decided.
   'assertions/undecidable': 'assertions/failed',
+  // Once a host's key is unknown, a section without its address looks like a section for another host.
+  'mesh/address-not-allowed': 'mesh/one-sided-peer',
 }
 
 /**
@@ -90,7 +93,7 @@ const blockedRules: Readonly<Record<string, string>> = {
  * superseded finding appears when the superseding one is resolved.
  */
 function wasHiddenBy({ rule: id }: Finding, { rule: fixed }: Finding): boolean {
-  if (blockedRules[fixed] === id) return true
+  if (successorRules[fixed] === id) return true
   if (/^syntax\/(?:merge-conflict|yaml-unreadable)$/.test(fixed)) return true
   const group = fixed.slice(0, fixed.indexOf('/'))
   const { supersededBy = [] } = allRules.find(rule => rule.id === id) ?? {}

@@ -31,11 +31,7 @@ export default defineRule({
   remedy: 'Add the missing [Peer] section on the other host, or delete the one-sided section.',
   errorMessages: ['Received invalid initiation message'],
   sources: ['Measured with three nodes: if A lists B but B does not list A, there is no handshake and no error'],
-  supersededBy: [
-    // Reports the same missing address if the keys are known.
-    { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
-    { rule: 'mesh/wrong-public-key', sharing: 'tunnel' },
-  ],
+  supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
 #- db1/wg0.conf
 [Interface]
