@@ -200,11 +200,7 @@ export function checkInvariants(
   const time = performance.now() - startTime
   if (!snapshot) return faults
   checkTime(files, time, faults)
-  // A reader that stops at a size limit is reported in the same way, but has not failed.
-  const stoppedReaders = snapshot.findings.flatMap(({ message, cause }) =>
-    message.includes('exceed a limit') ? cause : [],
-  )
-  for (const rule of snapshot.failedRules) if (!stoppedReaders.includes(rule)) faults.add(`a rule throws: ${rule}`)
+  for (const rule of snapshot.failedRules) faults.add(`a rule throws: ${rule}`)
   const serialized = serializeFindings(snapshot)
   const invalidFindingSpan = findInvalidSpan(
     collectContents(

@@ -56,9 +56,11 @@ test.each<[string, Files]>([
     },
   ],
 ])('%s exceed a limit', (_, files) => {
-  const { findings, coverage } = analyze(files)
+  const { findings, coverage, failedRules } = analyze(files)
   expect(findings.map(({ message }) => message).join()).toContain(inputLimits.yamlAliasExpansion.counted)
   expect(coverage.complete).toBe(false)
+  // These would be logged as bugs in Foretell.
+  expect(failedRules).toEqual([])
 })
 
 test.each<[string, Files]>([

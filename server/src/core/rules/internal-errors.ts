@@ -24,10 +24,15 @@ export function createInternalErrorViolation(component: string, error: unknown, 
   }
 }
 
-/** Creates the violation for a deployment that exceeds a size limit. `fileKind` is a plural noun. */
+/**
+ * Creates the violation for a deployment that exceeds a size limit. `fileKind` is a plural noun. It has no `cause`,
+ * because nothing crashed.
+ */
 export function createLimitViolation(fileKind: string, error: LimitExceededError, span: Span): Violation {
   return {
-    ...createInternalErrorViolation(`reader of ${fileKind}`, undefined, span),
+    span,
+    effect: 'informs',
+    certainty: 'proven',
     message: joinSentences(
       msg`The ${fileKind} were not analyzed because they exceed a limit: ${error.message}.`,
       'Exclude some of these files in foretell.yaml.',

@@ -93,8 +93,8 @@ export function deduplicateInternalErrors(findings: readonly RawFinding[]): {
   readonly failedRules: readonly string[]
 } {
   const failedRules = new Set<string>()
-  const kept = findings.filter(({ rule, cause = '' }) => {
-    if (rule !== internalErrorRuleId) return true
+  const kept = findings.filter(({ rule, cause }) => {
+    if (rule !== internalErrorRuleId || cause === undefined) return true
     const isNew = !failedRules.has(cause)
     failedRules.add(cause)
     return isNew
