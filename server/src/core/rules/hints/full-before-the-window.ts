@@ -17,7 +17,7 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'hint size limit reached before the hint window ends',
   description: joinSentences(
-    'Reports hints that will reach max_hints_size_per_host before max_hint_window ends, if a datacenter goes down.',
+    'Reports that a datacenter outage would fill max_hints_size_per_host before max_hint_window ends.',
     'Uses the write load from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
@@ -78,7 +78,7 @@ workloads:
       message: joinSentences(
         `If datacenter ${forecast.failedDatacenter} goes down, hints will reach max_hints_size_per_host`,
         `after ${timeToCap}. That is before the hint window of ${formatDuration(window)} ends.`,
-        'Further hints will be dropped, so that datacenter will miss writes until it is repaired.',
+        'Further hints will be dropped. The datacenter will miss those writes until it is repaired.',
         `Raise max_hints_size_per_host, or run a repair after any outage that is longer than ${timeToCap}.`,
       ),
       entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],

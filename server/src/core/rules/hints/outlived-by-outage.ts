@@ -30,6 +30,8 @@ export default defineRule({
     'After a long outage, repair the nodes that were down before you let them serve clients again.',
     'Alternatively, raise max_hint_window in advance.',
     'A longer window needs more disk space on the coordinators.',
+    'If a node was down for longer than gc_grace_seconds, a repair can bring deleted rows back.',
+    'Replace that node with an empty one instead.',
   ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',
@@ -72,10 +74,14 @@ longestOutage: 2h
         `but hints are stored for only ${formatDuration(minWindow)}`,
         affectedNodes.length === cluster.nodes.length ? 'on all nodes.' : msg`on [node|nodes] ${affectedNodes}.`,
         'Nodes that are down for longer will miss writes.',
-        tablesAtRisk.length > 0 &&
-          msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))}.`,
         'Either repair those nodes before they serve clients again,',
         `or raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}.`,
+        tablesAtRisk.length > 0 &&
+          joinSentences(
+            msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))}.`,
+            'A repair does not prevent this.',
+            'If a node was down for longer than gc_grace_seconds, replace it with an empty node.',
+          ),
       ),
       related:
         setting.kind === 'known' && setting.span

@@ -28,7 +28,7 @@ export default defineRule({
   rationale: joinSentences(
     'With hint_window_persistent_enabled, a coordinator checks the age of its oldest hint for a node.',
     'While that hint is older than max_hint_window, the coordinator stores no new hints for the node.',
-    'If the node goes down again in that time, it misses all writes, and nothing reports this.',
+    'If the node goes down again in that time, it gets no hints for the writes that it misses. No error is logged.',
   ),
   remedy: 'Raise hinted_handoff_throttle to deliver hints faster, and run a repair after a second outage.',
   sources: [
@@ -77,10 +77,10 @@ longestOutage: 2h
         `After an outage of ${formatDuration(outage.value)},`,
         'some hints will still be undelivered when max_hint_window ends.',
         'Cassandra stores no new hints until the old ones are delivered.',
-        'So no hints are stored',
-        `from ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
-        `to ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })} after the first outage began.`,
-        'If the datacenter goes down again during that time, run a repair afterward.',
+        'Counted from the start of the first outage, this gap',
+        `begins after ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
+        `and ends after ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })}.`,
+        'If the datacenter goes down again during the gap, run a repair afterward.',
       ),
       entities: [cluster],
     }

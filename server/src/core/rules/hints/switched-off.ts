@@ -30,7 +30,11 @@ export default defineRule({
     'A coordinator stores writes for a replica that is down and replays them when the replica is back.',
     'Without hints, a node misses writes every time it restarts. Only a repair restores them.',
   ),
-  remedy: 'Set hinted_handoff_enabled to true. If hints are disabled on purpose, run a repair after every outage.',
+  remedy: joinSentences(
+    'Set hinted_handoff_enabled to `true`.',
+    'If a datacenter is reported, remove it from hinted_handoff_disabled_datacenters.',
+    'If hints are disabled on purpose, run a repair after every outage.',
+  ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
   supersededBy: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
   invalid: `

@@ -19,7 +19,7 @@ export default defineRule({
   description: 'Reports a name in hinted_handoff_disabled_datacenters that matches no datacenter of the cluster.',
   rationale:
     'Cassandra does not validate the names in hinted_handoff_disabled_datacenters. A misspelled name has no effect.',
-  remedy: 'Use the datacenter name exactly as the nodes have it. Names are case-sensitive.',
+  remedy: 'Use the exact name of the datacenter. Names are case-sensitive.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Cassandra: DatabaseDescriptor.hintedHandoffDisabledDCs'],
   supersededBy: supersededByLocationName,
   invalid: `

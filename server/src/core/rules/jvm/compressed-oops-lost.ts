@@ -22,6 +22,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a heap between about 32 GiB and 48 GiB,',
     'which is too large for compressed object pointers (compressed oops).',
+    'The rule does not apply to ZGC.',
   ),
   rationale: joinSentences(
     'Up to a heap size just below 32 GiB, Java compresses each object pointer to 4 bytes.',
@@ -68,7 +69,7 @@ export default defineRule({
       span,
       message: joinSentences(
         `A heap of ${formatBytes(heap)} is too large for compressed object pointers, so each pointer doubles in size.`,
-        'A heap of 31 GiB holds about as much data. Set the heap size to `31G`.',
+        'A heap of 31 GiB can hold as much data or more. Set the heap size to `31G`.',
       ),
       entities: [node],
       fixes: () => {

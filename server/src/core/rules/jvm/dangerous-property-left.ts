@@ -17,13 +17,14 @@ export default defineRule({
   description: joinSentences(
     'Reports a configuration file that sets an emergency-only system property, such as',
     '`-Dcassandra.ignore_rack=true`.',
+    'Also reports a property that keeps the node offline, such as `-Dcassandra.join_ring=false`.',
   ),
   rationale: joinSentences(
     'A system property for emergencies disables a safety check and is meant for a single supervised start.',
     'In a configuration file, the property applies to every start.',
     'The check is then skipped even when it would have prevented data loss.',
   ),
-  remedy: 'Remove the line. Pass the property on the command line only for the start that needs it.',
+  remedy: 'Remove the property from the file. If a single start needs it, pass it on the command line.',
   sources: ['Cassandra: StartupChecks', 'Cassandra: StorageService', 'Cassandra: CassandraRelevantProperties'],
   invalid: `
 #- cluster: 1x1
@@ -45,7 +46,11 @@ export default defineRule({
       yield {
         span: flag.span,
         ...(keepsNodeOffline ? { appliesTo: 'all' } : {}),
-        message: `${code(flag.text)} disables a safety check at every start. ${consequence} Remove this option.`,
+        message: joinSentences(
+          `${code(flag.text)} ${keepsNodeOffline ? 'takes effect' : 'disables a safety check'} at every start.`,
+          consequence,
+          'Remove this option.',
+        ),
         entities: [settingEntity(node, name)],
         relatedEntities: [node],
         fixes: () => {

@@ -20,14 +20,14 @@ export default defineRule({
   description: joinSentences(
     "Reports a heap that takes more than half of the node's memory.",
     'The memory size comes from the container limit, or from `memory` in foretell.yaml.',
-    'Also reports a container that has a memory limit but no heap size.',
+    'Also reports a container without a heap size, if the calculated heap can reach its memory limit.',
   ),
   rationale: joinSentences(
     'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
     'If too little memory is left, the node swaps or is killed by the operating system.',
     'If no heap size is set, cassandra-env.sh calculates the heap size from the memory of the host.',
-    'It ignores the memory limit of the container.',
-    'The script uses a quarter of the host memory, or half in Cassandra 5.0 and later.',
+    'The script ignores the memory limit of the container.',
+    'It uses a quarter of the host memory, or half in Cassandra 5.0 and later.',
   ),
   remedy: 'Set the heap to at most half of the memory. A quarter is common.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
@@ -147,7 +147,7 @@ function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Vio
       `No heap size is set, so Cassandra calculates it from the memory of the host and ignores this limit.`,
       `Set MAX_HEAP_SIZE to at most ${formatBytes(limit.value / 2)}.`,
       !isVersionCertainlySince(node.version, '5.0') &&
-        'Before Cassandra 5.0, also set HEAP_NEWSIZE to a quarter of it.',
+        'Before Cassandra 5.0, also set HEAP_NEWSIZE to a quarter of MAX_HEAP_SIZE.',
     ),
     entities: [node],
   }

@@ -25,9 +25,12 @@ export default defineRule({
   rationale: joinSentences(
     'The startup script reads only the option files of its own Cassandra version,',
     'and only lines that start with a dash.',
-    'If a flag has two values, Java uses the last one.',
+    'If an option is set twice, Java uses the last value.',
   ),
-  remedy: 'Start the line with a dash, put it in a file that Cassandra reads, and set each flag only once.',
+  remedy: joinSentences(
+    'Start the line with a dash, put it in a file that Cassandra reads, and set each option only once.',
+    'To use `-Dcassandra.settings.*` properties, add `-Dcassandra.config.allow_system_properties=true`.',
+  ),
   sources: ['cassandra.in.sh (grep "^-")', 'Cassandra: YamlConfigurationLoader (cassandra.settings.)'],
   supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
   invalid: `

@@ -48,7 +48,7 @@ export function describeJavaOptionError(error: JavaOptionError, java: string): s
     case 'malformed-size':
       return joinSentences(
         `${name} takes a number followed by k, m or g, but ${describeValue(error.value)}.`,
-        `Use a size such as ${code(`${name}8g`)}.`,
+        `Use a size such as ${code(name === '-Xss' ? '-Xss512k' : `${name}8g`)}.`,
       )
     case 'too-small':
       return `${error.value} is too small for ${name}. The minimum is ${error.min}.`

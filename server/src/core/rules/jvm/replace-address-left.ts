@@ -42,9 +42,9 @@ export default defineRule({
       span: flag.span,
       message: joinSentences(
         `The next restart of ${describeNode(node)} will fail if replace_address is still set.`,
-        'By then, the node has already joined, so Cassandra will not let it replace',
+        'By then, the node will have joined, so Cassandra will not let it replace',
         flag.placeholder ? 'another node.' : `the node at ${flag.value}.`,
-        'Use replace_address_first_boot instead, or remove replace_address after the first start.',
+        'Use replace_address_first_boot instead, or remove replace_address after the node has joined.',
       ),
       entities: [node],
       relatedEntities: [settingEntity(node, getJavaOptionName(flag.span))],

@@ -20,7 +20,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'JVM size without a unit',
-  description: 'Reports a JVM size option with a value below 65536 and no unit.',
+  description: 'Reports a common JVM size option that has no unit and a value from 1 to 65535.',
   rationale: joinSentences(
     'Java reads a size without k, m or g as bytes.',
     'If the result is too small, Java silently uses the minimum size or does not start.',

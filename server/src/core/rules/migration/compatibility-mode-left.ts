@@ -24,12 +24,12 @@ export default defineRule({
   description:
     'Reports a cluster in which all nodes run Cassandra 5.0 and storage_compatibility_mode is still `CASSANDRA_4`.',
   rationale: joinSentences(
-    'With `CASSANDRA_4`, which is the default, Cassandra 5.0 disables the features that 4.x could not read. TTLs',
+    'With `CASSANDRA_4`, which is the default, Cassandra 5.0 writes only data that 4.x can read. TTLs',
     'cannot extend past 2038, and the BTI SSTable format is not allowed.',
   ),
   remedy: joinSentences(
-    'When you no longer need to roll back to 4.x, set storage_compatibility_mode to `UPGRADING` on all nodes. After',
-    'all nodes run with that value, set it to `NONE`.',
+    'When you no longer need to roll back to 4.x, set storage_compatibility_mode to `UPGRADING` on all nodes.',
+    'Do a rolling restart. Then set the mode to `NONE` and do another rolling restart.',
   ),
   errorMessages: [
     'Request on table … exceeds maximum supported expiration date of …',
@@ -67,7 +67,7 @@ storage_compatibility_mode: NONE
         msg`All ${nodes.length} nodes run Cassandra 5.0, but storage_compatibility_mode is still \`CASSANDRA_4\`.`,
         'In this mode, TTLs cannot extend past 2038, and the BTI SSTable format is not allowed.',
         'When you no longer need to roll back to 4.x, set the mode to `UPGRADING` on all nodes.',
-        'After all nodes run with that value, set it to `NONE`.',
+        'Do a rolling restart. Then set the mode to `NONE` and do another rolling restart.',
       ),
       entities: [cluster],
     }

@@ -19,7 +19,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'legacy TLS port missing in an upgrade from 3.x',
-  description: 'Reports a planned upgrade from Cassandra 3.x to 4.x in a cluster that uses internode encryption.',
+  description: joinSentences(
+    'Reports a planned upgrade from Cassandra 3.x to 4.x in a cluster that uses internode encryption.',
+    'The upgrade is not reported if the legacy TLS port is already enabled.',
+  ),
   rationale: joinSentences(
     'Cassandra 3.x nodes connect to ssl_storage_port for TLS. Since 4.0, a node listens on that port only if the',
     'legacy TLS port is enabled. Otherwise, old nodes cannot connect to upgraded nodes.',

@@ -23,7 +23,7 @@ export default defineRule({
     '`storage_compatibility_mode: NONE`.',
   ),
   rationale: joinSentences(
-    'Schema changes, repairs and adding nodes may fail between nodes of different versions.',
+    'While nodes run different versions, a schema change, a repair or the bootstrap of a new node may fail.',
     'Postpone these operations until all nodes run the same version.',
   ),
   remedy: joinSentences(

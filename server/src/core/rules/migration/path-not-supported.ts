@@ -49,7 +49,7 @@ seed_provider:
       yield {
         span: node.span,
         message: joinSentences(
-          `Nodes with Cassandra ${node.version.series} and ${target.series} cannot communicate with each other.`,
+          `Cassandra ${node.version.series} nodes cannot communicate with ${target.series} nodes.`,
           `Upgrade all nodes to ${findIntermediateSeries(node.version.series, target.series)} first.`,
         ),
         entities: [cluster],

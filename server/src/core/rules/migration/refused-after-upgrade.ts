@@ -31,8 +31,9 @@ export default defineRule({
     'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'An upgraded node starts with the old files and the old schema. If the new version rejects any of them, the first',
-    'node that you upgrade will not start.',
+    'An upgraded node starts with the old files and the old schema.',
+    'The node will not start if the new version rejects a setting, a JVM option or the compaction class of a table.',
+    'Other rejected CQL statements fail when you run them on the new version.',
   ),
   remedy: joinSentences(
     'Change the reported setting, statement or JVM option.',

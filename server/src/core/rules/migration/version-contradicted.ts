@@ -69,7 +69,7 @@ seed_provider:
         'This file seems to be written for another Cassandra version.',
         msg`Foretell checks it against Cassandra ${version.series}.`,
         msg`That version rejects ${rejected.length} settings in the file (${rejected}).`,
-        `Cassandra ${matchingSeries.join(' or ')} accepts all of them.`,
+        msg`Cassandra ${matchingSeries} [accepts|accept] all of them.`,
         'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
       ),
       entities: [fileEntity(yaml.file)],

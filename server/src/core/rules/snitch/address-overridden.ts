@@ -18,7 +18,11 @@ export default defineRule({
     'Ec2MultiRegionSnitch gets the public address of the node from EC2 and broadcasts it to all nodes.',
     'The snitch overrides broadcast_address, so traffic to the node does not go through a WireGuard tunnel.',
   ),
-  remedy: 'In a WireGuard mesh, use GossipingPropertyFileSnitch and broadcast the mesh address of the node.',
+  remedy: joinSentences(
+    'In a WireGuard mesh, use GossipingPropertyFileSnitch and broadcast the mesh address of the node.',
+    'A node with data will not start if its datacenter or rack changes.',
+    'Before you change its snitch, put its current datacenter and rack in cassandra-rackdc.properties.',
+  ),
   errorMessages: ['EC2Snitch using publicIP as identifier: …'],
   sources: ['Cassandra: Ec2MultiRegionSnitch'],
   invalid: `
@@ -43,6 +47,7 @@ broadcast_address: 10.20.1.11
           : 'instead of its mesh address.',
         tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
         'Use GossipingPropertyFileSnitch.',
+        'If the node has data, first put its current datacenter and rack in cassandra-rackdc.properties.',
       ),
       related: tunnel
         ? [{ span: { file: tunnel.file, start: 0, end: 0 }, message: 'WireGuard interface of the node' }]

@@ -18,7 +18,10 @@ export default defineRule({
     'The snitch tells a node the datacenter and rack of every other node. Nodes with different snitches may disagree',
     'about the location of a node, and then look for the same data on different replicas.',
   ),
-  remedy: 'Use the same snitch on all nodes, usually GossipingPropertyFileSnitch.',
+  remedy: joinSentences(
+    'Use the same snitch on all nodes, usually GossipingPropertyFileSnitch.',
+    'Keep the datacenter and rack names, because a node with data will not start if they change.',
+  ),
   sources: [
     'Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
@@ -40,8 +43,10 @@ endpoint_snitch: RackInferringSnitch
       yield {
         span: outlier!.span ?? outlier!.node.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${nodes} [uses|use] ${minority.value}, but the other nodes use ${majority!.value}.`,
+          msg`[Node|Nodes] ${nodes} [uses|use] ${minority.value},`,
+          `but ${minorities.length === 1 ? 'the other' : 'other'} nodes use ${majority!.value}.`,
           'The nodes may disagree about which replicas hold the data. Use the same snitch on all nodes.',
+          'A node with data must keep its datacenter and rack names.',
         ),
         related: [
           ...(reference?.span ? [{ span: reference.span, message: msg`${majority!.value} is set here` }] : []),

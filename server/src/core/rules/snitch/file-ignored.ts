@@ -204,7 +204,8 @@ function checkStaleEntry(reader: Node, node: Node, entry: PropertiesFileEntry): 
     span: entry.valueSpan,
     message: joinSentences(
       msg`Node ${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}.`,
-      msg`Node ${reader} will use the wrong location until ${node} gossips. Delete the file.`,
+      msg`Node ${reader} will use the wrong location until ${node} gossips.`,
+      msg`Delete ${baseName(file.path)}.`,
     ),
     related: datacenterSpan ? [{ span: datacenterSpan, message: msg`actual datacenter of node ${node}` }] : [],
     entities: [fileEntity(file)],

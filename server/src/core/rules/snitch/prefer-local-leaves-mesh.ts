@@ -26,8 +26,10 @@ export default defineRule({
     'of their broadcast_address. If only the broadcast address is in the WireGuard mesh, that traffic bypasses the',
     'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
   ),
-  remedy:
-    'Set `prefer_local=false`. If you want the traffic to bypass the tunnel, enable internode encryption instead.',
+  remedy: joinSentences(
+    'Set `prefer_local=false`.',
+    'If the traffic should bypass the tunnel, keep `prefer_local=true` and enable internode encryption.',
+  ),
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
   invalid: `
 #- cluster: 1x2

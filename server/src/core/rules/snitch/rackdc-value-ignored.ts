@@ -18,8 +18,9 @@ export default defineRule({
     'Also reports a prefer_local value that is neither `true` nor `false`.',
   ),
   rationale: joinSentences(
-    'Only the value `true` enables prefer_local. Values such as `yes`, `1`, or `true` with a trailing space mean',
-    'false. The snitch silently ignores keys that it does not know.',
+    'Only the value `true` enables prefer_local. Cassandra reads `yes` and `1` as `false`.',
+    'It also reads `true` as `false` if a space follows the value.',
+    'The snitch silently ignores keys that it does not know.',
   ),
   remedy: joinSentences(
     'Set `prefer_local=true` or `prefer_local=false`, without trailing spaces. Remove keys that belong to other',

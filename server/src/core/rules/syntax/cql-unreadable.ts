@@ -24,7 +24,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Cassandra responds with a syntax error and changes nothing.',
-    'In a schema script, the later statements either do not run or run against a keyspace that does not exist.',
+    'In a schema script, later statements may be skipped, or may fail because a keyspace or table is missing.',
   ),
   remedy: joinSentences(
     'Correct the syntax. Put map keys and strings in single quotes,',

@@ -39,7 +39,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'The tool that deploys the cluster cannot read the file, so the deployment will fail.',
-    'Until you fix the error, Foretell skips the nodes that depend on this file, and their schema.',
+    'Until you fix the error, Foretell checks neither the nodes that depend on this file nor their schema.',
     'Checking only part of the file would give wrong results.',
   ),
   remedy: joinSentences(

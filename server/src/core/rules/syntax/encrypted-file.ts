@@ -7,7 +7,10 @@ import { defineRule } from '../rule.ts'
 
 /** For each format, a description of the file and instructions for making it readable. */
 const encryptionMessages: Readonly<Record<FileEncryption, readonly [description: string, instructions: string]>> = {
-  'ansible-vault': ['encrypted with Ansible Vault', 'decrypt it with `ansible-vault decrypt`'],
+  'ansible-vault': [
+    'encrypted with Ansible Vault',
+    'decrypt it with `ansible-vault decrypt` in a copy of the repository',
+  ],
   'git-crypt': ['encrypted with git-crypt', 'unlock the repository with `git-crypt unlock`'],
   'git-lfs': ['a Git LFS pointer', 'fetch its content with `git lfs pull`'],
   'git-annex': ['a git-annex pointer', 'fetch its content with `git annex get`'],

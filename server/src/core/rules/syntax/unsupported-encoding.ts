@@ -81,9 +81,9 @@ export default defineRule({
   versions: 'all',
   title: 'file saved as UTF-16 or with a byte order mark',
   description: joinSentences(
-    'Reports a file that is saved as UTF-16 or starts with a byte order mark, if the program that uses the file',
-    'cannot read that encoding. cassandra.yaml and CQL scripts are not reported, because Cassandra and cqlsh accept',
-    'both.',
+    'Reports a file that is saved as UTF-16 or starts with a byte order mark.',
+    'Applies only if the program that uses the file cannot read that encoding.',
+    'A cassandra.yaml or CQL script is reported only if it is saved as UTF-16 without a byte order mark.',
   ),
   rationale: joinSentences(
     'Some Windows editors and PowerShell 5 save files this way, and the file looks normal in an editor.',

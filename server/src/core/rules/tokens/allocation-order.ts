@@ -24,7 +24,7 @@ export default defineRule({
   title: 'new nodes that must join in a certain order',
   description: joinSentences(
     'Reports a datacenter whose new nodes must join in a certain order.',
-    'Token allocation fails if the nodes join before the ring has enough racks.',
+    'Token allocation can fail if a node joins an existing rack before the datacenter has enough racks.',
     'The rule uses the `state` of nodes and datacenters in foretell.yaml to tell which nodes are new.',
   ),
   rationale: joinSentences(

@@ -37,7 +37,8 @@ export default defineRule({
   remedy: joinSentences(
     'Check the replication factors of all keyspaces in the datacenter.',
     'If no replication factor is higher than the number of racks, set',
-    'allocate_tokens_for_local_replication_factor to the number of racks. Otherwise, add a rack.',
+    'allocate_tokens_for_local_replication_factor to the number of racks.',
+    'Otherwise, add racks until their number reaches the value of this setting.',
   ),
   errorMessages: [
     'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',
@@ -98,7 +99,8 @@ allocate_tokens_for_local_replication_factor: 3
       message: joinSentences(
         describeJoinFailure(rejected, nodes),
         msg`Token allocation for RF ${rf} needs ${rf} racks, but datacenter ${name} has ${racks.length} racks.`,
-        msg`Add a rack, or set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
+        rf - racks.length === 1 ? 'Add a rack,' : `Add ${rf - racks.length} racks,`,
+        msg`or set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
         msg`Lower this setting only if every keyspace has RF ${racks.length} or less in this datacenter.`,
       ),
       related: racks.slice(0, 5).flatMap(rack => {

@@ -22,7 +22,7 @@ export default defineRule({
   remedy: joinSentences(
     'Give nodes with the same hardware the same num_tokens before they join the cluster.',
     'A node cannot change num_tokens after it has joined.',
-    'If such a node needs a different value, decommission the node and bootstrap it again.',
+    'Instead, add a new node with the right value, and then decommission the old node.',
   ),
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
   supersededBy: [supersededByOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
@@ -50,7 +50,8 @@ num_tokens: 64
               ? msg`so ${node.name} gets about 1/${Math.round(1 / ratio)} as much data.`
               : msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
             'Use the same num_tokens on all nodes of the datacenter.',
-            'To change num_tokens on a node that has joined, decommission the node and bootstrap it again.',
+            'A node that has joined cannot change num_tokens.',
+            'Add a new node instead, and then decommission the old node.',
           ),
           related: reference.span
             ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]

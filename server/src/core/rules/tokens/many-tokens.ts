@@ -20,11 +20,11 @@ export default defineRule({
   rationale: joinSentences(
     'Each token makes a node share token ranges with its neighbors on the ring.',
     'With 256 tokens, a node shares ranges with every node in the other racks.',
-    'As a result, some data has no quorum whenever two nodes in different racks are down.',
+    'With RF 3, some data then loses its local quorum whenever two nodes in different racks are down.',
     'Repair and streaming are also split into many small ranges.',
   ),
   remedy: joinSentences(
-    'In a new datacenter, give each node either 4 tokens, or 16 tokens with token allocation.',
+    'In a new datacenter, use token allocation and give each node 4 or 16 tokens.',
     'If your datacenter already has data, you cannot change its num_tokens. Add a new datacenter and migrate to it.',
   ),
   sources: [
@@ -55,7 +55,7 @@ cassandra: "4.1"
       message: joinSentences(
         msg`With ${tokens} tokens per node, a node shares data with up to ${maxNeighbors} other nodes.`,
         'Sharing data with more nodes raises the risk that two failed nodes hold replicas of the same data.',
-        'You can change num_tokens only by migrating to a new datacenter.',
+        'A node that has joined cannot change num_tokens. To use fewer tokens, migrate to a new datacenter.',
       ),
       related: rest
         .slice(0, 20)

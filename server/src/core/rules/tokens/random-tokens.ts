@@ -22,7 +22,8 @@ export default defineRule({
   title: 'few tokens without token allocation',
   description: joinSentences(
     'Reports nodes that pick 32 or fewer tokens at random.',
-    'These nodes use neither initial_token nor token allocation. Skips nodes whose actual tokens Foretell knows.',
+    'These nodes use neither initial_token nor token allocation.',
+    'A node is not reported if Foretell knows its actual tokens.',
   ),
   rationale: joinSentences(
     'Without initial_token or token allocation, a node picks its tokens at random.',
