@@ -110,4 +110,4 @@ export function selectEffect({ isDefault, isTotal }: { isDefault: boolean; isTot
   return isTotal ? 'never-works' : 'breaks-later'
 }
 
-export const codeNote = 'Ignore this finding if the application configures this in its code.'
+export const codeNote = 'Ignore this finding if the application sets this option in its code.'

@@ -27,11 +27,13 @@ export default defineRule({
     'If the outage was longer than the hint window, the nodes also need a repair.',
   ),
   remedy: joinSentences(
-    'After an outage, keep clients away: start the nodes with `-Dcassandra.start_native_transport=false`.',
+    'After an outage, start the nodes that were down with `-Dcassandra.start_native_transport=false`.',
+    'This option keeps their client port closed.',
     'Wait until all hints have been delivered.',
     'If the outage was longer than the hint window, run a repair.',
     'Finally, run `nodetool enablebinary` on these nodes so that clients can connect again.',
-    "If reads must never be stale, remove `allow-for-local-consistency-levels` from the driver's configuration.",
+    'These steps do not prevent stale reads during the failover itself.',
+    "To disable the failover, remove `allow-for-local-consistency-levels` from the driver's configuration.",
   ),
   sources: ['Java driver: BasicLoadBalancingPolicy.onUp', 'cassandra.yaml: max_hint_window'],
   invalid: `

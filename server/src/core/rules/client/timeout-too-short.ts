@@ -135,7 +135,7 @@ function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubjec
     message: joinSentences(
       `${name} has a timeout of ${formatDuration(timeout.value)}, but`,
       isPlain ? `${consistency.value} requests` : `lightweight transactions at ${serialLevel}`,
-      `from datacenter ${clientDatacenter} take at least ${formatDuration(millis)} for their round trips.`,
+      `from datacenter ${clientDatacenter} take at least ${formatDuration(millis)} on the network alone.`,
       isCertain ? 'They will always time out.' : 'A small delay will make them time out.',
       `Raise the timeout to at least ${formatDuration(millis * 2)}.`,
     ),

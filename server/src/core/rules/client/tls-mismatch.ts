@@ -98,7 +98,8 @@ spring:
           ? joinSentences(
               msg`${name} uses TLS, but client encryption is not enabled on [node|nodes] ${nodes}.`,
               failure,
-              'Enable `client_encryption_options` with `optional: true` on the nodes first.',
+              'Enable `client_encryption_options` on these nodes, with `optional: true` so that clients without TLS',
+              'still connect.',
             )
           : joinSentences(
               msg`${name} does not use TLS, but [node|nodes] ${nodes} [requires|require] it.`,

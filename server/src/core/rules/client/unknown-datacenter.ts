@@ -25,11 +25,12 @@ export default defineRule({
   title: 'local datacenter that does not exist',
   description: 'Reports a client whose `local-datacenter` is not set, or names a datacenter that has no nodes.',
   rationale: joinSentences(
-    'The driver ignores all nodes outside its local datacenter.',
+    'Unless failover is enabled, the driver ignores all nodes outside its local datacenter.',
     'The datacenter name is case-sensitive.',
-    'If no node is in a datacenter with that name, the session opens, but every request fails.',
+    'If the name matches no datacenter, the session opens, but every request fails.',
+    'With failover, the driver treats all nodes as remote instead, and uses only a few of them.',
     'The name `datacenter1` is often copied from examples.',
-    'It is the name that SimpleSnitch gives to the datacenter, and your nodes may use a different name.',
+    'SimpleSnitch uses that name, but your nodes may use another one.',
   ),
   remedy: 'Set `local-datacenter` to the name that `nodetool status` prints for the nodes near the application.',
   errorMessages: [

@@ -16,7 +16,7 @@ export default defineRule({
   versions: 'all',
   title: 'containers that share a data directory',
   description: joinSentences(
-    'Reports Compose services or replicas whose data is in the same directory of a volume or of the host.',
+    'Reports Compose containers that keep their data in the same volume directory or host directory.',
     'Services with a profile or in a swarm are not reported, because they may run on different hosts.',
   ),
   rationale: joinSentences(
@@ -63,7 +63,7 @@ services:
         span: location.volume!.spans[0],
         message: joinSentences(
           msg`Nodes ${nodes} will corrupt each other's data, because they share ${describeStorage(location)}.`,
-          'Back up the shared data, then give each node its own service and its own volume.',
+          'Back up the shared data, then give each node its own service and its own empty volume.',
         ),
         entities: [nodes[1]!],
         relatedEntities: nodes,

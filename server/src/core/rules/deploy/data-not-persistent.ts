@@ -27,15 +27,15 @@ export default defineRule({
   title: 'data or commit log outside a persistent volume',
   description: joinSentences(
     'Reports a container whose data directory or commit log is not on a persistent volume.',
-    'The rule is less strict for a single node, and for a Compose project on one machine.',
-    'In these two cases, it does not report a container that has no persistent volume at all.',
+    'A single node, or a Compose project on one machine, is probably a test setup.',
+    'There, the rule skips containers that have no persistent volume at all.',
   ),
   rationale: joinSentences(
     'Files outside a persistent volume are deleted with the container.',
     'An emptyDir volume is deleted with the pod.',
     'A rolling update then empties one node after another, so replication does not protect the data.',
     'The official image keeps its data in /var/lib/cassandra, and the Bitnami image in /bitnami/cassandra.',
-    'A volume at any other path stays empty.',
+    'A volume protects the data only if the data directory is inside that volume.',
   ),
   remedy: joinSentences(
     'Mount a named volume or a PersistentVolumeClaim at the data directory of the image.',

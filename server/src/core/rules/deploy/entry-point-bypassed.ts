@@ -17,7 +17,8 @@ export default defineRule({
   rationale: joinSentences(
     'Only the entrypoint script writes the CASSANDRA_* variables into the configuration files.',
     'A command that starts Cassandra directly keeps the defaults, such as localhost and "Test Cluster".',
-    'In images for 4.0 and later, the script is on the PATH and not in the root directory.',
+    'Images for Cassandra 4.0 and later have no `/docker-entrypoint.sh`.',
+    'They have the script on the PATH instead.',
   ),
   remedy: 'End the command with `docker-entrypoint.sh cassandra -f`.',
   sources: [

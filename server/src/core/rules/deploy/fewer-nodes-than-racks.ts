@@ -13,7 +13,7 @@ export default defineRule({
   description: 'Reports a datacenter with fewer nodes (`size`) than racks in a Kubernetes operator resource.',
   rationale:
     'The Kubernetes operator places at least one node in every rack, and rejects a datacenter that has too few nodes for that.',
-  remedy: 'Raise size to the number of racks, or list fewer racks.',
+  remedy: 'Raise `size` to the number of racks, or list fewer racks.',
   sources: [
     'Measured: SplitRacks in cass-operator returns an error for a size below the number of racks',
     'k8ssandra/cass-operator: CassandraDatacenter',
@@ -49,7 +49,7 @@ spec:
         span,
         message: joinSentences(
           msg`The Kubernetes operator will reject this datacenter because it has ${racks} racks but only ${nodes} [node|nodes].`,
-          msg`Each rack needs a node. Set size to ${racks}, or list fewer racks.`,
+          msg`Each rack needs a node. Set \`size\` to ${racks}, or list fewer racks.`,
         ),
       }
   },

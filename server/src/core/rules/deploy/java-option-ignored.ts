@@ -13,7 +13,7 @@ export default defineRule({
   description: joinSentences(
     'Reports Java 11 options that have no effect with Cassandra 5.0 or later.',
     'In a K8ssandraCluster, these are `gc`, `gc_g1_*` and `additionalJvm11ServerOptions`.',
-    'In a CassandraDatacenter, it is `jvm11-server-options`.',
+    'In a CassandraDatacenter, these are the options under `jvm11-server-options`.',
   ),
   rationale: joinSentences(
     'The operators write these options to jvm11-server.options.',

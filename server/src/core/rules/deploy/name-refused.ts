@@ -10,8 +10,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'name that the Kubernetes operator rejects',
-  description:
-    'Reports a name that the Kubernetes operator rejects because it cannot build valid object names from it.',
+  description: 'Reports a name that the Kubernetes operator cannot use in the names of Kubernetes objects.',
   rationale: joinSentences(
     'Operators derive the names of Kubernetes objects from datacenter and rack names.',
     'They reject a name that does not produce a valid object name.',

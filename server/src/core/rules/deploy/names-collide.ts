@@ -18,8 +18,11 @@ export default defineRule({
     'parts that Kubernetes does not allow. Two clusters in one namespace can therefore get the same service, ' +
     'which lists the seeds of both. A node ignores the seeds of the other cluster. If it finds no seed of its own ' +
     'cluster, it will not start.',
-  remedy:
-    'Choose cluster names that start with different letters or digits, or put the clusters in separate namespaces.',
+  remedy: joinSentences(
+    'Put the clusters in separate namespaces, or use names that need no conversion, such as `ring8` and',
+    '`ring9`.',
+    'Choose the name before you create the cluster, because the operator rejects a later change.',
+  ),
   errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
     'Measured: cass-operator converts both `Ring 8` and `Ring 9` to `ring`',
@@ -57,7 +60,8 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
         message: joinSentences(
           msg`This cluster and cluster "${otherName.value}" will share a seed service.`,
           msg`The Kubernetes operator converts both names to "${sharedName}".`,
-          'A node that finds only seeds of the other cluster will not start. Use another name or another namespace.',
+          'A node that finds only seeds of the other cluster will not start.',
+          'Use another cluster name or another namespace.',
         ),
         related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }

@@ -11,8 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter override that the Kubernetes operator ignores',
   description: joinSentences(
-    'Reports a datacenter in a K8ssandraCluster that overrides a cluster-level setting with false,',
-    '0 or an empty string.',
+    'Reports a datacenter in a K8ssandraCluster that sets a cluster-level setting to `false`, `0` or an empty',
+    'string.',
   ),
   rationale: joinSentences(
     'k8ssandra-operator merges the cluster-level settings with those of each datacenter.',
@@ -62,7 +62,7 @@ spec:
       yield {
         span,
         message: joinSentences(
-          'The Kubernetes operator ignores false, 0 and empty strings in the settings of a datacenter,',
+          'The Kubernetes operator ignores `false`, `0` and empty strings in the settings of a datacenter,',
           msg`so ${setting} will keep the cluster-level value ${clusterValue.value}.`,
           'Remove the setting at the cluster level, and set it in each datacenter.',
         ),

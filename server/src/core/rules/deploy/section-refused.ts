@@ -10,14 +10,15 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'config section that the Kubernetes operator rejects for this version',
-  description:
-    'Reports a `config` section that does not match the Cassandra version or `serverType`. Checks Kubernetes operator ' +
-    'resources.',
+  description: joinSentences(
+    'Checks the sections under `config` in a Kubernetes operator resource.',
+    'Reports a section that is meant for another Cassandra version or another `serverType`.',
+  ),
   rationale: joinSentences(
     'JVM options belong in jvm-options up to Cassandra 3.11, and in jvm-server-options from 4.0 on.',
     'The webhook of the Kubernetes operator rejects a resource that uses the wrong section.',
   ),
-  remedy: 'Move the options to the section for this Cassandra version.',
+  remedy: 'Move the options to the section for this Cassandra version. If there is none, remove them.',
   sources: [
     'Measured: the cass-operator webhook (ValidateSingleDatacenter) rejects jvm-options with serverVersion 4.0.0',
     'k8ssandra/cass-operator: CassandraDatacenter',

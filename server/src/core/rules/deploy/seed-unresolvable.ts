@@ -21,7 +21,7 @@ export default defineRule({
     'The seed name must contain the right namespace and Service.',
     'That Service must be headless, and its selector must match the pods.',
     'In Compose, a seed must be a service on the same network.',
-    'The rule also checks the seed names of containers that use the host network.',
+    'Service names do not resolve with `network_mode: host`.',
   ),
   rationale: joinSentences(
     'Cassandra skips a seed that does not resolve, and will not start if no seed is left.',

@@ -18,9 +18,9 @@ export default defineRule({
     'Only variables that a Cassandra or WireGuard file needs are checked.',
     'The rule skips variables that have a default.',
     'It also skips variables that may come from a vault, a fact, a dynamic inventory or a missing role.',
-    'If no host defines a variable, it may come from `--extra-vars`.',
-    'Such a variable is not reported if a script, Makefile or README passes it with `--extra-vars`.',
-    'It is also not reported if a task checks that it is defined.',
+    'A variable that no host defines may come from `--extra-vars`.',
+    'The rule skips such a variable if a script, Makefile or README passes it, or if a task checks that it is',
+    'defined.',
   ),
   rationale: joinSentences(
     'Ansible stops the play on each host that needs the variable, so those hosts keep their old configuration or get none.',

@@ -16,7 +16,7 @@ export default defineRule({
   description: joinSentences(
     'Reports an environment variable that is misspelled, has a space before `=`, or belongs to another Cassandra',
     'image.',
-    'Also reports a variable that is ignored because a mounted configuration file sets a different value.',
+    'Also reports a variable whose value the image will not write to a mounted configuration file.',
   ),
   rationale: joinSentences(
     'The official image and the Bitnami image use different variable names, such as CASSANDRA_DC and',

@@ -24,13 +24,15 @@ export default defineRule({
     'The running values come from output that you saved, for example from nodetool.',
   ),
   rationale: joinSentences(
-    'A node saves these values when it joins, and checks them at every start.',
+    'A node saves these values when it joins, and usually will not start if they change.',
+    'Depending on the value, the version and the startup options, it may start anyway.',
+    'It then ignores the new value, starts without its data, or changes its location without moving data.',
     'The running node is not affected, so the mistake shows only at the next restart, which may be months later.',
   ),
   remedy: joinSentences(
     'Set the value in the file to the value that the node runs with.',
-    'If you really want another datacenter, rack or number of tokens,',
-    'decommission the node and add it again as a new node.',
+    'To change the datacenter, rack or number of tokens, decommission the node and add it again as a new,',
+    'empty node.',
   ),
   errorMessages: [
     'Saved cluster name … != configured name …',

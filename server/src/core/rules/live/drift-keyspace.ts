@@ -29,7 +29,7 @@ export default defineRule({
     'If the cluster is right, put its replication in the file.',
     'If the file is right, change the replication in the cluster.',
     'That change takes several steps, because new replicas are empty until you repair them.',
-    '`foretell plan` lists the steps.',
+    '`foretell plan change-factor` or `foretell plan change-strategy` lists the steps.',
   ),
   sources: ['Measured: system_schema.keyspaces and nodetool describecluster, 3.11.19 to 6.0-alpha2'],
   invalid: `
@@ -125,7 +125,8 @@ function* compareReplication(keyspace: Keyspace, running: Keyspace): Iterable<Vi
       msg`Keyspace ${code(keyspace)} has the replication ${code(inCluster || 0)} in the running cluster,`,
       `but ${code(inFile || 0)} in this file.`,
       'Simulations use the running replication.',
-      'Update the file, or change the cluster with ALTER KEYSPACE and a full repair.',
+      'If the cluster is right, update the file.',
+      'Otherwise, use `foretell plan` to change the replication safely.',
     ),
     related: [{ span: running.statement, message: 'the running replication' }],
     entities: [keyspace],

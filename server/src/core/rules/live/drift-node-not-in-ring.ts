@@ -64,7 +64,7 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         span: (address.kind === 'known' && address.span) || node.span,
         message: joinSentences(
           msg`Node ${node} is not a member of the running cluster, so it holds no replicas.`,
-          isSeed && 'It is also listed as a seed, and a seed joins without streaming its data.',
+          isSeed && 'It is listed as a seed, so it would join without receiving its share of the data.',
           'If it was removed, delete its files. If it is about to join, give it `state: new` in foretell.yaml.',
         ),
         entities: [node],

@@ -32,7 +32,10 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'If the running value is right, put it in the file.',
-    'If the file is right, apply it with `wg syncconf wg0 <(wg-quick strip wg0)`.',
+    'If the file is right, restart the interface. The restart briefly interrupts its tunnels.',
+    'If the file contains `PrivateKey`, you can run `wg syncconf wg0 <(wg-quick strip wg0)` instead.',
+    'Without that line, the command removes the private key from the interface, and all tunnels fail.',
+    '`wg syncconf` adds no routes, and older versions do not remove a preshared key or keepalive.',
   ),
   sources: ['wireguard-tools: src/man/wg-quick.8, strip', 'Measured with three hosts: allowed IPs moved with wg set'],
   invalid: `
@@ -234,7 +237,7 @@ function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGu
   const declared = prefixes.flatMap(({ prefix, isOverridden }) => (isOverridden ? [] : formatIpPrefix(prefix)))
   const [missing, extra] = [subtract(declared, running), subtract(running, declared)]
   const parts = [
-    ...(missing.length > 0 ? [`lacks the allowed IPs ${formatPrefixes(missing)} of this file`] : []),
+    ...(missing.length > 0 ? [`lacks the allowed IPs ${formatPrefixes(missing)}, which this file lists`] : []),
     ...(extra.length > 0 ? [`has the allowed IPs ${formatPrefixes(extra)}, which this file does not list`] : []),
   ]
   return parts.length > 0 ? parts.join(', and ') : undefined

@@ -64,7 +64,7 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
         message: joinSentences(
           msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably wrong.`,
           'This output comes from a node that has no gossip information about the nodes that are down.',
-          'It assumes a default datacenter and rack for them, so it chooses the wrong replicas.',
+          'That node assumes a default datacenter and rack for the down nodes, so it chooses the wrong replicas.',
           'Start the down nodes, and check for a leftover cassandra-topology.properties.',
         ),
         entities: [members[0]!],

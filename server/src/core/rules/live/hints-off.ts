@@ -19,7 +19,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Without hints, a replica that is down misses the writes that this node coordinates, even during a restart.',
-    'Only a repair restores them.',
+    'Only a repair restores those writes.',
     'Operators often run `nodetool disablehandoff` during an incident and forget to enable hints again.',
   ),
   remedy: joinSentences(
@@ -60,7 +60,8 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         span: setting.span,
         message: joinSentences(
           msg`Node ${node} stores no hints.`,
-          'A replica that is down will miss the writes that this node coordinates. Only a repair restores them.',
+          'A replica that is down will miss the writes that this node coordinates.',
+          'Only a repair restores those writes.',
           'Run `nodetool enablehandoff` on this node before you restart other nodes.',
         ),
         entities: [node],

@@ -19,8 +19,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'First, check the Cassandra log of the node.',
-    'A disk failure or `nodetool drain` disables both gossip and the native transport.',
-    'If the log shows one of these causes, the node needs a restart.',
+    '`nodetool drain` disables both gossip and the native transport, and a disk failure can do the same.',
+    'After a drain, restart the node. After a disk failure, fix the disk and then restart the node.',
     'Otherwise, run `nodetool enablegossip` or `nodetool enablebinary`.',
   ),
   sources: ['Measured: nodetool disablegossip and disablebinary on 4.1.10'],

@@ -23,7 +23,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'With RF 3, a quorum tolerates one replica down.',
-    'If one node is down and you restart another node that holds the same data, that data becomes unavailable.',
+    'If one node is down and you restart another node that holds the same data, quorum requests for that data fail.',
     'The rule checks the consistency levels of your clients.',
     'For a keyspace whose consistency levels are unknown, the rule assumes LOCAL_QUORUM.',
   ),

@@ -13,8 +13,8 @@ export default defineRule({
   versions: 'all',
   title: 'nodes with different schema versions',
   description: joinSentences(
-    'Reports a saved `nodetool describecluster` in which reachable nodes of the same Cassandra version have different',
-    'schema versions.',
+    'Reports reachable nodes that have different schema versions in a saved `nodetool describecluster`.',
+    'If the Cassandra version of every node is known, the rule compares only nodes that run the same version.',
   ),
   rationale: joinSentences(
     'Requests for a new table or column fail on a replica that does not know it yet.',

@@ -18,7 +18,7 @@ export default defineRule({
   versions: 'all',
   title: 'key or password in saved output',
   description: joinSentences(
-    'Reports a WireGuard key in a saved `wg show dump`, a password in a settings table or log,',
+    'Reports a secret WireGuard key in a saved `wg show dump`, a password in a settings table or log,',
     'and a password on a pasted command line.',
   ),
   rationale: joinSentences(

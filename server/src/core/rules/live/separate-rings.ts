@@ -13,19 +13,19 @@ export default defineRule({
   description: joinSentences(
     'Reports nodes that belong to one cluster in your files, but whose saved outputs show separate rings.',
     'Two rings are separate if they have no node in common.',
-    'If there are no configuration files, the rule reports a node only when two conditions are met.',
-    'The output of the node lists no other node, and another ring has the same datacenter and subnet.',
+    'Without configuration files, the rule reports only a node that is alone in its ring.',
+    'Another ring must also have the same datacenter and subnet.',
   ),
   rationale: joinSentences(
     'A node that is its own seed and reaches no other seed starts a new cluster without any error.',
     'Clients that connect to it read and write data that the other nodes never see.',
   ),
   remedy: joinSentences(
-    'Give all nodes the same seeds, and check that they reach each other on the storage port.',
-    'If the separate node has accepted writes, do not just connect it.',
+    'If the separate node has accepted writes, do not connect it yet.',
     'It would own token ranges without having their data.',
-    'Instead, back up the data of the separate node, and then delete the data from that node.',
-    'Let it join as a new node that is not a seed.',
+    'First back up its data, and then delete the data from that node.',
+    'Next, give all nodes the same seeds, and check that they reach each other on the storage port.',
+    'Let the separate node join as a new node that is not a seed.',
   ),
   sources: ['Cassandra: Gossiper.doShadowRound', 'Cassandra: StorageService.shouldBootstrap'],
   invalid: `
@@ -61,8 +61,8 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
       message: joinSentences(
         msg`[Node|Nodes] ${separated.map(({ address }) => address!)} [is|are] not in the same ring as ${members}.`,
         'They form separate clusters, each with its own data.',
-        'If they should be one cluster, check their seeds and the network.',
-        'However, if both rings have accepted writes, do not connect them.',
+        'If both rings have accepted writes, do not connect them.',
+        'Otherwise, if they should be one cluster, check their seeds and the network.',
       ),
       entities: [cluster],
     }

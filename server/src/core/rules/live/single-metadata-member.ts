@@ -15,7 +15,8 @@ export default defineRule({
   rationale: joinSentences(
     'From Cassandra 6.0, every schema change and topology change is committed by the cluster metadata service (CMS).',
     'The CMS starts with one member and does not grow when nodes join.',
-    'While the only member is down, reads and writes continue, but that member cannot be replaced in the usual way.',
+    'While the only member is down, reads and writes continue, but schema changes and topology changes fail.',
+    'You also cannot replace that member in the usual way.',
   ),
   remedy: 'Run `nodetool cms reconfigure` with a replication factor of at least 3.',
   sources: ['Measured: nodetool cms describe after five nodes of 6.0-alpha2 had joined'],

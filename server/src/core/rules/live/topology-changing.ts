@@ -79,7 +79,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
             msg`Node ${node} is replacing ${describeDeadNode(node)},`,
             'and serves no reads until it has finished.',
             'The cluster has one node down, even if `nodetool status` shows none.',
-            'Do not restart other nodes until then.',
+            'Do not restart other nodes until the replacement has finished.',
           ),
         }
       else

@@ -26,7 +26,7 @@ export default defineRule({
     'With a keepalive, a new handshake renews the session as long as the peer answers.',
     'So a handshake that is well over 3 minutes old means that the tunnel is down.',
     'Without a keepalive, the tunnel may just be idle.',
-    'The rule detects a failure only if it began at least about 4 minutes before you saved the output.',
+    'The rule can miss a failure that began less than about 4 minutes before you saved the output.',
   ),
   remedy: 'Check that the peer is running, and that its endpoint and UDP port are reachable.',
   sources: ['wireguard-go: device/constants.go, RejectAfterTime', 'Measured with three hosts: one cut off, one idle'],

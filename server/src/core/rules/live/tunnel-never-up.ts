@@ -11,7 +11,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'tunnel without a handshake',
-  description: 'Reports a peer in saved `wg show` output that was sent packets but has never completed a handshake.',
+  description: joinSentences(
+    'Checks saved `wg show` output.',
+    'Reports a peer that has never completed a handshake, although packets were sent to it.',
+  ),
   rationale: joinSentences(
     'No traffic passes through a tunnel before its first handshake.',
     'A peer to which nothing was sent is not reported, because WireGuard starts a handshake only when it is needed.',

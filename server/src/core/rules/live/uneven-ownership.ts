@@ -26,8 +26,9 @@ export default defineRule({
     'Another cause is that each node has only a few tokens, chosen at random.',
   ),
   remedy: joinSentences(
-    'Give every rack the same number of nodes, and every node the same number of tokens.',
-    'Set allocate_tokens_for_local_replication_factor before you add nodes.',
+    'Give every rack the same number of nodes, and every new node the same number of tokens.',
+    'Do not change `num_tokens` on a node that has already joined.',
+    'From Cassandra 4.0 on, set `allocate_tokens_for_local_replication_factor` before you add nodes.',
   ),
   sources: ['Measured: the Owns column of nodetool status, 3.11.19 to 6.0-alpha2'],
   supersededBy: [

@@ -21,8 +21,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Save the outputs again at the same time.',
-    'If they still differ, run `nodetool info` on the node to check that gossip is active, and check the network',
-    'between the nodes that disagree.',
+    'If they still differ, run `nodetool info` on the node that is shown as down, and check that gossip is',
+    'active.',
+    'Also check the network between that node and the nodes that show it as down.',
   ),
   sources: ['Cassandra: FailureDetector', 'Measured: nodetool disablegossip on one of six nodes of 4.1.10'],
   invalid: `
@@ -60,7 +61,7 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
           msg`Node ${node} is down according to ${downIn}, but up according to ${upIn}.`,
           'The same request can succeed through one coordinator and fail through another.',
           'If both outputs were saved at the same time, check the network of the node that is shown as down.',
-          'Also run `nodetool info` on it to see whether gossip is active.',
+          'Also run `nodetool info` on that node to see whether gossip is active.',
         ),
         related: up.slice(0, 20).map(({ record }) => ({ span: record.span, message: 'the node is up in this view' })),
         entities: [node],

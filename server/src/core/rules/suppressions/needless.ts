@@ -26,9 +26,8 @@ export default defineRule({
     'If you keep the suppression, it will silently hide any new finding of the same rule in this place.',
   ),
   remedy: joinSentences(
-    'Delete the suppression.',
-    'The exception is a suppression in foretell.yaml whose `entity` field is ambiguous.',
-    'In that case, set `entity` to one of the names that the finding lists.',
+    'If the suppression is unused, delete it.',
+    'If its `entity` field is ambiguous, set `entity` to one of the names that the finding lists.',
   ),
   sources: ['Foretell: suppressions'],
   invalid: `
