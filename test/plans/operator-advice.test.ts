@@ -68,7 +68,7 @@ describe('a plan for dead nodes', () => {
 
   test('does not name a removed datacenter in system_auth', () => {
     const state = buildCluster({ nodes: [3, 3], keyspaces: { system_auth: [3, 3] } })
-    expect(planText(state, 'remove-datacenter', '--dc dc2 --dead')).toContain('Then skip the one for `system_auth`')
+    expect(planText(state, 'remove-datacenter', '--dc dc2 --dead')).toContain('skip the statement for `system_auth`')
   })
 
   test('routes the new address of a replacement into the tunnels', () => {

@@ -49,12 +49,12 @@ export function describeRepairAfterDowntime(
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
     : joinSentences(
         `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')},`,
-        `run \`nodetool repair -full\` on it. Hints cover only that much downtime.`,
+        'run `nodetool repair -full` on it once it is up. Hints do not cover a longer outage.',
       )
 }
 
 export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
-  verify: "The next repair of each table must finish within gc_grace_seconds of the table's previous repair.",
+  verify: 'For each table, the next repair must finish less than gc_grace_seconds after the previous repair.',
 }

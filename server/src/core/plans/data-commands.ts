@@ -76,7 +76,7 @@ export function buildRebuildAction(
     command: `nodetool rebuild ${option}-- ${quoteShellWord(source)}`,
     verify: joinSentences(
       `The command exits with status 0 on every node, and ${code(nodetoolCommands.netstats)} shows no streams.`,
-      'If it fails on a node, run it there again.',
+      'If the rebuild fails on a node, run it there again.',
     ),
     undo: 'There is nothing to undo, because a rebuild only copies data.',
     data: {

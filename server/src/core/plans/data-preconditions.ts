@@ -80,7 +80,7 @@ export function listCmsPreconditions({ version }: Cluster, node: string): readon
   const description = joinSentences(
     'A majority of the members of the cluster metadata service is up.',
     `If node ${node} is a member, its datacenter has a live node that is not a member yet.`,
-    'Otherwise, lower the number of members there with `nodetool cms reconfigure`.',
+    'If there is no such node, first lower the number of members in that datacenter with `nodetool cms reconfigure`.',
   )
   return [{ description, verifyWith: 'nodetool cms describe' }]
 }

@@ -99,8 +99,8 @@ function checkSuccessorReplicas(
   return [
     {
       description: joinSentences(
-        msg`No client that you move uses [keyspace|keyspaces] ${missing.map(code)},`,
-        msg`because there are no replicas in datacenter ${successor}.`,
+        msg`Datacenter ${successor} has no replicas of [keyspace|keyspaces] ${missing.map(code)}.`,
+        'The clients that you move must not need that data.',
       ),
     },
   ]
@@ -171,7 +171,10 @@ export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
 }
 
 function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): readonly PlanPrecondition[] {
-  const login = 'You can log in as a superuser other than `cassandra`, whose login needs a QUORUM of all datacenters.'
+  const login = joinSentences(
+    'You can log in as a superuser other than `cassandra`.',
+    'A login as `cassandra` needs QUORUM, which also counts the dead replicas.',
+  )
   const cms = joinSentences(
     'A majority of the members of the cluster metadata service is up.',
     'Without it, no schema or ring change can be committed.',
@@ -192,7 +195,10 @@ function listRejectedAlterActions(removal: DatacenterRemoval): readonly PlanStep
     'these statements fail with "Cannot alter RF while some endpoints are not in normal state".',
     'In that case, run the `nodetool removenode` commands of this plan first, and then these statements.',
     keepsAuthReplica(removal) &&
-      'Then skip the one for `system_auth`, which names a datacenter that is gone. A later step alters that keyspace.',
+      joinSentences(
+        'If you do, skip the statement for `system_auth`, because it names the removed datacenter.',
+        'A later step alters that keyspace.',
+      ),
   )
   return [{ kind: 'do', instruction }]
 }

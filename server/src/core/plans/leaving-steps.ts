@@ -62,7 +62,7 @@ export function listSeedRemovalSteps(
         outOfOrder ??
         joinSentences(
           'Without this step, the seed lists will name nodes that no longer exist.',
-          'A node that starts later will fail to start unless it reaches at least one running node.',
+          'A node may then fail to start if none of its seeds is running.',
         ),
     },
   ]

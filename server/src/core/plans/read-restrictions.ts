@@ -113,8 +113,8 @@ function buildRestrictAction(safeguard: ReadSafeguard): PlanStepAction {
 function describeRestriction({ keyspace, restriction, unsafeLevels }: ReadSafeguard): string {
   if (keyspace === authKeyspaceName)
     return joinSentences(
-      'Logins and permission checks can fail from the ALTER of keyspace `system_auth` until its repair ends.',
-      'The keyspace is small, so this is usually brief.',
+      'After you alter keyspace `system_auth`, logins and permission checks can fail until its new replicas have data.',
+      'A repair of this small keyspace is usually brief, but a rebuild of a whole datacenter takes longer.',
       'Open your cqlsh session now, and keep it open.',
       'Do not start or restart clients in that time, and stop those that cannot retry a request.',
     )

@@ -85,7 +85,8 @@ export function buildConfigRestartActions(
       batches,
       ...(instruction === undefined ? {} : { instruction }),
       verify: joinSentences(describeRestartCheck(batches), verify),
-      undo: undo ?? 'Undo any later steps first. Then restore the previous files, and restart in the same way.',
+      undo:
+        undo ?? 'Undo any later steps first. Then restore the previous files, and repeat the restarts of this step.',
     },
   ]
 }

@@ -133,7 +133,7 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
     },
     checkKeyspacesKnown(
       'that holds your data',
-      'If a keyspace uses SimpleStrategy, a new node becomes a replica of that keyspace while the node is still empty.',
+      'If a keyspace uses SimpleStrategy, the new nodes become its replicas while they are still empty.',
     ),
     { description: `The local datacenter is set in every driver, so that no driver will start using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),
@@ -154,14 +154,14 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
       kind: 'do',
       instruction: joinSentences(
         msg`Start Cassandra on [node|nodes] ${nodeNames}[|, one at a time].`,
-        'Each needs `auto_bootstrap: false` and empty data directories.',
+        'Each new node needs empty data directories, and `auto_bootstrap: false` in its cassandra.yaml.',
       ),
       verify: `After each start, ${code(nodetoolCommands.status)} shows the node as UN in datacenter ${datacenter}.`,
-      undo: `Run ${code(nodetoolCommands.decommission)} on each new node.`,
+      undo: `Run ${code(nodetoolCommands.decommission)} on each new node, one at a time.`,
     },
   ],
   outOfOrder: joinSentences(
-    `In 4.0 and later, you cannot add datacenter ${datacenter} to a keyspace before one of its nodes is up.`,
+    `In 4.0 and later, you cannot add datacenter ${datacenter} to a keyspace until a node is up there.`,
     'The statement fails with "Unrecognized strategy option".',
   ),
 })

@@ -60,8 +60,8 @@ export const addNodeProcedure: Procedure = {
           listUnderReplicatedKeyspaces(state.cluster, name),
           'Repair the keyspaces that gain a replica',
           joinSentences(
-            'These keyspaces have fewer nodes than replicas,',
-            'so a new node copies just one replica, which may have missed writes.',
+            'The replication factor of these keyspaces is higher than the number of nodes.',
+            'So a new node copies each token range from only one replica, which may have missed writes.',
           ),
         ),
         ...(mesh ? [createTunnelStep(state, msg`[node|nodes] ${hosts}`, { hosts: newHosts, reference })] : []),
@@ -144,8 +144,9 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   return {
     description: joinSentences(
       `The racks of datacenter ${datacenter} should stay balanced.`,
-      msg`Rack ${rack} will have ${newSize} [node|nodes]`,
-      `(node counts of the other racks: ${otherSizes.join(', ') || 'none'}).`,
+      !sizes.has(rack) && `Rack ${rack} does not exist yet.`,
+      msg`Rack ${rack} will have ${newSize} [node|nodes].`,
+      otherSizes.length > 0 && `Nodes in each of the other racks: ${otherSizes.join(', ')}.`,
     ),
     isMet: isBalanced,
   }

@@ -118,7 +118,7 @@ function draftAddress(state: PlanClusterState, { node: { name }, to }: AddressCh
 const listPreconditions = (state: PlanClusterState, { node, to }: AddressChange) => [
   stableRingPrecondition,
   buildOutagePrecondition(state, `node ${node.name}`, [`node:${node.name}`]),
-  { description: `Every firewall, certificate and client that uses the old address also has the new address ${to}.` },
+  { description: `You have added ${to} to every firewall rule, certificate and client that uses the old address.` },
 ]
 
 const describeRingCheck = ({ from, to }: AddressChange) =>
@@ -205,7 +205,7 @@ function createStartStep(change: AddressChange, tunnel: MeshInterface): PlanStep
         kind: 'do',
         instruction: `Start Cassandra on node ${node.name}.`,
         verify: describeRingCheck(change),
-        undo: `Follow this plan again with ${code(`--to ${from}`)}.`,
+        undo: `Run ${code('foretell plan change-address')} for this node again, with ${code(`--to ${from}`)}.`,
       },
       ...listFinalActions(state, change),
     ],

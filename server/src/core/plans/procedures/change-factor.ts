@@ -194,7 +194,7 @@ function planLowering(params: PlanParameters): Omit<PlanOutline, 'title'> {
         title: `Clean up keyspace ${name} in datacenter ${datacenter}`,
         guarantee: 'as before',
         preconditions: () => [
-          { description: 'The clients work with the new RF, and you will not return to the old RF.' },
+          { description: 'Client requests succeed with the new RF, and you have decided to keep that RF.' },
         ],
         actions: ({ cluster }) => [
           buildCleanupAction(listDatacenterNodes(cluster, datacenter), `each node of datacenter ${datacenter}`, name),

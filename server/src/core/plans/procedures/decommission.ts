@@ -49,8 +49,7 @@ export const decommissionProcedure: Procedure = {
       title: `Decommission node ${name}`,
       rationale: joinSentences(
         'If you shut a node down without decommissioning it, it stays in the ring as a down node.',
-        'Its replicas are unavailable.',
-        'But they still count when Cassandra calculates how many replicas a request needs.',
+        'Its replicas are unavailable, but consistency levels still count them.',
         `If the node is dead, use ${code('foretell plan remove-node')} instead.`,
       ),
       steps: [
@@ -98,7 +97,7 @@ function checkSimpleKeyspaces(cluster: Cluster): readonly PlanPrecondition[] {
   if (oversized.length > 0)
     return [
       {
-        description: joinSentences(requirement, msg`[Keyspace|Keyspaces] ${oversized.map(code)} [has|have] more.`),
+        description: joinSentences(requirement, msg`[Keyspace|Keyspaces] ${oversized.map(code)} [has|have] too many.`),
         isMet: false,
       },
     ]

@@ -158,7 +158,7 @@ const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanSte
       ],
       verify: describeListenerCheck('optionally encrypted'),
       outOfOrder: joinSentences(
-        'Without this step, the first node that connects with TLS reaches no peer.',
+        'Without this step, every peer rejects the first node that connects with TLS.',
         'Before 5.0, that node will not start, even with `optional: true`, and logs "Unable to gossip with any peers".',
         'In 5.0 and later, a node with `optional: true` retries without TLS.',
       ),

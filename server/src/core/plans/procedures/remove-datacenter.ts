@@ -192,7 +192,7 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
     ],
     outOfOrder: joinSentences(
       msg`Datacenter ${successor} has no replicas of [keyspace|keyspaces] ${names.map(code)}.`,
-      msg`Data that only ${datacenter} has will be lost when you remove it.`,
+      `Without this step, data that exists only in datacenter ${datacenter} will be lost.`,
     ),
   }
   const layout = getReplicaLayout(start.cluster)

@@ -24,8 +24,8 @@ export function planDeadDatacenterRemoval(request: PlanRequest, removal: Datacen
   return ok({
     title: `Remove the dead datacenter ${datacenter}`,
     rationale: joinSentences(
-      `Writes that reached only datacenter ${datacenter} before it failed cannot be recovered by this plan.`,
-      'If its nodes can be started again within gc_grace_seconds, do that and run a repair instead.',
+      `This plan cannot recover writes that reached only datacenter ${datacenter} before it failed.`,
+      'If you can start its nodes within gc_grace_seconds of the failure, start and repair them instead.',
     ),
     steps: [
       createMoveClientsStep(removal),
@@ -35,7 +35,7 @@ export function planDeadDatacenterRemoval(request: PlanRequest, removal: Datacen
       createLeaveStep(removal, {
         title: msg`Remove [node|nodes] ${nodes} from the ring`,
         buildAction: (group, isForced) => buildRemoveNodeAction(start.cluster, group, isForced),
-        outOfOrder: 'While the dead nodes are in the ring, other nodes cannot join, and TRUNCATE fails.',
+        outOfOrder: 'While the dead nodes are in the ring, TRUNCATE fails, and new nodes may fail to join.',
       }),
       repairAfterRemovalStep,
     ],

@@ -40,8 +40,8 @@ export const removeNodeProcedure: Procedure = {
       title: `Remove the dead node ${name}`,
       rationale: joinSentences(
         'The other nodes take over the token ranges of the dead node, and stream them from the surviving replicas.',
-        `If a new node will take its place,`,
-        `use ${code('foretell plan replace-node')} instead, which moves the data only once.`,
+        `If a new node will replace the dead node, use ${code('foretell plan replace-node')} instead.`,
+        'That plan moves the data only once.',
       ),
       steps: [...listSeedRemovalSteps(state, [node]), createRemoveStep(node), repairAfterRemovalStep],
     })

@@ -74,7 +74,7 @@ const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
     },
     {
       kind: 'do',
-      instruction: `Expect that reads in ${to} may miss the last writes from ${from} until they have replicated.`,
+      instruction: `Reads in ${to} may miss the latest writes from ${from} until those writes have replicated.`,
     },
   ],
   outOfOrder: `If you start the maintenance in datacenter ${from} before this step, it will affect the clients there.`,
@@ -85,7 +85,7 @@ const createMaintenanceStep = (from: string): PlanStep => ({
   guarantee: 'as before',
   preconditions: state => [buildOutagePrecondition(state, `datacenter ${from}`, [`dc:${from}`])],
   actions: state => [
-    { kind: 'do', instruction: `You can now stop the nodes of datacenter ${from}. Note how long each is down.` },
+    { kind: 'do', instruction: `You can now stop the nodes of datacenter ${from}. Record how long they are down.` },
     ...listRecoveryActions(state, [`dc:${from}`]),
   ],
   outOfOrder: `Clients that still use datacenter ${from} will lose their connections.`,
@@ -103,7 +103,10 @@ function checkTargetReplicas({ cluster }: PlanClusterState, from: string, to: st
   const description = `Every keyspace with replicas in datacenter ${from} must also have replicas in ${to}.`
   return missing.length === 0
     ? { description, isMet: true }
-    : { description: `${description} It has no replicas of ${missing.map(code).join(', ')}.`, isMet: false }
+    : {
+        description: `${description} Datacenter ${to} has no replicas of ${missing.map(code).join(', ')}.`,
+        isMet: false,
+      }
 }
 
 /** Creates the step that moves clients back. `original` is the cluster before the move. */
@@ -126,7 +129,7 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
       kind: 'do',
       instruction: `In the drivers, set the local datacenter back to ${from}.`,
       verify: `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${from}.`,
-      undo: 'Move the clients to the other datacenter again.',
+      undo: `Move the clients to datacenter ${to} again.`,
     },
   ],
   outOfOrder: `Clients that return to datacenter ${from} too early will read stale data.`,
@@ -145,7 +148,7 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
       : [
           {
             description: joinSentences(
-              `If the outage was shorter than ${hintWindow},`,
+              `If the outage was shorter than the hint window (${hintWindow}),`,
               `wait until the other nodes have delivered their hints to datacenter ${from}.`,
             ),
             ...hintCheck,
@@ -162,8 +165,8 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
           {
             description: joinSentences(
               `If datacenter ${from} was down for more than ${gcGrace} (gc_grace_seconds),`,
-              'wipe and rebuild it instead of repairing it.',
-              'Otherwise, deleted data can come back.',
+              'do not repair it or start its nodes with their old data.',
+              'Deleted data could come back. Wipe and rebuild the datacenter instead.',
             ),
           },
         ]),

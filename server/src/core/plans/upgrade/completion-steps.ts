@@ -60,8 +60,8 @@ function createConfirmationStep(target: CassandraVersion, canWait: boolean): Pla
   const wait: PlanStepAction = {
     kind: 'do',
     instruction: joinSentences(
-      'You can stay at this step for as long as you want to be able to roll back.',
-      'If you do, resume repairs in the meantime, so that they still finish within gc_grace_seconds.',
+      'To keep the option of a rollback, you can wait at this step.',
+      'If you wait, resume repairs, so that they still finish within gc_grace_seconds.',
     ),
   }
   return {
@@ -80,8 +80,9 @@ function createConfirmationStep(target: CassandraVersion, canWait: boolean): Pla
 
 const pointOfNoReturn: PlanPrecondition = {
   description: joinSentences(
-    'You will not roll back the upgrade.',
-    'After this step, the only way back is to restore the snapshot on every node, which loses all later writes.',
+    'You have decided not to roll back the upgrade.',
+    'After this step, you can roll back only by restoring the snapshot on every node.',
+    'That loses all writes made since the snapshot.',
   ),
 }
 
@@ -121,7 +122,7 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
     ],
     outOfOrder: joinSentences(
       'Schema and topology changes fail until the service is initialized.',
-      'Until it is reconfigured, it has a single member, and they fail whenever that node is down.',
+      'Until you reconfigure the service, it has a single member. Those changes fail whenever that member is down.',
     ),
   }
 }

@@ -48,8 +48,8 @@ function listNodeGroups({ cluster }: PlanClusterState, { oldNodes }: UpgradeRequ
       preconditions: [
         {
           description: joinSentences(
-            'The nodes that are already upgraded have served real traffic with normal latency and error rates,',
-            'and their system.log has no new errors.',
+            'The upgraded nodes have served real traffic with normal latency and error rates.',
+            'Their system.log files have no new errors.',
           ),
         },
       ],
@@ -137,7 +137,9 @@ function buildUpgradeAction(
         `${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
       ),
     ),
-    undo: isFirst ? describeRollback(upgrade) : 'Roll back each upgraded node in the same way as the first one.',
+    undo: isFirst
+      ? describeRollback(upgrade)
+      : 'Roll back each upgraded node as described in the first step that upgrades nodes.',
   }
 }
 
@@ -156,7 +158,7 @@ function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequireme
     reinstall,
     'Move its SSTables, commit log, hints and saved caches aside, but keep the snapshots folders.',
     `Copy the files of snapshot ${snapshot} back into every table folder, including those of the system keyspaces.`,
-    'Start the node. It lacks the writes since the snapshot, so run `nodetool repair -full` on it',
-    'once all nodes run the old version.',
+    'Start the node. It lacks the writes made since the snapshot.',
+    'Once all nodes run the old version, run `nodetool repair -full` on this node.',
   )
 }

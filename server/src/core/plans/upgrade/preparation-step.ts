@@ -106,7 +106,7 @@ function listCompatibilityPreconditions(
     ...listBlockers(upgrading, target, migration),
     ...(java ? [javaCheck] : []),
     ...(legacySslPortKey === undefined ? [] : [firewallCheck]),
-    ...defaults.map(message => ({ description: `You have reviewed this change of a default. ${message}` })),
+    ...defaults.map(message => ({ description: `You have reviewed this changed default. ${message}` })),
   ]
 }
 
