@@ -27,7 +27,7 @@ export default defineRule({
   description:
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
   rationale: joinSentences(
-    'Each peer links an address to the public key of only one host.',
+    'A peer assigns each address to only one host, which it identifies by public key.',
     'If a second host uses the same address, the peer drops the packets from that second host.',
     'Packets that are meant for the second host go to the first host.',
     'The usual cause is a copied file in which Address was not changed.',

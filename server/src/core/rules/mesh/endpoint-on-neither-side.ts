@@ -20,18 +20,17 @@ export default defineRule({
   title: 'WireGuard tunnel with no Endpoint on either side',
   description: joinSentences(
     'Reports a tunnel where neither host has an Endpoint for the other.',
-    'It is not reported if a hook, such as PostUp, sets an Endpoint.',
+    'The tunnel is not reported if a hook, such as PostUp, sets an Endpoint.',
   ),
   rationale: joinSentences(
     'A host learns the address of a peer from Endpoint or from the first packet that the peer sends.',
     'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',
   ),
   remedy: joinSentences(
-    'Choose a host that can reach the other host without the tunnel.',
+    'Choose one of the two hosts. It must be able to reach the other without the tunnel.',
     'In its [Peer] section for the other host, add an Endpoint and `PersistentKeepalive = 25`.',
-    'If you want the traffic to go through a gateway instead, delete the [Peer] sections that the two hosts have for',
-    'each other.',
-    'As long as those sections exist, WireGuard does not send this traffic to the gateway.',
+    'To use a gateway instead, delete the [Peer] sections that the two hosts have for each other.',
+    'As long as those sections exist, WireGuard does not send traffic between the two hosts to the gateway.',
   ),
   errorMessages: ['Destination address required'],
   sources: [

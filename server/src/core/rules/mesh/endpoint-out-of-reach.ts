@@ -19,12 +19,12 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinSentences(
-    "Reports an Endpoint that works only inside the peer's own network.",
+    "Reports an Endpoint that probably works only inside the peer's own network.",
     'This can be a container bridge address, or a private address in another datacenter.',
     'The rule applies only if another host uses a public address for the same peer.',
   ),
   rationale: joinSentences(
-    'A private address or a container bridge address is reachable only from within the same network.',
+    'A private address or a container bridge address is usually reachable only from within the same network.',
     'From another datacenter, the handshake is dropped or reaches a different host with the same address.',
     'The tunnel comes up only if the peer connects first.',
   ),
@@ -81,7 +81,7 @@ PersistentKeepalive = 25
           message: joinSentences(
             isContainerBridge(endpoint.address!)
               ? msg`${address} is usually a container bridge, so host ${local} will reach itself, not host ${remote}.`
-              : msg`Host ${local} cannot reach ${address}, which is in the private network of host ${remote}.`,
+              : msg`Host ${local} probably cannot reach ${address}, a private address in the datacenter of ${remote}.`,
             msg`Set Endpoint to the public address of ${remote}.`,
             msg`Host ${otherHost} already uses ${code(getSpanText(alternative.endpoint!.span))} for ${remote}.`,
           ),

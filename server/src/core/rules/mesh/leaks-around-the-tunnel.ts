@@ -18,16 +18,19 @@ export default defineRule({
   title: 'Cassandra address in AllowedIPs with no route into the tunnel',
   description: joinSentences(
     'Reports Cassandra traffic that bypasses the tunnel because of `Table = off`.',
-    'The address of the other node is in AllowedIPs, but it has no route into the tunnel.',
+    'The address of the other node is in AllowedIPs, but no route sends that address into the tunnel.',
   ),
   rationale: joinSentences(
     'With `Table = off`, wg-quick creates no routes.',
     'If a destination is outside the subnet of the WireGuard interface, its traffic then takes the default route.',
-    "This traffic bypasses the tunnel and is not encrypted, even if the destination is in a peer's AllowedIPs.",
+    'This traffic bypasses the tunnel, so WireGuard does not encrypt it.',
+    "This happens even if the destination is in a peer's AllowedIPs.",
   ),
   remedy: joinSentences(
-    'Add a route with a hook, or remove `Table = off`.',
-    'An example of a hook is `PostUp = ip route add PREFIX dev %i`, where PREFIX covers the address of the other node.',
+    'Add a route with a hook, such as `PostUp = ip route add PREFIX dev %i`.',
+    'PREFIX must cover the address of the other node.',
+    'Alternatively, remove `Table = off`.',
+    'wg-quick then routes everything in AllowedIPs into the tunnel, including a default route such as `0.0.0.0/0`.',
   ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',

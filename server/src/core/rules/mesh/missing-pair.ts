@@ -25,13 +25,12 @@ export default defineRule({
   title: 'pair of Cassandra nodes without a tunnel',
   description: joinSentences(
     'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
-    'Both nodes must be in the same cluster and in the same WireGuard network.',
+    'The rule applies only to nodes in the same cluster and the same WireGuard network.',
     'The rule skips the pair if one of them sends the traffic through a third host, such as a gateway.',
   ),
   rationale: joinSentences(
-    'Every node in a cluster connects to every other node for gossip, writes to replicas and streaming.',
-    'Two nodes cannot communicate through the mesh if they do not list each other as peers and no',
-    'gateway forwards their traffic.',
+    'Every node in a cluster connects to every other node for gossip, replication and streaming.',
+    'To communicate through the mesh, two nodes must list each other as peers or use a gateway.',
   ),
   remedy: 'Add a [Peer] section on both sides, or route the addresses through a gateway.',
   sources: [

@@ -56,14 +56,17 @@ export default defineRule({
     'Other wide prefixes are skipped, because a routing daemon usually adds their routes.',
   ),
   rationale: joinSentences(
-    'wg-quick adds a route for every entry of AllowedIPs, but systemd-networkd and netplan do not.',
-    'The handshake still succeeds.',
+    'wg-quick adds routes for AllowedIPs. By default, systemd-networkd and netplan do not.',
+    'The handshake succeeds even without a route.',
     'But if a destination is outside the subnet of the WireGuard interface, its traffic takes the default route.',
-    'This traffic is not encrypted, and usually does not arrive.',
+    'WireGuard does not encrypt this traffic, and it usually does not arrive.',
   ),
   remedy: joinSentences(
     'With systemd-networkd, add a [Route] section to the .network file,',
-    'or set `RouteTable=main` in [WireGuard] (systemd 250 or later). With netplan, add `routes` to the tunnel.',
+    'or set `RouteTable=main` in [WireGuard] (systemd 250 or later).',
+    'Do not use `RouteTable=main` if AllowedIPs covers the Endpoint of a peer, as `0.0.0.0/0` does.',
+    'The encrypted packets would then loop back into the tunnel.',
+    'With netplan, add `routes` to the tunnel.',
     'If another program adds the routes, suppress the finding.',
   ),
   sources: [
@@ -90,7 +93,7 @@ AllowedIPs=10.20.1.12/32
           msg`tunnel, because ${managed.tool} adds no routes for AllowedIPs.`,
           managed.tool === 'netplan'
             ? 'Add `routes` to the tunnel.'
-            : 'Add [Route] sections to the .network file, or set `RouteTable=main` in [WireGuard].',
+            : 'Add [Route] sections to the .network file, or set `RouteTable=main` in [WireGuard] (systemd 250+).',
         ),
         related: unrouted.slice(1, 21).map(({ span }) => ({ span, message: 'another entry without a route' })),
         entities: [hostEntity(iface)],

@@ -19,7 +19,7 @@ export default defineRule({
     'Reports an AllowedIPs prefix that lies inside a wider prefix of another peer.',
     'For example, one peer has 10.30.5.0/24 and another has 10.30.0.0/16.',
     'The rule ignores default routes such as 0.0.0.0/0.',
-    "It also ignores a prefix that contains only the peer's own address.",
+    "It also ignores a /32 or /128 for the peer's own address.",
   ),
   rationale: joinSentences(
     'WireGuard always uses the most specific prefix.',

@@ -22,7 +22,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer that is listed on only one side',
-  description: 'Reports two hosts where only one lists the other as a peer.',
+  description: 'Reports a host that lists another host as a peer, but is missing from the peers of that host.',
   rationale: joinSentences(
     'A host ignores handshakes from public keys that its own file does not list.',
     'On the host that sends the handshakes, `wg show` reports bytes sent and none received.',
@@ -135,7 +135,7 @@ function checkAddresses({ iface, remote, reverse, section }: MeshPeer): Violatio
     message: joinSentences(
       msg`Host ${remoteName} will drop the traffic of host ${localName},`,
       msg`because none of its peers has ${formatIpAddress(addresses[0]!)} in AllowedIPs.`,
-      `Add ${localName} as a peer to ${remote.file.file.path}, or correct its address there.`,
+      `Add ${localName} as a peer to ${remote.file.file.path}, or correct AllowedIPs in that file.`,
     ),
     entities: [interfaceTunnelEntity(iface, remote)],
     relatedEntities: [hostEntity(iface), hostEntity(remote)],

@@ -24,7 +24,7 @@ export default defineRule({
   rationale: joinSentences(
     "A host with no Endpoint for a peer learns the peer's address only from incoming packets.",
     'After the host restarts, it cannot reach the peer until the peer sends a packet.',
-    'If PersistentKeepalive is set on the peer, the peer sends packets regularly, so the wait is short.',
+    'If the file of the peer sets PersistentKeepalive, the peer sends packets regularly. The wait is then short.',
   ),
   remedy: 'Set `PersistentKeepalive = 25` on the side that has the Endpoint, or set an Endpoint on both sides.',
   sources: [

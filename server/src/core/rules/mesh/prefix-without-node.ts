@@ -26,7 +26,7 @@ export default defineRule({
   rationale: joinSentences(
     'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
     'A prefix that contains no node may be left over from a removed node.',
-    'If other machines have addresses in the prefix, they get access to the mesh.',
+    'Other machines with an address in the prefix can reach the node, if the peer forwards their traffic.',
   ),
   remedy: joinSentences(
     'If the prefix is not needed, remove it from AllowedIPs.',
@@ -94,8 +94,8 @@ PersistentKeepalive = 25
             span: entry.span,
             message: joinSentences(
               msg`Prefix ${formatIpPrefix(prefix)} contains no node of this mesh.`,
-              msg`Machines outside the mesh that have an address in this prefix`,
-              msg`can reach node ${formatInterfaceName(iface)}.`,
+              msg`Other machines in this prefix can reach node ${formatInterfaceName(iface)}`,
+              'if this peer forwards their traffic.',
               'Remove the prefix from AllowedIPs if it is not needed.',
             ),
             entities: [ipPrefixEntity(iface.file, formatIpPrefix(prefix))],

@@ -25,7 +25,10 @@ export default defineRule({
     'If two peers have the same address and port, only one can respond, and handshakes for the other are dropped.',
     'Two hosts behind the same router each need their own forwarded port.',
   ),
-  remedy: 'Forward a separate port to each host, and use that port in the Endpoint for the host.',
+  remedy: joinSentences(
+    'If one Endpoint was copied by mistake, correct it.',
+    'If the hosts are behind one router, forward a separate port to each host, and use these ports in Endpoint.',
+  ),
   sources: ['wireguard-go: device/receive.go (a handshake for another key is dropped)', 'udp(7): bind, EADDRINUSE'],
   supersededBy: supersededByUnmatchedPeer,
   invalid: `
@@ -94,7 +97,7 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
       message: joinSentences(
         msg`The [Peer] sections for ${peerName} and ${otherName} have the same endpoint, ${endpointKey}.`,
         'Only one host can receive packets at this endpoint, so only one of the two peers can respond.',
-        'Forward a separate port to each host.',
+        'Correct the wrong Endpoint. If the hosts are behind one router, forward a separate port to each host.',
       ),
       related: [{ span: other.endpoint!.span, message: msg`the endpoint of ${otherName}` }],
       entities: [peerEntity(iface.file, peer.section)],

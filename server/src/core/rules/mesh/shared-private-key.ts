@@ -67,7 +67,7 @@ PersistentKeepalive = 25
           message: joinSentences(
             msg`Host ${localName} has the same PrivateKey as host ${firstName}.`,
             'Each peer will send the traffic for both hosts to whichever host contacted it last.',
-            msg`Generate a new key for ${localName}.`,
+            msg`Generate a new key for ${localName}, and update its public key on all of its peers.`,
           ),
           related: [
             { span: findFactSpan(first!.file.interface.privateKey) ?? first!.span, message: 'the same private key' },

@@ -17,14 +17,14 @@ export default defineRule({
   versions: 'all',
   title: 'missing or slow WireGuard keepalive',
   description: joinSentences(
-    'Reports a host with a PersistentKeepalive above 25 seconds, if its peer has no Endpoint for the host.',
-    'The peer then depends on these keepalives to reach the host.',
+    'Reports a PersistentKeepalive above 25 seconds, if the other side of the tunnel has no Endpoint.',
+    'The other side then depends on these keepalives to reach this host.',
     'Also reports a missing keepalive between two Cassandra nodes.',
   ),
   rationale: joinSentences(
     'NAT routers forget an idle connection.',
     'A Linux router forgets it after 30 s, or after 120 s if the connection was established.',
-    'After that, a peer that has no Endpoint for a host must wait until the host sends a packet.',
+    'The side without an Endpoint must then wait until the other side sends a packet.',
     'A keepalive prevents the router from forgetting the connection.',
     'A keepalive also lets a restarted Cassandra node reconnect immediately.',
     'Without a keepalive, reconnecting can take up to 16 s.',
@@ -107,7 +107,7 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
     span: setting.valueSpan,
     effect: 'breaks-later',
     message: joinSentences(
-      msg`Host ${remoteName} may be unable to reach host ${localName}.`,
+      msg`Host ${remoteName} may be unable to reach host ${localName} through NAT.`,
       msg`Host ${remoteName} has no Endpoint for ${localName}, so it depends on keepalives from ${localName}.`,
       msg`Keepalives are sent only every ${String(interval)} s,`,
       'and NAT routers forget an idle connection after 30 s (some after 120 s).',

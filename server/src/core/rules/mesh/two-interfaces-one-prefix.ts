@@ -23,9 +23,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'wg-quick adds a route for each prefix in AllowedIPs, unless the subnet in Address already covers that prefix.',
-    'If another interface already has that route, `ip route add` fails and wg-quick removes the interface that it was',
-    'starting.',
-    'After a reboot, the interface that started second is missing.',
+    'If another interface already has that route, `ip route add` fails.',
+    'wg-quick then removes the interface that it was starting, so that interface can be missing after a reboot.',
+    'If both routes come from Address, both interfaces start, but only one of them gets the traffic.',
   ),
   remedy: 'Give each interface its own networks, or set `Table = off` on one interface and add its routes yourself.',
   errorMessages: ['RTNETLINK answers: File exists'],
@@ -121,7 +121,7 @@ function* checkHost(host: MeshHost): Generator<Violation> {
         message: joinSentences(
           msg`On host ${host}, this interface and interface ${other.iface.interfaceName} both route ${prefix}.`,
           failsToStart
-            ? 'The interface that starts second will fail with "File exists", and wg-quick will remove that interface.'
+            ? 'If this interface starts second, it will fail with "File exists", and wg-quick will remove it.'
             : 'All packets for this prefix will go to only one of the two interfaces.',
           'Give each interface its own networks.',
         ),

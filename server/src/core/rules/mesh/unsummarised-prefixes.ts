@@ -26,8 +26,9 @@ export default defineRule({
   title: 'WireGuard prefixes that one prefix can replace',
   description: 'Reports 8 or more AllowedIPs prefixes of one peer that together equal a single wider prefix.',
   rationale: joinSentences(
-    'wg-quick adds a route for every prefix, and every file in the mesh repeats the list.',
-    'One summary prefix per datacenter needs only one route, and stays correct when you add a node.',
+    'wg-quick adds a route for every prefix outside the subnet of the interface.',
+    'The other files of the mesh often repeat the same list.',
+    'One wider prefix covers the same addresses with only one route.',
   ),
   remedy: 'Replace the prefixes with the single wider prefix that the finding shows.',
   sources: [

@@ -29,6 +29,7 @@ export default defineRule({
     'Reports an Endpoint that cannot lead to the peer.',
     'This includes an unspecified address (0.0.0.0 or ::), a multicast or broadcast address, an address of this host,',
     'and an address inside the tunnel.',
+    'A loopback address is not reported if the file mentions a forwarder, such as udp2raw or socat.',
   ),
   rationale: joinSentences(
     'wg accepts any address as an endpoint.',

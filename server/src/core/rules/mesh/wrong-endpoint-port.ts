@@ -19,8 +19,8 @@ export default defineRule({
   description: joinSentences(
     "Reports an Endpoint port that differs from the peer's ListenPort.",
     'Also reports an Endpoint for a peer that has no fixed ListenPort.',
-    'The rule applies only if Foretell knows that the Endpoint address belongs to the peer itself.',
-    'Otherwise, the address may belong to a router that forwards traffic to a different port.',
+    'A router may forward traffic to a different port, so the Endpoint address must appear to belong to the peer.',
+    'Foretell assumes this if the configuration gives the peer that address, or two other hosts use it for the peer.',
   ),
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',

@@ -15,7 +15,7 @@ export default defineRule({
   title: 'WireGuard peer with the wrong public key',
   description: joinSentences(
     'Reports a [Peer] section with the wrong PublicKey for its host.',
-    'It is reported only if Foretell can tell which host the section is meant for.',
+    'The section is reported only if Foretell can tell which host the section is meant for.',
   ),
   rationale: joinSentences(
     'A handshake is encrypted for the key in the [Peer] section.',
@@ -25,6 +25,7 @@ export default defineRule({
   remedy: joinSentences(
     'Set PublicKey to the public key of the other host.',
     "The command `wg pubkey` computes the public key from that host's PrivateKey.",
+    'If a private key was pasted here, it is no longer secret. Generate a new key for its host.',
   ),
   errorMessages: ['Received packet with invalid mac1'],
   sources: [
@@ -58,7 +59,7 @@ PersistentKeepalive = 25
           reason === 'private-key'
             ? msg`This [Peer] section has the private key of host ${remoteName} instead of its public key.`
             : msg`This [Peer] section on host ${localName} is for host ${remoteName}, but has the wrong public key.`,
-          msg`Host ${remoteName} will ignore handshakes from this host.`,
+          msg`Host ${remoteName} will ignore handshakes from ${localName}.`,
           msg`Set PublicKey to the public key of ${remoteName}.`,
         ),
         related: [{ span: intended.span, message: msg`the WireGuard file of host ${remoteName}` }],

@@ -15,19 +15,20 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard MTU that is too large for the network',
   description: joinSentences(
-    'Reports a tunnel MTU that is too large, so that encrypted packets do not fit the underlying network.',
-    'Uses the network MTU from foretell.yaml, or else 1500 bytes for the internet.',
+    'Reports a tunnel MTU that makes encrypted packets too large for the underlying network.',
+    'Uses the network MTU from foretell.yaml. If none is set, assumes 1500 bytes for tunnels over the internet.',
   ),
   rationale: joinSentences(
     'WireGuard adds 60 bytes to each packet, or 80 bytes over IPv6.',
     'Packets that no longer fit the network are fragmented or dropped.',
     'Gossip messages are small and get through, so every node appears to be up.',
-    'Large reads, repair and streaming hang until their sockets time out.',
+    'If the network drops the large packets, then large reads, repair and streaming hang until their sockets time out.',
   ),
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'On the internet, the path MTU is at most 1500 bytes. It is lower with PPPoE, DS-Lite, VXLAN and cloud networks.',
+    'On the internet, the path MTU is at most 1500 bytes.',
+    'It is lower with PPPoE, DS-Lite, VXLAN and some cloud networks.',
   ),
   sources: [
     'wireguard list, 2016-December/000787: overhead of 60 and 80 bytes',
@@ -75,7 +76,7 @@ network:
           isConfigured
             ? msg`but the network MTU is ${String(underlayMtu)}.`
             : msg`but the internet carries at most ${String(underlayMtu)} bytes.`,
-          'Nodes will appear to be up, but large reads, repair and streaming will hang.',
+          'If the network drops them, nodes will appear to be up, but large reads, repair and streaming will hang.',
           isConfigured
             ? msg`Set \`MTU = ${String(maxMtu)}\`.`
             : msg`Find the path MTU, and set MTU to the path MTU minus ${String(underlayMtu - maxMtu)}.`,

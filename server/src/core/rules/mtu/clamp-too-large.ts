@@ -28,11 +28,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'If you prefer to keep the clamp, calculate the MSS from that MTU value.',
-    'Round the value down to a multiple of 16, and subtract 40.',
-    'Use the result for `--set-mss`.',
-    'For example, MTU 1420 rounds down to 1408, so the MSS is 1368.',
-    'With IPv6 inside the tunnel, subtract 60 instead of 40.',
+    'To fix the clamp instead, round that MTU down to a multiple of 16.',
+    'Then subtract 40, or 60 with IPv6 inside the tunnel, and use the result for `--set-mss`.',
+    'For example, MTU 1420 rounds down to 1408, so the MSS for IPv4 is 1368.',
   ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
@@ -111,7 +109,7 @@ function* checkClamps(
         message: joinSentences(
           msg`With a TCP MSS of ${size}, encrypted packets from host ${formatInterfaceName(iface)} will be larger than`,
           msg`the network MTU of ${String(underlayMtu)}.`,
-          'Part of their size is padding, because WireGuard pads each packet to a multiple of 16 bytes.',
+          'WireGuard adds its headers, and also pads each packet to a multiple of 16 bytes.',
           isConfigured
             ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
             : 'Instead of clamping the MSS, lower the MTU setting to fit the path.',

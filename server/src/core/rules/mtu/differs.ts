@@ -22,9 +22,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'TCP sizes its packets for the smaller MTU, but WireGuard then adds padding.',
-    'It pads each packet to a multiple of 16 bytes, up to the MTU of the sender.',
+    'WireGuard pads each packet to a multiple of 16 bytes, but never beyond the MTU of the sender.',
     'So the host with the larger MTU can send packets that are a few bytes longer.',
-    'If the path MTU is too small for these longer packets, they are dropped.',
+    'If the path MTU is too small for these longer packets, they are fragmented or dropped.',
   ),
   remedy: joinSentences(
     'Find the smallest MTU in the mesh, and set it on all hosts.',
@@ -105,9 +105,9 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      'The host with the larger MTU sends larger packets.',
-      msg`These packets will be dropped if the path MTU is below ${String(pathMtu)}.`,
-      msg`Set \`MTU = ${String(smaller)}\` on all hosts.`,
+      'The host with the larger MTU can send larger packets.',
+      msg`These packets may be dropped if the path MTU is below ${String(pathMtu)}.`,
+      msg`Set \`MTU = ${String(smaller)}\` on each host that has a larger MTU.`,
     ),
     related: remotes
       .slice(0, 20)

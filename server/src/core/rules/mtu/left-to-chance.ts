@@ -26,12 +26,12 @@ export default defineRule({
     'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
     'On a host with several cards, wg-quick versions from 2026 choose a different card than older versions.',
     'An upgrade can therefore change the MTU.',
-    'systemd-networkd and netplan always use 1420.',
+    'Without an MTU setting, systemd-networkd and netplan always use 1420.',
   ),
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'An MTU of 1420 is too large for PPPoE with IPv6, DS-Lite, VXLAN and some cloud networks.',
+    'An MTU of 1420 is too large for DS-Lite, VXLAN, some cloud networks, and PPPoE with IPv6 endpoints.',
   ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_mtu_up',
@@ -102,7 +102,7 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
     message: joinSentences(
       msg`MTU is not set on node ${formatInterfaceName(iface)},`,
       ...(managed
-        ? [`so the interface will have the default of ${autoMtu}, whatever the links on the path allow.`]
+        ? [`so the interface will use the default of ${autoMtu}. That may be too large for the path.`]
         : [
             `so wg-quick will probably use ${autoMtu}.`,
             'That may be too large, because wg-quick looks only at the local network card and uses its MTU minus 80.',

@@ -17,13 +17,15 @@ export default defineRule({
   description: joinSentences(
     'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280.',
     'If the file sets no MTU, Foretell calculates it as wg-quick would, from the network MTU in foretell.yaml.',
+    'netplan tunnels are not reported.',
   ),
   rationale: joinSentences(
     'IPv6 needs an MTU of at least 1280. Below that, the kernel removes IPv6 from the interface.',
     'The interface comes up, but the IPv6 address is missing.',
     'If the interface also needs an IPv6 route, `wg-quick up` fails.',
   ),
-  remedy: 'Set MTU to 1280 or more, or do not use IPv6 in the tunnel.',
+  remedy:
+    'Set MTU to 1280 or more, if the encrypted packets still fit the path. Otherwise, do not use IPv6 in the tunnel.',
   errorMessages: ['RTNETLINK answers: No such device'],
   sources: [
     'RFC 8200, section 5',

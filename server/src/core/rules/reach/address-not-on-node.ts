@@ -18,7 +18,7 @@ export default defineRule({
   title: 'listen address that the node does not have',
   description: joinSentences(
     'Reports a listen_address or rpc_address that is in the tunnel network but does not belong to this node.',
-    "Foretell compares it with Address in the node's WireGuard files.",
+    "Foretell compares the address with the Address setting in the node's WireGuard files.",
   ),
   rationale: joinSentences(
     'A process can only bind to addresses of its own host.',
@@ -59,8 +59,8 @@ rpc_address: 10.20.1.12
         yield {
           span: span ?? node.span,
           message: joinSentences(
-            msg`Node ${node} will not start because it does not have the address ${formatIpAddress(address)}`,
-            'and cannot listen on it.',
+            msg`Node ${node} will not start because it cannot listen on ${formatIpAddress(address)},`,
+            'which is not one of its addresses.',
             owner && msg`That address belongs to host ${owner.host}.`,
             ownAddress && msg`Use ${code(formatIpAddress(ownAddress.address))} instead.`,
           ),

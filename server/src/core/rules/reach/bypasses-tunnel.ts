@@ -25,8 +25,7 @@ export default defineRule({
   versions: 'all',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports a node whose broadcast address is a public address or its WireGuard endpoint, instead of its tunnel',
-    'address.',
+    'Reports a node that broadcasts a public address or its WireGuard endpoint instead of its tunnel address.',
     'Only meshes with several datacenters are checked.',
   ),
   rationale: joinSentences(
@@ -35,7 +34,11 @@ export default defineRule({
     'The traffic is unencrypted unless internode encryption is enabled,',
     'and any firewall that allows only the tunnel will block it.',
   ),
-  remedy: 'Set broadcast_address to the tunnel address of the node.',
+  remedy: joinSentences(
+    'Set broadcast_address to the tunnel address of the node.',
+    'If listen_address is a different address, also set `listen_on_broadcast_address: true`.',
+    'Without that setting, the node will refuse connections at the tunnel address.',
+  ),
   sources: [
     'cassandra.yaml: broadcast_address',
     'Measured with three nodes: an address outside AllowedIPs leaves by the default route',
@@ -109,6 +112,7 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
     message: joinSentences(
       msg`Other nodes will connect to node ${node} at ${formatIpAddress(address)}, bypassing the WireGuard tunnel.`,
       msg`Set broadcast_address to ${replacement === undefined ? 'its tunnel address' : code(replacement)}.`,
+      'If listen_address is a different address, also set `listen_on_broadcast_address: true`.',
     ),
     related: tunnelAddress ? [{ span: tunnelAddress.span, message: msg`the tunnel address of node ${node}` }] : [],
     entities: [nodeSettingEntity(node, 'broadcast_address')],

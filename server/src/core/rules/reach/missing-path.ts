@@ -92,7 +92,7 @@ PersistentKeepalive = 25
           : joinSentences(
               msg`Node ${node} cannot reach [node|nodes] ${otherNodes}, because none of its WireGuard peers`,
               msg`has ${group.others.map(other => formatIpAddress(other.address))} in AllowedIPs.`,
-              'Add the address to the AllowedIPs of a peer, or add a [Peer] section for the node.',
+              'Add the address to AllowedIPs in the [Peer] section for the other node, or add that section.',
             ),
         related: group.others.slice(0, 20).map(other => ({
           span: isUnknown ? (other.interfaces[0]!.addresses[0]?.span ?? other.interfaces[0]!.span) : other.node.span,

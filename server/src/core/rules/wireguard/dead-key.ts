@@ -15,12 +15,13 @@ export default defineRule({
   title: 'all-zero WireGuard key',
   description: 'Reports a PrivateKey, PublicKey or PresharedKey that consists only of zero bytes.',
   rationale: joinSentences(
-    'wg treats an all-zero key as no key.',
+    'wg treats an all-zero PrivateKey or PresharedKey as no key. An all-zero PublicKey belongs to no host.',
     'With an all-zero PrivateKey or PublicKey, the handshake never completes.',
     'An all-zero PresharedKey adds no protection.',
   ),
   remedy: joinSentences(
-    'For PrivateKey, generate a key with `wg genkey`. For PresharedKey, generate a key with `wg genpsk`.',
+    'For PrivateKey, generate a key with `wg genkey`, and set its public key on the peers.',
+    'For PresharedKey, generate a key with `wg genpsk`, and set it on both sides of the tunnel.',
     'For PublicKey, use the public key of the peer.',
   ),
   sources: ['Measured with wireguard-tools 1.0.20210914: all-zero PrivateKey, PublicKey and PresharedKey'],
@@ -101,7 +102,7 @@ PersistentKeepalive = 25
           effect: 'breaks-later',
           message: joinSentences(
             'This PresharedKey is all zeros, which wg treats as no key.',
-            'Generate a key with `wg genpsk`, or delete the line.',
+            'Generate a key with `wg genpsk` and set it on both sides of the tunnel, or delete the line.',
           ),
           entities: [settingEntity(parsed, 'PresharedKey')],
         }

@@ -22,11 +22,10 @@ export default defineRule({
     'Files with `Table = off` are not reported.',
   ),
   rationale: joinSentences(
-    'With 0.0.0.0/0, wg-quick sends all traffic of the host into the tunnel.',
+    'With 0.0.0.0/0, wg-quick sends all IPv4 traffic into the tunnel, unless a more specific route exists.',
     'The pair 0.0.0.0/1 and 128.0.0.0/1 does the same,',
     "and also routes WireGuard's own encrypted packets back into the tunnel.",
-    'While the peer with the default route is down, the node also loses access to backups, package mirrors and',
-    'monitoring.',
+    'While the peer is down, the node can also lose access to backups, package mirrors and monitoring.',
   ),
   remedy: 'List only the networks of the mesh in AllowedIPs, or add the routes yourself (`Table = off` in wg-quick).',
   sources: [
@@ -67,7 +66,8 @@ PersistentKeepalive = 25
         yield {
           span,
           message: joinSentences(
-            msg`All traffic from this node will go through this peer, because ${text} is a default route.`,
+            msg`${text} is a default route.`,
+            msg`All ${text === '::/0' && 'IPv6 '}traffic without a more specific route will go through this peer.`,
             'List only the networks of the mesh in AllowedIPs.',
           ),
           entities: [ipPrefixEntity(parsed, text)],
@@ -79,7 +79,7 @@ PersistentKeepalive = 25
           span: lower.span,
           message: joinSentences(
             msg`Together, ${pair} form a default route.`,
-            'All traffic from this node will go into the tunnel, including the encrypted packets themselves.',
+            'Traffic without a more specific route will go into the tunnel, even the encrypted packets themselves.',
             'List only the networks of the mesh in AllowedIPs.',
           ),
           related: [{ span: upper.span, message: 'the other half of the default route' }],

@@ -37,9 +37,9 @@ export function describeManagedIssue({ kind, word, suggestion }: ManagedIssue): 
     case 'header':
       return { cause: 'this section header does not end with `]`', remedy: 'Put any comment on a line of its own.' }
     case 'section':
-      return { cause: msg`it has no section ${code(`[${word}]`)}`, remedy: joinSentences(didYouMean) }
+      return { cause: msg`there is no section ${code(`[${word}]`)}`, remedy: joinSentences(didYouMean) }
     case 'line':
-      return { cause: 'it has no `=`', remedy: 'Use `Key=value`, or start a comment with `#`.' }
+      return { cause: 'the line has no `=`', remedy: 'Use `Key=value`, or start a comment with `#`.' }
     case 'key': {
       const fallback = /^(?:Pre|Post)(?:Up|Down)$|^SaveConfig$/.test(word)
         ? 'Only wg-quick has it.'
@@ -60,7 +60,7 @@ export function describeManagedIssue({ kind, word, suggestion }: ManagedIssue): 
     case 'no-public-key':
       return { cause: msg`the peer has no ${code(word)}`, remedy: 'Add the public key of the peer.' }
     case 'no-port':
-      return { cause: 'it has no port', remedy: 'Use `address:port`, with an IPv6 address in brackets.' }
+      return { cause: 'the endpoint has no port', remedy: 'Use `address:port`, with an IPv6 address in brackets.' }
     case 'no-length':
       return { cause: msg`this entry of ${code(word)} has no prefix length`, remedy: prefixHint }
     case 'not-a-list':

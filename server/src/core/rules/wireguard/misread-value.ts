@@ -132,7 +132,7 @@ function createViolation(parsed: ParsedWireGuard, key: WireGuardSettingName, mis
     effect: isCosmetic ? 'tidies' : 'breaks-later',
     message: joinSentences(
       msg`WireGuard interprets ${code(value)} as ${interpretation}.`,
-      'Write out the value that you intend in full.',
+      'Write the intended value in its full form.',
     ),
     entities: [settingEntity(parsed, key)],
     fixes: () => [

@@ -18,6 +18,7 @@ export default defineRule({
     'wg resolves the name once, when it loads the file.',
     'If no DNS server responds at that time, wg retries for 72 seconds.',
     'If there is still no response, the whole interface fails, including the tunnels to all other peers.',
+    'If the name does not exist, the interface fails immediately.',
     'If the IP address of the peer changes later, wg does not resolve the name again.',
     'systemd-networkd retries until the name resolves, but it does not notice a new IP address either.',
   ),

@@ -22,15 +22,15 @@ export default defineRule({
   rationale: joinSentences(
     'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',
     'The 2021 version rejects `+` and `-` before a prefix in AllowedIPs.',
-    'In a hook, it ignores everything after a `#`, even inside quotes.',
+    'In a hook, that version ignores everything after a `#`, even inside quotes.',
     'It also runs PreUp before the interface exists, so PreUp cannot set the private key.',
   ),
   remedy: joinSentences(
     'If AllowedIPs uses `+` or `-`, list only the prefixes that the peer should have, without a sign.',
     'If a hook contains a quoted `#`, move the command into a script.',
     'If PreUp sets the private key, use PostUp instead.',
-    'Alternatively, if wireguard-tools on every host is new enough for the line,',
-    'set `wireguardTools` in foretell.yaml to the oldest version on your hosts.',
+    'If all hosts have a version that supports the line, you can keep the line.',
+    'In that case, set `wireguardTools` in foretell.yaml to the oldest version on your hosts.',
   ),
   errorMessages: ['Unable to parse IP address: …', 'unexpected EOF while looking for matching …'],
   sources: [

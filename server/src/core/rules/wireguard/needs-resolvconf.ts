@@ -16,9 +16,9 @@ export default defineRule({
   rationale: joinSentences(
     'wg-quick passes the DNS setting to resolvconf.',
     'If resolvconf is not installed, wg-quick fails and removes the interface, so the node stays out of the mesh.',
-    'If resolvconf is installed, all DNS queries of the host go through the tunnel.',
+    'If resolvconf is installed, all DNS queries of the host go to the server in this setting.',
   ),
-  remedy: 'Delete the DNS line. A mesh of Cassandra nodes does not need its own DNS server.',
+  remedy: 'Delete the DNS line. If the node needs this DNS server, keep the line and install resolvconf instead.',
   errorMessages: ['resolvconf: command not found'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
@@ -54,7 +54,7 @@ PersistentKeepalive = 25
       span: setting.lineSpan,
       message: joinSentences(
         'If resolvconf is not installed on this host, wg-quick will fail at the DNS setting and remove the interface.',
-        'Delete the line. Cassandra nodes do not need a DNS setting, because they find each other by IP address.',
+        'Delete the line, unless the node needs this DNS server, for example to resolve the names of seeds.',
       ),
       entities: [settingEntity(parsed, 'DNS')],
       fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],

@@ -19,7 +19,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Start the interface with awg-quick on both sides of every tunnel.',
-    'To use standard WireGuard instead, delete the AmneziaWG settings.',
+    'To use standard WireGuard instead, delete the AmneziaWG settings on both sides.',
   ),
   errorMessages: ['Line unrecognized: …'],
   sources: ['amneziawg-tools: src/config.c, process_line', 'wireguard-tools: src/config.c, process_line'],

@@ -20,7 +20,10 @@ export default defineRule({
     'Endpoints that WireGuard learned at runtime are written to the file.',
     'Edits made while the interface was up are undone.',
   ),
-  remedy: 'Delete the SaveConfig line, and keep the file in the repository as the single source of truth.',
+  remedy: joinSentences(
+    'Delete the SaveConfig line, and make all changes in the file in your repository.',
+    'If you changed the running interface with `wg set`, copy those changes into the file first.',
+  ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, save_config',
     'Measured with wireguard-tools 1.0.20210914: SaveConfig = true',

@@ -28,8 +28,8 @@ export default defineRule({
   rationale: joinSentences(
     'wg-quick is slow to read long lines.',
     'A line that is twice as long takes four times as long to read.',
-    'One line with 1,000 prefixes adds 7 seconds to every start of the interface.',
-    'With wireguard-tools from 2026, the same line adds twice as much time.',
+    'With wireguard-tools from 2021, one line with 1,000 prefixes adds 7 seconds to every start of the interface.',
+    'With wireguard-tools from 2026, the delay is twice as long.',
   ),
   remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',
   sources: [

@@ -17,7 +17,7 @@ export default defineRule({
     'wg parses a port with the system resolver, which truncates the number to 16 bits.',
     'Port 70000 becomes 4464, and 65536 becomes 0.',
     'In ListenPort, 0 selects a random port.',
-    'In Endpoint, 0 means that there is no port.',
+    'In Endpoint, 0 makes the peer unreachable.',
   ),
   remedy: 'Use a port from 1 to 65535.',
   sources: [
