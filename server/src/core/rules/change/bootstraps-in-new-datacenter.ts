@@ -19,11 +19,13 @@ export default defineRule({
   title: 'unnecessary bootstrap in a new datacenter',
   description: 'Reports nodes that will bootstrap in a new datacenter in which no keyspace has replicas yet.',
   rationale:
-    'A bootstrapping node streams data only for keyspaces that have replicas in its datacenter. A new datacenter ' +
-    'has no replicas yet, so there is nothing to stream. Its nodes still have to wait for each other to bootstrap.',
+    'With NetworkTopologyStrategy, a bootstrapping node streams data only for keyspaces that have replicas in its ' +
+    'datacenter. A new datacenter has no replicas yet, so there is nothing to stream. The new nodes must still ' +
+    'bootstrap one at a time.',
   remedy:
-    'Set `auto_bootstrap: false` on the new nodes. After they have joined, add the datacenter to the replication of ' +
-    'each keyspace and run `nodetool rebuild -- SOURCE_DC` on each new node. Then remove `auto_bootstrap: false`.',
+    'If a keyspace uses SimpleStrategy, change it to NetworkTopologyStrategy first. Set `auto_bootstrap: false` ' +
+    'on the new nodes. After they have joined, add the datacenter to the replication of each keyspace. Run ' +
+    '`nodetool rebuild -- SOURCE_DC` on each new node. Then remove `auto_bootstrap: false`.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'cassandra.yaml: auto_bootstrap'],
   invalid: `
 #- cluster: 2x3

@@ -26,12 +26,11 @@ export default defineRule({
     "This happens if the edit removes the client's last contact point or local datacenter.",
     'It also happens if the nodes start to require TLS or a password, and the client is not configured for that.',
   ),
-  rationale: joinSentences(
-    'An application needs its contact points only when it starts.',
-    'If you remove those nodes, the application fails at its next restart, long after the edit.',
-    'The application fails immediately if you remove its local datacenter.',
-    'It also fails immediately if the nodes require TLS or a password, and the application connects without them.',
-  ),
+  rationale:
+    'An application needs its contact points only when it starts. If you remove all its contact points from the ' +
+    'cluster, the application fails at its next restart, long after the edit. The application fails immediately ' +
+    'if you remove its local datacenter. It also fails immediately if it does not use the TLS or password that ' +
+    'the nodes now require.',
   remedy: 'Change and restart the client first. Then edit the cluster.',
   sources: ['Java driver: BasicLoadBalancingPolicy.computeNodeDistance', 'Java driver: ContactPoints.merge'],
   supersededBy: [{ rule: 'client/unknown-datacenter', sharing: ['file', 'datacenter'], minSeverity: 'warning' }],
@@ -91,7 +90,7 @@ spring:
 function describeDisconnection(oldNodes: readonly Node[], client: Client): string | undefined {
   if (client.hasUnknownContactPoints) return undefined
   if (oldNodes.length === 0)
-    return 'no longer has a contact point that is a node of this cluster. Make sure that the new ones lead to it.'
+    return 'no longer has a contact point that is a node of this cluster. Check its new contact points.'
   return joinSentences(
     'will not connect at its next start, because this edit removes or moves',
     msg`its last contact [point|points], [node|nodes] ${oldNodes}. Give the client other contact points first.`,

@@ -45,7 +45,8 @@ native_transport_port: 9042
         span: getSettingSpan(after, settingName),
         message: joinSentences(
           `${describeNodeCapitalized(after)} will accept clients on port ${newPort} instead of ${oldPort}`,
-          'after its restart. Update contact points, firewalls and load balancers first.',
+          'after its restart. First open the new port in firewalls and load balancers,',
+          'and configure the clients for both ports.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

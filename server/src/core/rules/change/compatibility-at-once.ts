@@ -30,14 +30,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'storage compatibility mode that skips UPGRADING',
-  description: joinSentences(
-    'Reports a cluster of two or more nodes that skips a step of storage_compatibility_mode.',
-    'The order is the old mode (such as CASSANDRA_4), then UPGRADING, then NONE.',
-    'It is a mistake to go from the old mode directly to NONE.',
-    'It is also a mistake to use UPGRADING or NONE while you upgrade the Cassandra version.',
-    'This can happen even if you do not set the mode, because NONE is the default in Cassandra 6.0.',
-    'With cass-operator or K8ssandra, NONE is also the default in 5.0.',
-  ),
+  description:
+    'Reports a cluster of two or more nodes that skips a step of storage_compatibility_mode. The correct order is ' +
+    'the old mode (such as `CASSANDRA_4`), then `UPGRADING`, then `NONE`. The rule reports a change from the old ' +
+    'mode directly to `NONE`. It also reports a version upgrade in mode `UPGRADING` or `NONE`. If you do not set ' +
+    'the mode, Cassandra 6.0 uses `NONE`. With cass-operator or K8ssandra, 5.0 also uses `NONE` by default.',
   rationale:
     'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
     'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +

@@ -16,13 +16,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'new statement that deletes existing data',
-  description: joinSentences(
-    'Reports a new statement that drops a keyspace, table, materialized view or column, or that truncates a table.',
-    'The finding is usually an error.',
-    'It is only a warning for a view, a cleanup script or a single development node.',
-    'The rule ignores rollback scripts.',
-    'It also ignores objects that are created in the same edit.',
-  ),
+  description:
+    'Reports a new statement that drops a keyspace, table, materialized view or column, or that truncates a ' +
+    'table. The finding is a warning for a view, a cleanup script or a single development node. Otherwise, it is ' +
+    'an error. The rule ignores rollback scripts, and objects that are created in the same edit.',
   rationale: joinSentences(
     'These statements take effect on all replicas in all datacenters at once, and no statement undoes them.',
     'With `auto_snapshot: true`, each node keeps a snapshot of a dropped or truncated table.',

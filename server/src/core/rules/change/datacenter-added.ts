@@ -32,9 +32,9 @@ export default defineRule({
     'replicas can miss recent writes. LOCAL_QUORUM reads in other datacenters are safe, because they never use the ' +
     'new replicas.',
   remedy:
-    'Start the new nodes with `auto_bootstrap: false`, alter the keyspace, and run `nodetool rebuild -- SOURCE_DC` ' +
-    'on each new node. Only then send clients to the new datacenter. Until the rebuild is done, use LOCAL_QUORUM in ' +
-    'the other datacenters.',
+    'First switch the clients in the existing datacenters to LOCAL_QUORUM. Start the new nodes with ' +
+    '`auto_bootstrap: false`, and then alter the keyspace. Run `nodetool rebuild -- SOURCE_DC` on each new node. ' +
+    'Send clients to the new datacenter only after every rebuild has finished.',
   sources: [
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
@@ -104,7 +104,7 @@ function describeAddition(
   const level = findAffectedLevel(pair)
   const keyspace = code(pair.after)
   const rebuild = isRebuiltByOperator(pair, datacenter)
-    ? 'Wait until the operator has rebuilt them'
+    ? 'Wait until the operator has rebuilt the new nodes'
     : capitalize(describeRebuild(pair.after.cluster, source))
   const message = joinSentences(
     level !== undefined && `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,

@@ -28,9 +28,10 @@ export default defineRule({
     'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
-    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the remaining datacenters ' +
-    'have the latest writes. Then alter the keyspace. If you are removing the old datacenter, run `nodetool ' +
-    'decommission` on each of its nodes as the last step.',
+    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the remaining ' +
+    'datacenters have the latest writes. Then alter the keyspace. If you are removing the whole datacenter, run ' +
+    '`nodetool decommission` on one node at a time as the last step. Do not run that command if a Kubernetes ' +
+    'operator manages the nodes.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
   supersededBy: [{ rule: 'change/keyspace-moved', sharing: 'keyspace' }],
@@ -95,6 +96,7 @@ CREATE KEYSPACE shop WITH replication =
               : joinSentences(
                   `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,
                   'because no replica is left there. Move the clients to another datacenter first.',
+                  'Then run a full repair before you apply this change.',
                 ),
           entities: [pair.after, datacenterEntity(cluster, datacenter)],
           fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),

@@ -50,7 +50,7 @@ phi_convict_threshold: 8
         message: joinSentences(
           `${describeNodeCapitalized(after)} will mark other nodes down`,
           `after ${formatDelay(newPhi)} without a heartbeat, instead of ${formatDelay(oldPhi)}.`,
-          'A short network problem between datacenters may then make remote nodes look down.',
+          'A short network problem may then make healthy nodes look down.',
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

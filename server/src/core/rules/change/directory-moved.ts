@@ -19,14 +19,11 @@ export default defineRule({
   description:
     'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
     'hints_directory.',
-  rationale: joinSentences(
-    'Cassandra does not move files to a new directory.',
-    'Without its data, a node acts like a new node.',
-    'It will not start if its address is already known to another running node.',
-    'Otherwise, it can start with no data.',
-    'Without its commit log, a node loses the writes that it has not flushed, unless it was shut down cleanly.',
-    'Hints in the old directory are never delivered.',
-  ),
+  rationale:
+    'Cassandra does not move files to a new directory. Without its data, a node acts like a new node. If another ' +
+    'running node already knows its address, the node will not start. Otherwise, the node can start with no data. ' +
+    'Without its commit log, a node loses its unflushed writes, unless it was shut down cleanly. Hints in the old ' +
+    'directory are never delivered.',
   remedy:
     'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
     'node.',

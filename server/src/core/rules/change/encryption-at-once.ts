@@ -30,7 +30,7 @@ export default defineRule({
   rationale: joinSentences(
     'A node that restarts with encryption connects to its peers with TLS, and peers that still run with the old',
     'settings reject the connection.',
-    'The restarted node then finds no peer, and its startup fails.',
+    'If the restarted node reaches no peer and is not a seed, its startup fails.',
     'Before 5.0, `optional: true` on the restarted node does not help, because the option affects only incoming',
     'connections.',
     'In 5.0 and later, the option also makes the node retry outgoing connections without TLS.',
@@ -98,7 +98,7 @@ server_encryption_options:
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} will not start during a rolling restart.`,
+          `${describeNodeCapitalized(after)} may not start during a rolling restart.`,
           `It will connect ${newTls.initiatesTls ? 'with' : 'without'} TLS,`,
           'and nodes that still run with the old settings will reject the connection.',
           isBeforeVersion4

@@ -88,7 +88,7 @@ services:
           effect: 'informs',
           message: joinSentences(
             `Node ${after.name} may already run a newer Cassandra than ${version}, because its old image tag had no version.`,
-            'In that case, it may not start on its data. Check with `nodetool version` first.',
+            'In that case, this edit is a downgrade, and the node may not start. Check with `nodetool version` first.',
           ),
         }
     }
@@ -102,6 +102,6 @@ function describeFloatingTag({ version, deployed }: Node, after: Node): string {
     'because the tag has no version.',
     intermediate !== undefined &&
       `That version cannot communicate with ${version.series}, so the cluster must be upgraded to ${intermediate} first.`,
-    `Restore ${deployed?.version ? `version ${code(deployed.version.value)}` : 'the old tag'}, or name the version that you want.`,
+    `Restore ${deployed?.version ? `version ${code(deployed.version.value)}` : 'the old tag'}, or set the tag to another version.`,
   )
 }

@@ -21,11 +21,10 @@ export default defineRule({
     'The next compaction can purge all tombstones that are older than the new value.',
     'If a replica has missed one of these deletions, the deleted data comes back.',
   ),
-  remedy: joinSentences(
-    'Run a full repair of the table right before the change.',
-    'From then on, repair the table at least once within each gc_grace_seconds period.',
-    'You can skip this if the data only expires by TTL and is never deleted or overwritten.',
-  ),
+  remedy:
+    'Run a full repair of the table right before the change. From then on, keep the repair interval plus the ' +
+    'repair duration below gc_grace_seconds. You can skip both steps if the data only expires by TTL and is never ' +
+    'deleted or overwritten.',
   sources: ['Cassandra: ColumnFamilyStore.gcBefore'],
   invalid: `
 #- cluster: 1x3
@@ -67,8 +66,8 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
         'Existing tombstones can then be purged before every replica has them.',
         `Run ${repair} on every node right before this change.`,
         newSeconds > 0
-          ? `After the change, leave at most ${newPeriod} between repairs.`
-          : 'Use 0 only if clients never delete or overwrite data in it.',
+          ? `After the change, keep the repair interval plus the repair duration below ${newPeriod}.`
+          : 'Use 0 only if clients never delete or overwrite data in the table.',
       ),
     }
   }

@@ -20,8 +20,8 @@ export default defineRule({
   title: 'shortened hint window',
   description: 'Reports a node whose max_hint_window is lowered.',
   rationale:
-    'A node that is down for longer than max_hint_window misses writes until it is repaired. With a shorter window, ' +
-    'shorter outages need a repair.',
+    'A node that is down for longer than max_hint_window misses some writes, and only a repair restores them all. ' +
+    'With a shorter window, shorter outages need a repair.',
   remedy:
     'Repair nodes after any outage that is longer than the new window, or keep the longer window. `nodetool ' +
     'setmaxhintwindow` changes the window without a restart.',

@@ -22,7 +22,7 @@ export default defineRule({
   versions: 'all',
   title: 'edit with no effect on an existing node',
   description:
-    'Reports an edit of a setting such as initial_token, which a node uses only when it first joins the cluster.',
+    'Reports an edit of a setting that a node uses only when it first joins the cluster, such as initial_token.',
   rationale:
     'A node chooses its tokens when it joins, and saves them. initial_token and the allocate_tokens_for_… settings ' +
     'affect only new nodes. In Cassandra 6.0, a node also keeps its original datacenter, rack and number of ' +

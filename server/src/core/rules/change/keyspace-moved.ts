@@ -14,11 +14,10 @@ export default defineRule({
   versions: 'all',
   title: 'keyspace moved away from all of its data',
   description: 'Reports an edit that takes a keyspace out of every datacenter that has its data.',
-  rationale: joinSentences(
-    'Changing the replication streams no data. If no old replica remains, every read finds nothing.',
-    'A rebuild or repair cannot help, because they stream only from current replicas.',
-    'A cleanup or decommission of the old nodes then deletes the only copy.',
-  ),
+  rationale:
+    'Changing the replication streams no data. If no old replica remains, reads find none of the existing rows. A ' +
+    'rebuild or repair cannot help, because both stream only from current replicas. A cleanup or decommission of ' +
+    'the old nodes then deletes the only copy.',
   remedy: joinSentences(
     'Use two edits.',
     'In the first edit, add the new datacenter to the keyspace and keep the old one.',

@@ -25,8 +25,9 @@ export default defineRule({
     'while the first one is still bootstrapping. Until you run a cleanup, the existing nodes keep the data that ' +
     'they no longer own.',
   remedy:
-    'Start the new nodes one at a time. After all of them have joined, run `nodetool cleanup` on the other nodes of ' +
-    'the datacenter. K8ssandra and cass-operator start the nodes themselves, and by default also run the cleanup.',
+    'Start the new nodes one at a time. After all of them have joined, run `nodetool cleanup` on every node of ' +
+    'the datacenter except the one that joined last. K8ssandra and cass-operator start the nodes themselves, and ' +
+    'by default also run the cleanup.',
   errorMessages: ['Other bootstrapping/leaving/moving nodes detected'],
   sources: [
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',

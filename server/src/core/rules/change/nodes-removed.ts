@@ -21,15 +21,15 @@ export default defineRule({
   versions: 'all',
   title: 'node removed from the files',
   description:
-    'Reports nodes that the edit removes from the files. The finding is only informational if a Kubernetes ' +
-    'operator scales down a datacenter, because the operator decommissions the nodes itself.',
+    'Reports nodes that the edit removes from the configuration files. If a Kubernetes operator scales down a ' +
+    'datacenter, the finding is informational, because the operator decommissions the nodes itself.',
   rationale:
     'A node stays in the ring until it is decommissioned. If it is only shut down, the other nodes mark it down and ' +
     'still count it as a replica. Shutting down several nodes at once can leave too few replicas for a quorum.',
   remedy:
-    'On one node at a time, run `nodetool decommission`, wait until it finishes, and then remove the files of the ' +
-    'node. For a dead node, use `nodetool removenode`. K8ssandra and cass-operator decommission nodes themselves ' +
-    'when you lower the size of a datacenter.',
+    'Work on one node at a time. Run `nodetool decommission` and wait until it finishes. Then remove the node ' +
+    'from the configuration files. For a dead node, use `nodetool removenode` instead. K8ssandra and ' +
+    'cass-operator decommission nodes themselves when you lower the size of a datacenter.',
   sources: ['Cassandra: StorageService.decommission', 'Cassandra: NodeTool'],
   invalid: `
 #- cluster: 1x4

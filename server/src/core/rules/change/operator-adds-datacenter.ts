@@ -19,7 +19,7 @@ export default defineRule({
   title: 'new datacenter in a K8ssandraCluster',
   description: joinSentences(
     'Reports a datacenter that is added to an existing K8ssandraCluster.',
-    `The finding is a warning if a keyspace is missing from the annotation ${annotation}.`,
+    `The finding is a warning if the annotation ${annotation} is present but leaves out a keyspace.`,
     'It is also a warning if reads can use the new, empty replicas, for example at QUORUM.',
   ),
   rationale: joinSentences(
@@ -111,7 +111,7 @@ function describeAddition(
   if (!requestedReplication) {
     const message = joinSentences(
       `The operator will start datacenter ${datacenter}, but replicate only the system keyspaces to it.`,
-      `To let it alter and rebuild your keyspaces too, add the annotation ${annotation} in this edit.`,
+      `To have the operator alter and rebuild your keyspaces too, add the annotation ${annotation} in this edit.`,
     )
     return { effect: 'informs', message }
   }

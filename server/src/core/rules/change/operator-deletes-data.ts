@@ -23,14 +23,15 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Kubernetes cannot rename a resource.',
-    'A new name creates a second resource, and tools such as Argo CD, Flux and Helm delete the old one.',
-    'The operator then deletes the old pods and their PersistentVolumeClaims.',
+    'A new name creates a second resource, and tools such as Argo CD, Flux and Helm can delete the old one.',
+    'The operator then deletes the old pods and, by default, their PersistentVolumeClaims.',
     'By default, the operator does not decommission the nodes of a deleted CassandraDatacenter.',
   ),
   remedy: joinSentences(
     'If you changed the name or namespace, restore it.',
     'If you want to remove one CassandraDatacenter from a cluster, first move its clients to another datacenter',
-    'and run a repair. Next, remove the datacenter from the replication of every keyspace. Then add the annotation',
+    'and run a full repair. Next, remove the datacenter from the replication of every keyspace.',
+    'Then add the annotation',
     `${code(decommissionAnnotation)} to the resource and apply that change. Delete the resource in a later edit.`,
   ),
   sources: ['cass-operator: ProcessDeletion', 'k8ssandra-operator: checkDeletion'],

@@ -27,7 +27,8 @@ export default defineRule({
     'You cannot rename, reorder or remove racks, or add a rack without enough nodes.',
     'You cannot change the data volume claim or an immutable field, such as the cluster or datacenter name.',
     'In K8ssandra, you also cannot change num_tokens, and one edit cannot both add and remove datacenters.',
-    `The finding is only a warning if you turn off validation with the annotation ${code(bypassAnnotation)}.`,
+    `With the annotation ${code(bypassAnnotation)}, the finding is a warning.`,
+    'That annotation does not turn off the checks of K8ssandra itself, such as the check of num_tokens.',
   ),
   rationale: joinSentences(
     'The operator rejects the whole update, so no node joins, leaves or restarts.',
@@ -37,9 +38,10 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Revert the edit.',
-    'To change racks, storage, names or tokens, add a new datacenter with the new values.',
+    'To change existing racks, storage, the datacenter name or num_tokens, add a new datacenter with the new values.',
     'Move the clients there, and then remove the old datacenter.',
     'Do not decommission any node yourself.',
+    'If you only need larger volumes, the operator may be able to expand them. The finding explains how.',
   ),
   errorMessages: [
     'CassandraDatacenter write rejected, attempted to …',
@@ -135,7 +137,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       effect: isBypassed ? 'breaks-later' : 'refuses',
       message: joinSentences(
         isBypassed
-          ? `The operator does not support this edit, because ${reason}. An annotation only turns off its validation.`
+          ? `The operator does not support this edit, because ${reason}. The bypass annotation only skips the check.`
           : `The operator will reject this edit, because ${reason}.`,
         remedy,
       ),

@@ -15,7 +15,7 @@ export default defineRule({
   rationale:
     'During a rolling upgrade, old and new nodes must communicate with each other. Cassandra 5.0 communicates only ' +
     'with 4.0 and later, so the first upgraded node would not find the cluster.',
-  remedy: 'Upgrade all nodes to the intermediate version first, and then to the target version.',
+  remedy: 'Upgrade all nodes to 4.1 first, and then to the target version.',
   sources: ['Cassandra: MessagingService.accept_messaging', 'Apache Cassandra NEWS: upgrading'],
   invalid: `
 #- cluster: 1x2

@@ -21,8 +21,8 @@ export default defineRule({
     'Reports `-Dcassandra.replace_address` in the JVM options of a node that has already joined the cluster. Checks ' +
     'only nodes that the edit changes.',
   rationale:
-    '`-Dcassandra.replace_address` is only for the first start of an empty replacement node. After the node has ' +
-    'joined the cluster, it will not start again while this option is set.',
+    '`-Dcassandra.replace_address` is only for the first start of an empty replacement node. A node that has ' +
+    'already joined the cluster will not start with this option.',
   remedy:
     'Remove the option, or use `-Dcassandra.replace_address_first_boot`, which is ignored after the node has ' +
     'joined.',

@@ -35,9 +35,10 @@ export default defineRule({
     'a full repair, the new replicas answer as if the existing rows had never been written. If there are enough ' +
     'new replicas to form a quorum, even quorum reads can miss data.',
   remedy:
-    'Raise the replication factor by 1, run `nodetool repair --full` for the keyspace on every node of the ' +
-    'datacenter, and wait for the repairs to finish. Repeat these steps until you reach the replication factor that ' +
-    'you want.',
+    'If you raise the replication factor, raise it by 1 at a time. After each step, run `nodetool repair --full` ' +
+    'for the keyspace on every node of the datacenter, and wait until it finishes. If you change the strategy, ' +
+    'use `foretell plan change-strategy` for a safe order. If you change a rack, run a full repair on each node ' +
+    'of the datacenter, and then run `nodetool cleanup`.',
   errorMessages: ['When increasing replication factor you need to run a full (-full) repair to distribute the data'],
   sources: [
     'Cassandra: AlterKeyspaceStatement',

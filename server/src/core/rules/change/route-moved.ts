@@ -25,13 +25,10 @@ export default defineRule({
     'A prefix belongs to only one peer. As soon as the new peer gets it, the old peer loses it. The new peer may ' +
     'not be ready to forward the packets yet. WireGuard also drops any replies that still arrive through the old ' +
     'peer.',
-  remedy: joinSentences(
-    'Suppose that host A moves a prefix from peer B to peer C.',
-    'First configure C to forward traffic to that network.',
-    'On C, also add the addresses of A to AllowedIPs.',
-    'Then move the prefix on A.',
-    'Finally, remove the route on B.',
-  ),
+  remedy:
+    'Suppose that host A moves a prefix from peer B to peer C. First configure C to forward traffic to that ' +
+    'prefix. On C, also add the addresses of A to the AllowedIPs of peer A. Then move the prefix on A. Finally, ' +
+    'remove the route on B.',
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },

@@ -18,14 +18,11 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'schema edit that never reaches a running cluster',
-  description: joinSentences(
-    'Reports a schema edit that an existing cluster will never apply.',
-    'This happens if you change `CREATE … IF NOT EXISTS` for an existing object, or if you change an existing',
-    'numbered migration script.',
-    'It also happens if you change a primary key, clustering order or column type in a CREATE statement.',
-    'The rule does not report a changed CREATE statement if you also add an ALTER statement that makes the same',
-    'change.',
-  ),
+  description:
+    'Reports a schema edit that an existing cluster will never apply. One case is a changed `CREATE … IF NOT ' +
+    'EXISTS` for an existing object. Another is a change to an existing numbered migration script. A third is a ' +
+    'changed primary key, clustering order or column type in a CREATE statement. The rule accepts a changed ' +
+    'CREATE statement if you also add an ALTER statement that makes the same change.',
   rationale: joinSentences(
     'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',
     'once, and many stop with an error if its checksum changes. New clusters get the edited schema while existing',

@@ -20,15 +20,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed list with every seed replaced',
-  description: joinSentences(
-    'Reports a node whose new seed list keeps none of the old seeds.',
-    'Before Cassandra 6.0, the finding is an error if the cluster has only one node and none of its new seeds is a',
-    'known node.',
-  ),
+  description:
+    'Reports a node whose new seed list keeps none of the old seeds. Before Cassandra 6.0, also reports a seed ' +
+    'list that no longer contains any known node. That case is an error if the cluster has only one node.',
   rationale:
     'After every seed is replaced, a restarting node depends on the new seeds. A node that is not in its own seed ' +
     'list contacts its seeds at every start, even if it already has data. If no seed responds, the node tries the ' +
-    'peers that it knew before the restart. If no peer responds either, the node will not start.',
+    'peers that it knew before the restart. Before Cassandra 6.0, the node will not start if none of those peers ' +
+    'responds either.',
   remedy:
     'First add the new seeds to every seed list, and restart the nodes or run `nodetool reloadseeds` (4.0 and ' +
     'later). Then remove the old seeds.',

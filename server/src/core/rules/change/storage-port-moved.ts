@@ -21,12 +21,10 @@ export default defineRule({
     'During a rolling restart, restarted nodes listen on the new port while the others still connect to the old ' +
     'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
-  remedy: joinSentences(
-    'Stop all nodes for this change.',
-    'In Cassandra 4.0 and later, also put the new port in the seed lists, as `address:port`.',
-    'To avoid the shutdown in 4.0 and later, migrate to a new datacenter that uses the new port.',
-    'You must put the port in the seed lists in that case too.',
-  ),
+  remedy:
+    'Stop all nodes for this change. In Cassandra 4.0 and later, you can instead migrate to a new datacenter that ' +
+    'uses the new port. With either method, in 4.0 and later, write each seed that uses the new port as ' +
+    '`address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
   invalid: `
@@ -58,7 +56,7 @@ storage_port: 7000
           isCertainlyBefore(after.version, '4.0')
             ? 'The cluster will be split in two until the last node restarts. Stop all nodes for this change.'
             : joinSentences(
-                'They will not reach the node until they restart too.',
+                'They may not reach the node until they restart too.',
                 'Stop all nodes for this change, and add the new port to the seed lists.',
               ),
         ),

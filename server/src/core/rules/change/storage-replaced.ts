@@ -19,13 +19,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'data volume that is removed, renamed or made ephemeral',
-  description: joinSentences(
-    'Reports a container that will no longer find its data or commit log, because its volume changes or is removed.',
-    'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
-    'The finding is a warning instead of an error if only the commit log moves, or if the old storage was not',
-    'persistent.',
-    'It is also a warning for a single development node.',
-  ),
+  description:
+    'Reports a container that will no longer find its data or commit log, because its volume changes or is ' +
+    'removed. Changing the Compose project name, StatefulSet name or mount path has the same effect. The finding ' +
+    'is a warning if only the commit log moves, or if the old storage was not persistent. It is also a warning ' +
+    'for a single development node. Otherwise, it is an error.',
   rationale: joinSentences(
     'Neither Docker nor Kubernetes copies data to a new volume. A node without its data counts as a new node, and will',
     'not start while other nodes know its address. If all containers are recreated together, the cluster starts empty.',
@@ -34,7 +32,8 @@ export default defineRule({
     'Restore the old volume.',
     'In Compose, you can rename the project or a volume and keep the data.',
     'To do so, set `name:` in the top-level `volumes` section to the name of the existing volume.',
-    'To move to new storage, take one node at a time: drain and stop it, copy its files, and start it.',
+    'To move to new storage, work on one node at a time.',
+    'Drain and stop the node, copy its files, and then recreate its container or pod.',
   ),
   errorMessages: ['A node with address … already exists, cancelling join'],
   sources: ['cassandra.yaml: data_file_directories, commitlog_directory', 'Docker documentation: volumes'],

@@ -22,8 +22,8 @@ export default defineRule({
     'Reports a replication change after which the cluster tolerates fewer failures. Foretell compares which ' +
     'requests succeed before and after the edit, with one node, rack, datacenter, tunnel or gateway down.',
   rationale:
-    'Before the edit, requests to the keyspace succeeded while any one node, rack or datacenter was down. After ' +
-    'the edit, requests for part of the data fail during such an outage.',
+    'Before the edit, requests to the keyspace succeeded during the failure that the finding names, such as one ' +
+    'node down. After the edit, some or all of these requests can fail during the same failure.',
   remedy:
     'Revert the edit, or make sure that no client needs the keyspace during the failure that the finding names. ' +
     '`foretell resilience` shows the failures that each keyspace tolerates.',

@@ -78,8 +78,8 @@ PersistentKeepalive = 25
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
           'Its tunnels will be down until both ends have loaded the new WireGuard configuration.',
           keepalive > 0
-            ? `Keepalives tell peers the new port, so the tunnels can recover sooner (within ${keepalive} s).`
-            : 'They recover sooner if this host sends a packet, because peers learn the new port from it.',
+            ? `A tunnel on which this host sends keepalives can recover sooner (within ${keepalive} s).`
+            : 'A tunnel recovers sooner if this host sends a packet, which tells the peer the new port.',
           'Open the new port in the firewall first.',
         ),
         entities: [hostEntity(after)],

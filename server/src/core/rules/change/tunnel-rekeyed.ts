@@ -23,7 +23,8 @@ export default defineRule({
   remedy:
     'Apply the new WireGuard configuration on all hosts within the hint window (max_hint_window), so that hints ' +
     'cover the interruption. Choose a time when the cluster can tolerate an outage of the host whose key changes. ' +
-    'To avoid any interruption, add a second interface with the new key and then move the routes to that interface.',
+    'To avoid any interruption, add a second interface with the new key, on another port and address. Add the ' +
+    'peers to that interface, and then move the routes to it.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `

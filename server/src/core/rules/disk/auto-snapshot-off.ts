@@ -20,14 +20,11 @@ export default defineRule({
     'By default, Cassandra takes a snapshot before it drops or truncates a table.',
     'With `auto_snapshot: false`, the statement deletes the data immediately on every node.',
   ),
-  remedy: joinSentences(
-    'Set auto_snapshot to true, or remove the line.',
-    'To free disk space, list the snapshots with `nodetool listsnapshots` and remove the ones that you no longer need',
-    'with `nodetool clearsnapshot -t NAME`.',
-    'Always give a snapshot name.',
-    'If you give no name, Cassandra 3.11 deletes all snapshots, including backups, and later versions reject the',
-    'command.',
-  ),
+  remedy:
+    'Set auto_snapshot to `true`, or remove the line. If snapshots use too much disk space, list them with ' +
+    '`nodetool listsnapshots`. Remove each one that you no longer need with `nodetool clearsnapshot -t NAME`. ' +
+    'Always give a snapshot name. Without a name, Cassandra 3.11 deletes all snapshots, including backups. Later ' +
+    'versions reject the command without a name.',
   sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: ColumnFamilyStore.truncateBlocking'],
   invalid: `
 #- cluster: 1x1

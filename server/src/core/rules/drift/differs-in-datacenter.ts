@@ -68,11 +68,10 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'setting that differs from the rest of its datacenter',
-  description: joinSentences(
-    'Reports a node with a setting that differs from the usual value in its datacenter.',
-    'The usual value is one that at least two thirds of the nodes share.',
-    'Compares performance settings, heap size, garbage collector, JVM flags and the wireguard-tools version.',
-  ),
+  description:
+    'Reports a node whose setting differs from the value that at least two thirds of the nodes in its datacenter ' +
+    'share. Compares performance settings, heap size, garbage collector, JVM flags and the wireguard-tools ' +
+    'version.',
   rationale: joinSentences(
     'The nodes of a datacenter carry the same load.',
     'A node with different timeouts, throttles, caches or heap size behaves differently under that load.',

@@ -35,10 +35,10 @@ export default defineRule({
   versions: 'all',
   title: 'node without a file that all other nodes have',
   description:
-    'Reports a node without cassandra-rackdc.properties or without a WireGuard file, when all other nodes of the ' +
-    'cluster have that file.',
+    'Reports a node that has no cassandra-rackdc.properties or no WireGuard file, although all other nodes have ' +
+    'that file. Checks clusters of three or more nodes.',
   rationale: joinSentences(
-    'The file may exist only on the node, where someone maintains it manually. It may also be missing on the node.',
+    'The file may exist only on the node, where someone maintains it manually. Or the node may not have it at all.',
     'In both cases, you cannot recreate the node from the repository.',
     'Without cassandra-rackdc.properties, Foretell cannot tell which datacenter and rack the node is in.',
     'Without the WireGuard file, Foretell cannot tell how the node is reached.',

@@ -28,22 +28,20 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'repair cycle that exceeds gc_grace_seconds',
-  description: joinSentences(
-    'Reports tables whose gc_grace_seconds is shorter than one repair cycle.',
-    'A cycle is the time between repairs (`repair.interval` in foretell.yaml) plus the estimated minimum duration of',
-    'a repair.',
-  ),
+  description:
+    'Reports tables whose gc_grace_seconds is shorter than one repair cycle. A cycle is the time between repairs ' +
+    'plus the estimated minimum duration of a repair. The rule needs `repair.interval` and the `load` of a ' +
+    'datacenter in foretell.yaml. It skips tables whose gc_grace_seconds is `0`.',
   rationale: joinSentences(
     'A row can be deleted just after a repair has checked its token range.',
     'The tombstone must then wait for the next repair of that range.',
-    'That wait is the repair interval plus the duration of a whole repair.',
-    'If the wait exceeds gc_grace_seconds, the tombstone is purged before that repair.',
+    'That wait can be as long as the repair interval plus the duration of a whole repair.',
+    'If the wait exceeds gc_grace_seconds, the tombstone can be purged before that repair.',
     'The deleted row can then come back.',
   ),
-  remedy: joinSentences(
-    'Repair more often or in smaller parts, or raise gc_grace_seconds above the repair interval',
-    'plus the repair duration.',
-  ),
+  remedy:
+    'Repair more often, or raise gc_grace_seconds. The repair interval plus the repair duration must stay below ' +
+    'gc_grace_seconds.',
   sources: ['Cassandra: TableParams.gcGraceSeconds', 'Apache Cassandra documentation: Repair, and Tombstones'],
   supersededBy: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
   invalid: `

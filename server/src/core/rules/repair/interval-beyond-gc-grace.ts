@@ -17,15 +17,17 @@ export default defineRule({
   title: 'repair interval too long for gc_grace_seconds',
   description: joinSentences(
     'Reports tables whose gc_grace_seconds is shorter than or equal to the time between repairs.',
-    'Uses `repair.interval` in foretell.yaml.',
+    'Uses `repair.interval` in foretell.yaml. Skips tables whose gc_grace_seconds is `0`.',
     'For a keyspace with no known tables, Foretell assumes the default gc_grace_seconds of 10 days.',
   ),
   rationale: joinSentences(
     'A deletion leaves a tombstone, which is kept for gc_grace_seconds.',
     'If a replica missed the deletion and is not repaired in that time,',
-    'the deleted row spreads from that replica back to all other replicas.',
+    'the deleted row can spread from that replica back to all other replicas.',
   ),
-  remedy: 'Repair every table well within its gc_grace_seconds, or raise gc_grace_seconds.',
+  remedy:
+    'Repair more often, or raise gc_grace_seconds. The repair interval plus the repair duration must stay below ' +
+    'gc_grace_seconds.',
   sources: ['Apache Cassandra documentation: Repair, and Tombstones', 'Cassandra: TableParams.gcGraceSeconds'],
   invalid: `
 #- cluster: 1x3

@@ -33,10 +33,9 @@ export default defineRule({
     'Cassandra 4.0 removed read_repair_chance and dclocal_read_repair_chance,',
     'and 5.0 removed the old option names in compression.',
   ),
-  remedy: joinSentences(
-    'Use an option and value that your version accepts, or remove the option.',
-    'The read repair chance options have no replacement, so run repair regularly.',
-  ),
+  remedy:
+    'Use an option and value that your version accepts, or remove the option. If you remove read_repair_chance or ' +
+    'dclocal_read_repair_chance, run repair regularly, because no option replaces them.',
   errorMessages: [
     "Unknown property '…'",
     'Unknown compression options …',
