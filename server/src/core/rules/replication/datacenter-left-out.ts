@@ -19,7 +19,7 @@ export default defineRule({
   versions: 'all',
   title: 'keyspace without replicas in a datacenter',
   description: joinSentences(
-    'Reports a keyspace that has no replicas in a datacenter that serves clients.',
+    'Reports a user keyspace with NetworkTopologyStrategy that has no replicas in a datacenter that serves clients.',
     'Skips datacenters that have `role: analytics`, `role: search`, `state: new` or `state: joining` in foretell.yaml.',
   ),
   rationale: joinSentences(
@@ -30,6 +30,7 @@ export default defineRule({
     'If the datacenter serves clients, add it to the replication map.',
     'Then run `nodetool rebuild -- SOURCE_DC` on each of its nodes, where SOURCE_DC is a datacenter that has the data.',
     'If you omit SOURCE_DC, a node may stream from replicas that are still empty.',
+    'Until the rebuild has finished, reads can miss existing data.',
     'If the datacenter does not serve clients,',
     'you only need to set its `role` to `analytics` or `search` in foretell.yaml.',
   ),
@@ -77,6 +78,7 @@ CREATE KEYSPACE shop WITH replication =
         'to the replication map.',
         'Then run `nodetool rebuild -- SOURCE_DC` on each node of every datacenter that you added.',
         'Replace SOURCE_DC with a datacenter that already has the data.',
+        'Until the rebuild has finished, reads can miss existing data.',
       ),
       entities: [keyspace],
       relatedEntities: names.map(name => datacenterEntity(cluster, name)),

@@ -25,7 +25,7 @@ export default defineRule({
   versions: 'all',
   title: 'replication factor above the number of nodes',
   description: joinSentences(
-    'Reports a replication factor that is higher than the number of nodes in the datacenter.',
+    'Reports a user keyspace whose replication factor is higher than the number of nodes in the datacenter.',
     'With SimpleStrategy, the nodes of the whole cluster are counted.',
   ),
   rationale: joinSentences(

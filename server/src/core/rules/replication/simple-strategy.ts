@@ -23,7 +23,7 @@ export default defineRule({
   rationale: joinSentences(
     'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks and datacenters.',
     'All replicas of a row may be in one rack or one datacenter, so LOCAL_QUORUM can fail for some rows.',
-    'Before you can add a second datacenter, you have to change the strategy and run a full repair.',
+    'A cluster with one datacenter needs NetworkTopologyStrategy before you add a second datacenter.',
   ),
   remedy: joinSentences(
     'Change to NetworkTopologyStrategy with a replication factor for each datacenter,',
@@ -78,8 +78,7 @@ CREATE KEYSPACE shop WITH replication =
         isMultiDatacenter
           ? joinSentences(
               `places replicas on any nodes in ${formatDatacenters(names, 5)}.`,
-              'LOCAL_QUORUM and LOCAL_ONE count only the replicas that happen to be local,',
-              'so they can fail for some rows.',
+              'Some rows may have too few local replicas, so LOCAL_QUORUM and LOCAL_ONE requests can fail.',
               'Use NetworkTopologyStrategy.',
             )
           : joinSentences(

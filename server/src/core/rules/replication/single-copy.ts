@@ -20,7 +20,11 @@ export default defineRule({
   description: 'Reports a user keyspace whose replication factor is 1 in total.',
   rationale:
     'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
-  remedy: 'Use RF 3 in each datacenter, with at least three nodes in different racks, then run a full repair.',
+  remedy: joinSentences(
+    'Make sure that each datacenter has at least three nodes, in different racks.',
+    'Then use RF 3 in each datacenter, and run a full repair.',
+    'Until the repair has finished, reads can miss existing data.',
+  ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, replication factor'],
   invalid: `

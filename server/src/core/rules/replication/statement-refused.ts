@@ -39,7 +39,10 @@ export default defineRule({
     'CREATE KEYSPACE never changes `system_auth`, `system_distributed` or `system_traces`,',
     'because these keyspaces already exist.',
   ),
-  remedy: 'Correct the part of the statement that the message names. Use ALTER KEYSPACE for a system keyspace.',
+  remedy: joinSentences(
+    'Correct the part of the statement that the message names.',
+    'To change `system_auth`, `system_distributed` or `system_traces`, use ALTER KEYSPACE.',
+  ),
   errorMessages: [
     "Missing mandatory option 'replication'",
     'Missing replication strategy class',

@@ -51,17 +51,20 @@ export default defineRule({
     'Reports that keyspace `system_auth` has too few replicas for logins.',
     'There are too few replicas if one node failure can block logins, or if logins depend on another datacenter.',
     'If none of your files changes the replication of `system_auth`, the rule checks the default replication.',
+    'The default replication can be reported even if authentication is disabled.',
   ),
   rationale: joinSentences(
     'With authentication enabled, every login reads its role from `system_auth`.',
     'If too few replicas are up for that read, the user cannot log in.',
     'By default, the keyspace has SimpleStrategy and RF 1, so each role is stored on only one node.',
-    'Logins read at LOCAL_QUORUM by default (auth_read_consistency_level), or at LOCAL_ONE before Cassandra 4.1.',
+    'Since Cassandra 4.1, logins read at auth_read_consistency_level, which is LOCAL_QUORUM by default.',
+    'Earlier versions read at LOCAL_ONE.',
     'The default superuser `cassandra` always needs QUORUM.',
   ),
   remedy: joinSentences(
     'Use ALTER KEYSPACE to change `system_auth` to NetworkTopologyStrategy with RF 3 in every datacenter.',
-    'Then repair the keyspace.',
+    'If a datacenter has fewer than three nodes, add nodes first, or logins there can fail.',
+    'After the change, run a full repair of the keyspace.',
     'Do the same for `system_distributed` and `system_traces`.',
   ),
   errorMessages: [
@@ -211,7 +214,7 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
     effect: 'informs',
     message: joinSentences(
       msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and no checked file changes it.`,
-      `${logins ? 'Unless it was changed manually' : 'With authentication enabled'}, ${consequence}.`,
+      `${logins ? 'Unless you changed it manually' : 'If you enable authentication'}, ${consequence}.`,
       'Use ALTER KEYSPACE to replicate `system_auth`, `system_distributed` and `system_traces` to every datacenter,',
       'then repair these keyspaces.',
     ),

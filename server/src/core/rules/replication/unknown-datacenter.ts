@@ -16,7 +16,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'replication to an unknown datacenter',
-  description: 'Reports a replication map that names a datacenter without any nodes.',
+  description: 'Reports a replication map that assigns replicas to a datacenter that has no nodes.',
   rationale: joinSentences(
     'Datacenter names must match exactly, including case.',
     'Cassandra 4.0 and later reject an unknown name.',

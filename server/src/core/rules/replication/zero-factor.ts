@@ -18,7 +18,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'datacenter with replication factor 0',
-  description: 'Reports a datacenter with replication factor 0 in a replication map.',
+  description: joinSentences(
+    'Reports a datacenter with replication factor 0 in a replication map.',
+    'Skips maps that have the replication_factor option, because RF 0 is how such a map excludes a datacenter.',
+  ),
   rationale: joinSentences(
     'Cassandra 3.x keeps a datacenter with RF 0 in the replication map.',
     'EACH_QUORUM then needs one response from a datacenter without replicas, so it always fails.',

@@ -30,11 +30,10 @@ export default defineRule({
     'The regular client port stays open and unencrypted.',
   ),
   remedy: joinSentences(
-    'Set `enabled: true` in client_encryption_options.',
-    'Until all clients use TLS, also set `optional: true` in that section, so that unencrypted connections still',
-    'work.',
-    'If cassandra.yaml sets native_transport_port_ssl, remove it, because the regular port can serve both encrypted',
-    'and unencrypted clients.',
+    'In client_encryption_options, configure a keystore and set `enabled: true` and `optional: true`.',
+    'The regular port then accepts both encrypted and unencrypted connections.',
+    'If cassandra.yaml sets native_transport_port_ssl, remove that setting and move its clients to the regular port.',
+    'When all clients use TLS, set `optional: false`.',
   ),
   sources: [
     'cassandra.yaml: client_encryption_options',
@@ -123,11 +122,15 @@ function describeRemedy(node: Node): string {
   if (hasSeparateTlsPort(node))
     return joinSentences(
       'native_transport_port_ssl encrypts only its own port. Remove that setting to use TLS on the regular port.',
+      'Clients of the TLS port must then connect to the regular port.',
       'Also set `optional: true` in client_encryption_options until all clients use TLS on the regular port.',
     )
   return knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true
     ? 'When all clients use TLS, set `optional: false` in client_encryption_options.'
-    : 'Set `enabled: true` in client_encryption_options, with `optional: true` until all clients use TLS.'
+    : joinSentences(
+        'Configure a keystore and set `enabled: true` in client_encryption_options.',
+        'Also set `optional: true` until all clients use TLS.',
+      )
 }
 
 const hasSeparateTlsPort = (node: Node): boolean =>

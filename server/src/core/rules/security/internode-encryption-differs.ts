@@ -23,7 +23,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use the same internode_encryption on all nodes.',
-    'On a running cluster with Cassandra 4.0 or later, change it in three steps.',
+    'To enable TLS on a running cluster with Cassandra 4.0 or later, use three rolling restarts.',
     'First give all nodes their keystores while internode_encryption is still `none`.',
     'Then set the new value together with `optional: true`.',
     'Finally, remove `optional: true`.',
@@ -112,7 +112,8 @@ server_encryption_options:
 
 const effectAndRemedy = joinSentences(
   'The nodes will mark each other as down.',
-  'Use the same internode_encryption on all nodes, and set `optional: true` while you change it.',
+  'Use the same internode_encryption on all nodes.',
+  'On a running cluster (4.0 or later), give every node a keystore first, and use `optional: true` during the change.',
 )
 
 const withFirst = (first: Node, nodes: readonly Node[]): readonly Node[] => [

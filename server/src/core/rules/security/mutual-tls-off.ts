@@ -23,7 +23,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Without require_client_auth, only the side that accepts a connection presents a certificate.',
-    'Any host can therefore connect without a certificate, even as another cluster node.',
+    'Any host can therefore connect without a certificate. On the storage port, the host can act as a cluster node.',
   ),
   remedy: joinSentences(
     'First give both sides of the connection a certificate, and a truststore that contains the certificate authority',
@@ -65,7 +65,8 @@ server_encryption_options:
         span: internode.span,
         message: joinSentences(
           `Any host that uses TLS can connect to ${describeNode(node)} as a cluster node, without a certificate.`,
-          'Set `require_client_auth: true` in server_encryption_options.',
+          'Make sure that all nodes trust the certificates of the other nodes.',
+          'Then set `require_client_auth: true` in server_encryption_options.',
         ),
         entities: [nodeSettingEntity(node, 'server_encryption_options')],
         relatedEntities: [node],

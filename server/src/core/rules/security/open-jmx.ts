@@ -32,8 +32,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'If you do not need remote JMX, set `LOCAL_JMX=yes` in cassandra-env.sh.',
-    'If you need it, set the JVM option `-Dcom.sun.management.jmxremote.authenticate=true`, and configure a password',
-    'file and TLS.',
+    'If you added a JVM option for a remote JMX port yourself, remove that option too.',
+    'If you need remote JMX, set the JVM option `-Dcom.sun.management.jmxremote.authenticate=true`.',
+    'Also configure a password file and TLS.',
     'If you configure JMX in jmx_server_options, set `authenticate: true` there instead.',
   ),
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
@@ -66,8 +67,8 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
         message: joinSentences(
           describeOpenJmx(node, /^\d+$/.test(remotePort.value) ? remotePort.value : undefined),
           isSetByEnvScript
-            ? 'Set `authenticate=true` in this JVM option, or set `LOCAL_JMX=yes` in cassandra-env.sh.'
-            : 'Set `authenticate=true` in this JVM option.',
+            ? 'Set `authenticate=true` here and configure a password file, or set `LOCAL_JMX=yes` in cassandra-env.sh.'
+            : 'Set `authenticate=true` in this JVM option, and configure a password file.',
         ),
         related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],
         entities: [node],

@@ -82,7 +82,8 @@ authorizer: CassandraAuthorizer
         `Anyone who can reach client port ${port}`,
         address !== undefined && `(bound to ${address})`,
         'can read and change all data.',
-        'Create the roles and give clients their passwords before you enable PasswordAuthenticator on all nodes.',
+        'Enable PasswordAuthenticator on one node that no client uses, and create the roles there.',
+        'Give clients their passwords before you change the other nodes.',
       ),
       related: rest.slice(0, 20).map(group => ({
         span: group.span,

@@ -25,7 +25,11 @@ export default defineRule({
     'or rack. The node trusts the address that the connecting side states in the handshake. An attacker can state an',
     'address in the same datacenter or rack and connect without a certificate.',
   ),
-  remedy: 'Set `internode_encryption: all` on every node. Use `optional: true` while you roll out the change.',
+  remedy: joinSentences(
+    'Set `internode_encryption: all` on every node.',
+    'On a running cluster with Cassandra 4.0 or later, also set `optional: true` in server_encryption_options.',
+    'After all nodes have restarted, set `optional: false` and do a second rolling restart.',
+  ),
   errorMessages: ["Setting require_client_auth is incompatible with 'rack' and 'dc' internode_encryption values."],
   sources: [
     'Cassandra: InboundConnectionInitiator, EncryptionOptions',
@@ -73,6 +77,7 @@ server_encryption_options:
         msg`Any host that claims to be in the same ${scope} can connect to ${describeNode(node)} without TLS.`,
         requiresCertificates && 'Such a host needs no certificate, although require_client_auth is true.',
         'Set `internode_encryption: all`.',
+        'On a running cluster (4.0 or later), also set `optional: true` until all nodes have restarted.',
       ),
       entities: [nodeSettingEntity(node, 'server_encryption_options')],
       relatedEntities: [node],

@@ -57,7 +57,7 @@ server_encryption_options:
       message: passwords.every(({ isDefault }) => isDefault)
         ? joinSentences(
             msg`Encryption is enabled, but ${keys} still [has|have] the default password, which is publicly known.`,
-            'Set your own password.',
+            'Set your own password, both in the keystore or truststore and in the configuration.',
           )
         : joinSentences(
             msg`This file contains ${keys} in plain text.`,

@@ -55,7 +55,7 @@ auto_bootstrap: false
       message: joinSentences(
         msg`auto_bootstrap is false on [node|nodes] ${nodes}.`,
         'A node that joins with this setting will not stream any data, so it will return empty results for reads.',
-        'Remove the line.',
+        'Remove the line or set it to `true`, unless you are building a new datacenter.',
       ),
       related: rest
         .slice(0, 20)

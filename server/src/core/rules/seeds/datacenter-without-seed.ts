@@ -32,7 +32,10 @@ export default defineRule({
     'join. Up to Cassandra 5.0, a restarted node also needs an answer from a seed or from a running node. If the',
     'whole datacenter restarts while it is cut off, for example after a power failure, none of its nodes will start.',
   ),
-  remedy: 'Add two nodes of this datacenter, from different racks, to the seed list of every node.',
+  remedy: joinSentences(
+    'Add two nodes of this datacenter, from different racks, to the seed list of every node.',
+    'Choose nodes that have already joined, because a seed does not bootstrap.',
+  ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Apache Cassandra documentation, FAQ, What are seeds?: "pick two (or more) nodes per data center as seed nodes"',

@@ -28,7 +28,7 @@ export default defineRule({
     'Cassandra also does not allow a seed to replace a dead node.',
     'If every node is a seed, you cannot replace a dead node until you change the seed list.',
   ),
-  remedy: 'Keep two seeds per datacenter, and use the same seed list on all nodes.',
+  remedy: 'List only two seeds per datacenter, and use the same seed list on all nodes.',
   errorMessages: [
     'This node will not auto bootstrap because it is configured to be a seed node.',
     'Replacing a node without bootstrapping risks invalidating consistency guarantees',
@@ -70,7 +70,7 @@ seed_provider:
         'A seed does not bootstrap and cannot replace a dead node.',
         'You cannot replace any of these nodes until you change the seed list.',
         sharedNames.length === 0
-          ? 'Keep two seeds per datacenter.'
+          ? 'List only two seeds per datacenter.'
           : msg`${sharedNames} [resolves|resolve] to several nodes, so list two nodes per datacenter by name instead.`,
       ),
       entities: [cluster],

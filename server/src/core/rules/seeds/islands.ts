@@ -28,11 +28,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'On its first start, a node finds the cluster only through its seeds.',
-    'Suppose that there are two groups of nodes, and each group lists only its own members as seeds.',
-    'The groups then form two clusters with the same name.',
+    'If two groups of nodes list only their own members as seeds, they form two clusters with the same name.',
     'Nodes that have already joined remember each other, so the problem may appear only when you add a node.',
-    'The default seed is 127.0.0.1.',
-    'A node with only that seed will not start unless it listens on 127.0.0.1.',
+    'A node that has only the default seed, 127.0.0.1, will not start unless it listens on that address.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
   errorMessages: ['Unable to gossip with any peers'],

@@ -23,9 +23,8 @@ export default defineRule({
     'Also reports a node that lists itself as a seed, although no other node lists it.',
   ),
   rationale: joinSentences(
-    'With different seed lists, nodes do not all find the cluster in the same way.',
-    'A new node needs its seeds to join.',
-    'Every node gossips with its seeds more often than with other nodes.',
+    'A new node joins through its seeds, and every node gossips with its seeds more often than with other nodes.',
+    'If the lists differ, the failure of one seed can affect some nodes but not others.',
     'Also, a new node that lists itself as a seed does not bootstrap, so it joins without data.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',
@@ -98,7 +97,7 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     certainty: 'proven',
     message: joinSentences(
       msg`[Node|Nodes] ${nodes} [lists itself|list themselves] as a seed, but no other node lists [it|them].`,
-      'A seed joins without bootstrapping, so it will return empty results for reads until it is repaired.',
+      'A new node that is a seed joins without bootstrapping, so it will return empty results until it is repaired.',
       'Use the same seed list on all nodes.',
     ),
     related: rest.slice(0, 20).map(node => ({

@@ -66,7 +66,7 @@ seed_provider:
         message: joinSentences(
           msg`Seed ${address} is the listen address of node ${target}, not its broadcast address ${replacement}.`,
           msg`Node ${target} will not recognize itself as a seed.`,
-          'When all nodes start at once, this node will wait until another seed is up.',
+          msg`If all nodes start at once, node ${target} will have to wait until another seed is up.`,
           msg`Change the seed entry to ${code(replacement)}.`,
         ),
         related: spans.slice(1, 20).map(span => ({ span, message: 'same seed in another list' })),

@@ -59,7 +59,7 @@ seed_provider:
       span: locations[0].span,
       message: joinSentences(
         msg`No node in the checked files has the seed [address|addresses] ${addresses}.`,
-        'New nodes will get no answer there.',
+        'New nodes will get no answer from a seed that does not exist.',
         'Use the address of an existing node, or remove the entry from the seed lists.',
       ),
       related: locations

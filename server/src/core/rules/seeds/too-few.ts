@@ -24,7 +24,10 @@ export default defineRule({
     'down, no node can join. While the only seed of a datacenter is down, its new nodes depend on the seeds in other',
     'datacenters.',
   ),
-  remedy: 'Add a second node of the datacenter, from another rack, to the seed list of every node.',
+  remedy: joinSentences(
+    'Add a second node of the datacenter, from another rack, to the seed list of every node.',
+    'Choose a node that has already joined, because a seed does not bootstrap.',
+  ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',

@@ -15,8 +15,8 @@ export default defineRule({
   description: joinSentences(
     'Reports values that make a node slow or waste its resources.',
     'The rule reports concurrent_reads or concurrent_writes below 8, and native_transport_max_threads below 16.',
-    'It also reports `snapshot_before_compaction: true`,',
-    'disabled authentication caches and an enabled row cache.',
+    'It also reports `snapshot_before_compaction: true` and an enabled row cache.',
+    'Disabled authentication and permission caches are reported only if the node would use them.',
   ),
   rationale: joinSentences(
     'These values usually come from a test setup or a debugging session.',

@@ -22,7 +22,10 @@ export default defineRule({
     'A deprecated setting may already have no effect.',
     'A later Cassandra version may reject it and fail to start.',
   ),
-  remedy: 'Remove the line.',
+  remedy: joinSentences(
+    'Remove the line if nothing depends on the setting.',
+    'Some deprecated settings still have an effect. For example, clients may still use native_transport_port_ssl.',
+  ),
   sources: ['Cassandra: Config (@Deprecated)'],
   invalid: `
 #- cassandra: 5.0

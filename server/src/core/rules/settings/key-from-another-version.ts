@@ -34,7 +34,11 @@ export default defineRule({
     'Cassandra will not start if cassandra.yaml has a key that it does not know, even if an earlier or later version',
     'has that setting.',
   ),
-  remedy: 'Remove the line, or use the name that the setting has in this version.',
+  remedy: joinSentences(
+    'If the setting has another name in this version, use that name.',
+    'If that name includes a unit, such as `_in_ms`, convert the value to a plain number in that unit.',
+    'If this version does not have the setting, remove the line.',
+  ),
   errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: [
     'Cassandra: Config of each release, YamlConfigurationLoader',

@@ -25,7 +25,7 @@ export default defineRule({
     'Cassandra 4.1 and later will not start if a setting appears under both names. In Cassandra 4.0, the later line',
     'takes effect.',
   ),
-  remedy: 'Keep only the new name.',
+  remedy: 'Remove the line with the old name. If the two values differ, check that the remaining value is right.',
   errorMessages: ['Config contains both old and new keys for the same configuration parameters, migrate old -> new: …'],
   sources: ['Cassandra: YamlConfigurationLoader.verifyReplacements'],
   invalid: `

@@ -23,9 +23,9 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra 4.1 renamed most settings that had a unit in their name.',
     'The old names still work, but Cassandra logs a warning about them at every start.',
-    'Cassandra will not start if a setting appears under both its old and its new name.',
+    'Cassandra 4.1 and later will not start if a setting appears under both its old and its new name.',
   ),
-  remedy: 'Use the new name, and put the unit in the value.',
+  remedy: 'Use the new name. If the new name no longer includes the unit, put the unit in the value.',
   errorMessages: ['… parameters have been deprecated. They have new names and/or value format'],
   sources: ['Cassandra: Replaces annotations of Config, CASSANDRA-15234', 'Apache Cassandra NEWS 4.1'],
   supersededBy: [{ rule: 'settings/old-and-new-name', sharing: 'setting' }],

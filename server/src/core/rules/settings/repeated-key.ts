@@ -21,8 +21,11 @@ export default defineRule({
   versions: 'all',
   title: 'duplicate key in cassandra.yaml',
   description: 'Reports a key that appears more than once in the same mapping of cassandra.yaml.',
-  rationale: 'Cassandra silently uses the last value, so editing an earlier line has no effect.',
-  remedy: 'Remove the line that has no effect.',
+  rationale: joinSentences(
+    'By default, Cassandra silently uses the last value, so editing an earlier line has no effect.',
+    'With the JVM option `-Dcassandra.allow_duplicate_config_keys=false`, Cassandra will not start.',
+  ),
+  remedy: 'Remove the earlier lines, and check that the last line has the value that you want.',
   sources: [
     'SnakeYAML: SafeConstructor.processDuplicateKeys',
     'Cassandra: CassandraRelevantProperties (cassandra.allow_duplicate_config_keys)',

@@ -33,8 +33,9 @@ export const disabledSafeguards: readonly RiskyValue[] = [
     isRisky: value => value >= 1_000_000,
     describe: (name, value) =>
       joinSentences(
-        `One read can scan ${value.toLocaleString('en-US')} tombstones before Cassandra aborts it, which can exhaust`,
-        `the heap. Fix the queries that scan tombstones, then return ${name} to its default of 100000.`,
+        `One read can scan ${value.toLocaleString('en-US')} tombstones before Cassandra aborts it.`,
+        'Such a read can exhaust the heap.',
+        `Fix the queries that scan tombstones, then set ${name} back to its default of 100000.`,
       ),
   },
   {
@@ -43,7 +44,7 @@ export const disabledSafeguards: readonly RiskyValue[] = [
     describe: (name, value) =>
       joinSentences(
         `Cassandra will accept multi-partition batches of up to ${formatBytes(value)}, which can overload their`,
-        `coordinator. Split large batches in the application, then return ${name} to its default of 50 KiB.`,
+        `coordinator. Split large batches in the application, then set ${name} back to its default of 50 KiB.`,
       ),
   },
   {
@@ -100,7 +101,7 @@ export const costlyValues: readonly RiskyValue[] = [
     describe: (name, value) =>
       joinSentences(
         `This node will run only ${value} reads at a time, so a few slow reads will delay all others.`,
-        `Set ${name} to 16 for each data disk. The default is 32.`,
+        `Set ${name} to 16 times the number of data disks. The default is 32.`,
       ),
   },
   {
@@ -109,7 +110,7 @@ export const costlyValues: readonly RiskyValue[] = [
     describe: (name, value) =>
       joinSentences(
         `This node will run only ${value} writes at a time, so writes will queue up under load.`,
-        `Set ${name} to 8 for each CPU core. The default is 32.`,
+        `Set ${name} to 8 times the number of CPU cores. The default is 32.`,
       ),
   },
   {

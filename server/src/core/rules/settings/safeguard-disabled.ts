@@ -15,17 +15,18 @@ export default defineRule({
   description: joinSentences(
     'Reports a safety limit that is too high to protect the node.',
     'Examples are a tombstone_failure_threshold of 1,000,000 or more and a batch_size_fail_threshold above 1 MiB.',
-    'The rule also reports request timeouts above 1 minute, unlimited compaction_throughput (0), and authentication',
-    'caches that are valid for more than 1 hour.',
+    'The rule also reports request timeouts above 1 minute and a compaction_throughput of 0 (unlimited).',
+    'Authentication caches are reported if their entries stay valid for more than 1 hour.',
   ),
   rationale: joinSentences(
-    'These limits stop a harmful request so that the node can still serve all other requests.',
+    'Most of these limits keep one request or task from overloading the node.',
+    'The validity of an authentication cache limits how long revoked access keeps working.',
     'The limits are often raised during an incident to silence an error, and then forgotten.',
   ),
   remedy: joinSentences(
     'First find out why the limit was raised, and fix that cause.',
     'Then set the limit back to its default.',
-    'If you restore the default before you fix the cause, requests that succeed today will fail.',
+    'If you restore the default before you fix the cause, requests that succeed today can fail.',
   ),
   sources: [
     'cassandra.yaml: tombstone_failure_threshold, batch_size_fail_threshold, read_request_timeout, compaction_throughput, permissions_validity',

@@ -14,8 +14,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'conflicting settings',
-  description: 'Reports a combination of settings in cassandra.yaml that Cassandra rejects at startup.',
-  rationale: 'Each value is valid on its own, but Cassandra checks the combination at startup and will not start.',
+  description: joinSentences(
+    'Reports a combination of settings in cassandra.yaml that Cassandra rejects at startup.',
+    'Also reports a few values that Cassandra rejects on their own, such as `listen_address: 0.0.0.0`.',
+  ),
+  rationale: 'Cassandra checks at startup that its settings work together, and will not start if they conflict.',
   remedy: 'Add the setting that the message asks for, or change or remove one of the conflicting settings.',
   errorMessages: [
     'Batch sync specified, but commitlog_sync_period found.',

@@ -30,12 +30,12 @@ export default defineRule({
   rationale: joinSentences(
     'The node starts, so the problem is easy to miss. At most, Cassandra logs one line about it.',
     'Cassandra may use a higher value than you set, or ignore the setting.',
-    'Some of the reported settings let users bypass a protection.',
+    'Other values take effect, but they are deprecated, put load on the node or turn off a protection.',
   ),
   remedy: joinSentences(
     'If Cassandra adjusts or ignores the value, remove the line, or change it to the value that Cassandra actually',
     'uses.',
-    'If the setting turns off a protection, keep it only if you need it.',
+    'In the other cases, keep the value only if you need it.',
   ),
   errorMessages: [
     'found …::… less than lowest acceptable value …, continuing with …',
@@ -152,7 +152,8 @@ function* checkEncryption(context: NoticeContext): Iterable<Violation> {
       'breaks-later',
       joinSentences(
         'Internode TLS stays disabled, because `enabled` has no effect in server_encryption_options.',
-        'To enable TLS, set internode_encryption to `all`, `dc` or `rack`.',
+        'To enable TLS, set `internode_encryption: all`.',
+        'Do not switch a running cluster to TLS in a single rolling restart.',
       ),
     )
 }
@@ -229,7 +230,8 @@ function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
       'informs',
       joinSentences(
         'Cassandra 6.0 will reject native_transport_port_ssl.',
-        'One port is enough, because native_transport_port accepts both encrypted and unencrypted connections.',
+        'With `optional: true` in client_encryption_options,',
+        'native_transport_port alone can serve both encrypted and unencrypted clients.',
       ),
     )
   if (

@@ -25,8 +25,8 @@ export default defineRule({
   rationale: joinSentences(
     'Since Cassandra 4.1, durations, sizes and rates include their unit.',
     'Cassandra will not start if the unit is missing or wrong.',
-    'Common mistakes are a space before the unit, KB instead of KiB, and a rate in megabits.',
-    'Some settings also have a minimum unit, and Cassandra rejects any smaller unit.',
+    'Common mistakes are a space before the unit, `KB` instead of `KiB`, and a rate in megabits.',
+    'Some settings also reject small units. For example, commitlog_sync_period accepts `ms` but not `us`.',
   ),
   remedy: 'Use an integer followed by an accepted unit, without a space. Match the case of the unit exactly.',
   errorMessages: [
