@@ -11,8 +11,7 @@ type Descriptions = { readonly [key: string]: string }
 const optionDescriptions: { readonly [className: string]: Descriptions } = {
   ParameterizedClass: {
     class_name: 'The name of the class. For most classes that come with Cassandra, you can omit the package.',
-    parameters:
-      'The parameters of the class, as `name: value` pairs. In the list form, they are a list with one such block.',
+    parameters: 'The parameters of the class, as `name: value` pairs. The pairs can also be the single item of a list.',
   },
   InheritingClass: {
     class_name: 'The name of the class.',
@@ -24,7 +23,8 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
     internode_encryption:
       'Which connections between nodes are encrypted. ' +
       'The values are `all`, `dc` (between datacenters), `rack` (between racks) and `none`. ' +
-      'Use `all` if tunnels or links are shared with others.',
+      'Use `all` if tunnels or links are shared with others. ' +
+      'Do not enable TLS in one step on a running cluster, because restarted nodes will not reach the other nodes.',
     enabled:
       'Whether clients may connect with TLS. It has no effect between nodes, where internode_encryption applies.',
     optional:
@@ -35,7 +35,7 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
       'It is needed for 3.x nodes during an upgrade. Disable it once every node runs 4.0 or later.',
     keystore: 'The file that contains the certificate and private key of this node.',
     keystore_password:
-      'The password of the keystore. Restrict who can read this file, because it contains the password.',
+      'The password of the keystore. Restrict who can read cassandra.yaml, because it contains this password.',
     keystore_password_file: 'A file that contains the password of the keystore.',
     outbound_keystore:
       'A separate keystore with the certificate that this node presents when it connects to other nodes.',
@@ -46,10 +46,10 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
     truststore_password_file: 'A file that contains the password of the truststore.',
     require_client_auth:
       'Whether the connecting side must also present a certificate (mutual TLS). ' +
-      'Between nodes, it keeps unknown hosts out. ' +
-      'It can be bypassed if internode_encryption is `dc` or `rack`, so use it with `all`.',
+      'Between nodes, this check keeps unknown hosts out. ' +
+      'Set internode_encryption to `all`, because the check can be bypassed with `dc` or `rack`.',
     require_endpoint_verification:
-      'Whether a certificate must match the address that was connected to. ' +
+      'Whether the certificate of the other side must match its host name or address. ' +
       'If so, every node needs its own certificate.',
     protocol: 'The name of the protocol that is passed to Java. With `TLS`, accepted_protocols decides the versions.',
     accepted_protocols: 'The TLS versions that are accepted, such as `TLSv1.2` and `TLSv1.3`.',
@@ -61,7 +61,7 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
       '`PEMBasedSslContextFactory` reads the PEM format.',
     max_certificate_validity_period:
       'The maximum validity period of a certificate. Certificates that are valid for longer are rejected.',
-    certificate_validity_warn_threshold: 'How long before a certificate expires Cassandra starts to warn about it.',
+    certificate_validity_warn_threshold: 'Cassandra warns about a certificate that expires within this time.',
   },
   AuditLogOptions: {
     enabled: 'Whether audit logging is enabled at startup. `nodetool enableauditlog` enables it on a running node.',
@@ -89,7 +89,9 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
       'What happens when the disk cannot keep up with the log. ' +
       '`true` makes requests wait, and `false` drops log entries.',
     max_queue_weight: 'The maximum size, in bytes, of the log entries that are waiting to be written to disk.',
-    max_log_size: 'The maximum size, in bytes, of all log files together. The oldest files are deleted first.',
+    max_log_size:
+      'The maximum size, in bytes, of all log files together. The oldest files are deleted first. ' +
+      'This limit is ignored if archive_command is set.',
     archive_command: 'A command that is run for each finished log file. `%path` stands for the path of the file.',
     max_archive_retries: 'How many times a failed archive command is retried.',
     allow_nodetool_archive_command:
@@ -105,9 +107,9 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
   },
   ReplicaFilteringProtectionOptions: {
     cached_rows_warn_threshold:
-      'The number of rows that a coordinator may hold to recheck one filtered read before it logs a warning.',
+      'A coordinator logs a warning if it holds more rows than this to recheck one filtered read.',
     cached_rows_fail_threshold:
-      'The number of rows that a coordinator may hold to recheck one filtered read before the read fails. ' +
+      'A filtered read fails if the coordinator holds more rows than this to recheck it. ' +
       'Many such rows mean that the replicas are inconsistent and need a repair.',
   },
   MemtableOptions: {
@@ -141,7 +143,7 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
     enabled: 'Whether the JMX server is started.',
     remote: 'Whether JMX accepts connections from other hosts. With `false`, it accepts only local connections.',
     jmx_port: 'The port for JMX connections.',
-    rmi_port: 'The RMI port for JMX. If it is not set, any free port is used, which a firewall will block.',
+    rmi_port: 'The RMI port for JMX. If it is not set, a random port is used, which a firewall may block.',
     authenticate:
       'Whether JMX requires a login. ' +
       'Enable it whenever remote is `true`, because a JMX client can stop the node and read its configuration.',
@@ -166,7 +168,8 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
   AutoRepairOptions: {
     enabled: 'Whether this type of repair is scheduled.',
     min_repair_interval:
-      'The minimum time between two repair cycles. A whole cycle must finish within gc_grace_seconds.',
+      'The minimum time between two repairs of the same node. ' +
+      'Every node must be repaired within gc_grace_seconds.',
     ignore_dcs: 'The datacenters that are excluded from automatic repair.',
     parallel_repair_count: 'The number of nodes that repair at the same time.',
     parallel_repair_percentage:
@@ -277,7 +280,7 @@ const pathDescriptions: Descriptions = {
   'startup_checks.check_dc': 'Checks at startup that the datacenter of this node has not changed.',
   'startup_checks.check_rack': 'Checks at startup that the rack of this node has not changed.',
   'startup_checks.check_data_resurrection':
-    'Keeps a node from starting if it was down for longer than gc_grace_seconds. ' +
+    'Keeps a node from starting if it was down for longer than the gc_grace_seconds of any table. ' +
     'Such a node could bring deleted data back.',
   'startup_checks.*.enabled': 'Whether this startup check runs.',
   'startup_checks.*.ownership_token': 'The token that the ownership file must contain.',

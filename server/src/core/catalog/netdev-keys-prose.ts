@@ -13,7 +13,7 @@ export const netdevKeyDocs: ReadonlyMap<string, KeyDescriptions> = new Map([
   [
     'NetDev',
     {
-      Name: 'The name of the interface. A .network file that matches this name gives it its addresses.',
+      Name: 'The name of the interface. Its addresses come from a .network file that matches this name.',
       Kind: 'The type of the device, which is `wireguard` for a WireGuard interface.',
       MTUBytes: 'The MTU of the interface. The default is 1420, whatever the MTU of the underlying link.',
       Description: 'A description of the device. It has no effect.',
@@ -40,8 +40,8 @@ export const netdevKeyDocs: ReadonlyMap<string, KeyDescriptions> = new Map([
       PresharedKey: 'An additional symmetric key, which must be the same on both ends. Prefer `PresharedKeyFile`.',
       PresharedKeyFile: 'The absolute path of a file with the preshared key.',
       AllowedIPs:
-        'The prefixes that the peer may send from, and that are sent to it. ' +
-        'Unlike in wg-quick, they get no routes unless `RouteTable` is set.',
+        'WireGuard sends traffic for these addresses to this peer. The peer may send only from these addresses. ' +
+        'Unlike wg-quick, systemd-networkd adds routes for them only if `RouteTable` is set.',
       Endpoint: 'The address or host name of the peer, and its port. At least one end of a tunnel needs an Endpoint.',
       PersistentKeepalive: 'The interval of keepalive packets in seconds. Behind NAT or a stateful firewall, use 25.',
       ...routeKeys('this peer'),

@@ -90,10 +90,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   initial_token: [
     'A comma-separated list of tokens that this node takes instead of automatically chosen ones.',
-    'The list must have as many tokens as num_tokens. Use it only if you plan the token ring yourself.',
+    'The list must have as many tokens as num_tokens. Use this setting only if you plan the token ring yourself.',
   ],
   allocate_tokens_for_local_replication_factor: [
-    'A new node chooses its tokens so that data is spread evenly for this replication factor (RF).',
+    'The replication factor (RF) that a new node assumes when it chooses tokens to spread data evenly.',
     'Set it to the RF that most keyspaces have in this datacenter.',
     'The datacenter must have either a single rack or at least as many racks as the RF.',
   ],
@@ -122,9 +122,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   addresses_config: ['The class that finds the public and private address of this node in a cloud environment.'],
   seed_provider: [
-    'Provides the seed list. A starting node contacts the seeds to find the cluster.',
+    'The class that provides the list of seeds. A starting node contacts the seeds to find the cluster.',
     'Use the same list on all nodes. From each datacenter, list two nodes that are in different racks.',
-    'A seed does not bootstrap, so it joins without streaming any data.',
+    'Do not list a new node as a seed until it has joined, because a seed joins without streaming any data.',
   ],
   listen_address: [
     'The address on which this node accepts connections from other nodes.',
@@ -139,7 +139,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   broadcast_address: [
     'The address that this node advertises to other nodes, if it differs from listen_address.',
     'Set it if this node is behind NAT, or if other datacenters reach this node at a different address.',
-    'Every node must be able to connect to it.',
+    'Every node must be able to connect to this address.',
   ],
   listen_on_broadcast_address: [
     'Whether this node accepts connections from other nodes on broadcast_address as well as on listen_address.',
@@ -159,7 +159,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   storage_port: [
     'The port for traffic between nodes.',
     'Since 4.0, this port carries both encrypted and unencrypted connections.',
-    'Firewalls and tunnels must allow it between all nodes. In 3.x, all nodes must use the same port.',
+    'Firewalls and tunnels must allow this port between all nodes. In 3.x, all nodes must use the same port.',
   ],
   ssl_storage_port: [
     'The port for encrypted traffic between nodes in 3.x. Since 4.0, it is only a legacy port for upgrades.',
@@ -194,11 +194,12 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The class that authenticates clients, by password or by certificate.',
     '`AllowAllAuthenticator` lets anyone connect without logging in.',
     'Require logins before you make a node reachable from outside your network.',
-    'To do so, first replicate keyspace `system_auth` to every datacenter, then switch to `PasswordAuthenticator`.',
+    'First replicate keyspace `system_auth` to every datacenter and run a full repair of that keyspace.',
+    'Then configure credentials in all clients, and only then switch to `PasswordAuthenticator`.',
   ],
   authorizer: [
     'The class that checks the permissions of roles.',
-    '`AllowAllAuthorizer` lets every role do everything. Other authorizers allow only what was granted.',
+    '`AllowAllAuthorizer` lets every role do everything. `CassandraAuthorizer` allows only what was granted.',
     'Checking permissions requires an authenticator that makes clients log in.',
   ],
   role_manager: ['The class that stores roles.', 'Password authentication works only with `CassandraRoleManager`.'],
@@ -323,7 +324,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   cdc_raw_directory: ['The directory in which commit log files wait for a change data capture (CDC) consumer.'],
   cdc_enabled: [
     'Whether the node keeps commit log files for change data capture (CDC).',
-    'When the CDC directory is full, writes to tables with CDC are rejected.',
+    'When the CDC directory is full, writes to tables with CDC are rejected, unless cdc_block_writes is `false`.',
   ],
   max_mutation_size: [
     'The maximum size of a single write (mutation).',
@@ -365,7 +366,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   inter_dc_stream_throughput_outbound: [
     'The maximum rate at which this node streams data to other datacenters, or 0 for no limit.',
     'Since 4.1, streaming of entire SSTables has a separate limit.',
-    'Keep the rate below the bandwidth of the tunnel, to leave room for requests.',
+    'Keep the total streaming rate below the bandwidth of the tunnel, to leave room for requests.',
   ],
   entire_sstable_stream_throughput_outbound: [
     'The maximum rate at which this node streams entire SSTables (zero-copy streaming).',
@@ -375,7 +376,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   streaming_keep_alive_period: [
     'How often a streaming session sends a keep-alive message. The session fails if it stalls for two periods.',
-    'A tunnel can pause while it renews its keys, so choose a period longer than that pause.',
+    'Choose a period that is longer than any network pause that you expect.',
   ],
   streaming_connections_per_host: [
     'The number of streaming connections to each other node.',
@@ -404,8 +405,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   truncate_request_timeout: ['How long a coordinator waits for `TRUNCATE`, which needs a response from every node.'],
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],
   internode_timeout: [
-    'With `true`, a timeout starts when the coordinator sends the request, not when the replica receives it.',
-    'The replica then drops requests that have already timed out.',
+    'Whether a replica counts a timeout from the moment when the coordinator sent the request.',
+    'With `false`, the replica counts from the moment when the request arrives.',
+    'With `true`, the replica can drop requests that have already timed out on the coordinator.',
     'The value `true` works correctly only if the clocks of all nodes are synchronized.',
     'By default, this setting is on from 4.0 onward.',
   ],
@@ -426,7 +428,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   internode_tcp_connect_timeout: [
     'How long this node waits for a TCP connection to another node to open.',
-    'Choose a timeout that is at least several times longer than the round-trip time.',
+    'Choose a timeout that is several times the round-trip time, or longer.',
   ],
   internode_tcp_user_timeout: [
     'How long data sent to another node may stay unacknowledged before the TCP connection is closed.',
@@ -447,7 +449,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   internode_socket_send_buffer_size: [
     'The TCP send buffer size for connections between nodes, or 0 to let the operating system choose.',
     'Set a size only if the operating system does not tune it automatically.',
-    'In that case, use the round-trip time multiplied by the bandwidth.',
+    'To calculate the size, multiply the round-trip time by the bandwidth.',
   ],
   internode_socket_receive_buffer_size: [
     'The TCP receive buffer size for connections between nodes, or 0 to let the operating system choose.',
@@ -455,18 +457,22 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   server_encryption_options: [
     'The TLS settings for connections between nodes.',
     'Use `internode_encryption: all`. Even traffic inside a tunnel needs TLS if other systems may share the tunnel.',
+    'Do not enable TLS in one step on a running cluster, because restarted nodes will not reach the other nodes.',
     'Since 4.0, storage_port carries both encrypted and unencrypted connections.',
   ],
   client_encryption_options: [
     'The TLS settings for client connections.',
     'Set `optional: true` while clients are switching to TLS.',
+    'Then set `optional: false` to reject unencrypted connections.',
   ],
   transparent_data_encryption_options: ['The settings for encrypting the commit log and hints on disk.'],
   crypto_provider: ['The Java cryptography provider that Cassandra uses.'],
   auto_bootstrap: [
     'Whether a new node streams its data from other nodes before it serves requests.',
     'Leave it unset.',
-    'Use `false` only for the nodes of a new datacenter, and run `nodetool rebuild` on them after they have joined.',
+    'Use `false` only for the nodes of a new datacenter.',
+    'After they have joined, add the datacenter to the replication settings of your keyspaces.',
+    'Then run `nodetool rebuild` on each new node before you send clients there.',
   ],
   auto_snapshot: [
     'Whether the node takes a snapshot of a table before the table is dropped or truncated.',
@@ -522,6 +528,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   file_cache_size: [
     'The memory for the chunk cache, which holds recently read parts of SSTables.',
     'The default is a quarter of the heap, but at most 512 MiB.',
+    'In versions that have file_cache_enabled, the cache is used only if that setting is `true`.',
   ],
   networking_cache_size: [
     'The memory for the pool of network buffers.',
@@ -547,11 +554,12 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   sstable: [
     'The format in which new SSTables are written.',
-    'Choose `bti` only when storage_compatibility_mode allows it.',
+    'With `bti`, the node will not start if storage_compatibility_mode is `CASSANDRA_4`.',
   ],
   storage_compatibility_mode: [
     'Whether 5.0 keeps its data compatible with 4.x, so that an upgrade can still be rolled back.',
     'Keep `CASSANDRA_4` until every node runs 5.0. Then change to `UPGRADING`, and finally to `NONE`.',
+    'Each change needs its own rolling restart.',
   ],
   tombstone_warn_threshold: ['Cassandra logs a warning if one read scans more tombstones than this.'],
   tombstone_failure_threshold: ['A read fails if it scans more tombstones than this.'],
@@ -576,8 +584,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often the dynamic snitch resets its latency scores, so that a slow replica gets another chance.',
   ],
   dynamic_snitch_badness_threshold: [
-    'Reads go to the nearest replica unless it is too slow compared with the fastest replica.',
-    'This setting is the allowed difference between their latency scores, as a fraction of the best score.',
+    'How much slower than the fastest replica the nearest replica may be before reads prefer a faster one.',
+    'The value is a fraction of the latency score of the fastest replica.',
   ],
   user_defined_functions_enabled: [
     'Whether users may create user-defined functions (UDFs) in CQL.',
@@ -590,7 +598,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   materialized_views_enabled: [
     'Whether users may create materialized views.',
     'By default, this setting is off from 4.0 onward.',
-    'The reason is that a view can become permanently inconsistent with its base table.',
+    'Views are risky because they can become permanently inconsistent with their base table.',
   ],
   sasi_indexes_enabled: ['Whether users may create SASI indexes.'],
   transient_replication_enabled: [
@@ -614,7 +622,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   diagnostic_events_enabled: ['Whether the node publishes diagnostic events about its internal activity.'],
   ideal_consistency_level: [
     'A consistency level to monitor. Metrics show how often writes would have succeeded at this level.',
-    'For example, with EACH_QUORUM, the metrics show how far other datacenters lag behind.',
+    'For example, with EACH_QUORUM, the metrics count the writes that missed a quorum in any datacenter.',
   ],
   default_keyspace_rf: ['The replication factor of a new keyspace that does not specify one.'],
   minimum_replication_factor_fail_threshold: [
@@ -658,7 +666,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Whether the node writes a heap dump when an uncaught exception occurs.',
     'The dump needs a directory (heap_dump_path) with enough free disk space for the whole heap.',
   ],
-  heap_dump_path: ['The directory in which heap dumps are written.'],
+  heap_dump_path: [
+    'The directory in which heap dumps are written.',
+    'The JVM option `-XX:HeapDumpPath` overrides this setting.',
+  ],
   uuid_sstable_identifiers_enabled: [
     'Whether SSTable file names contain unique identifiers instead of sequence numbers.',
     'Versions before 4.1 cannot read SSTables with such names.',
@@ -710,7 +721,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   default_secondary_index: ['The type of index that `CREATE INDEX` creates when the statement has no `USING` clause.'],
   default_secondary_index_enabled: [
-    'Whether `CREATE INDEX` may omit `USING`. The index then has the type that is set in default_secondary_index.',
+    'Whether `CREATE INDEX` may omit `USING`. Without `USING`, default_secondary_index decides the index type.',
     'With `false`, a statement without `USING` is rejected.',
   ],
   allow_filtering_enabled: [
@@ -719,12 +730,13 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   alter_table_enabled: ['Whether users may run `ALTER TABLE`.'],
   auth_cache_warming_enabled: [
     'Whether the node loads roles and permissions into its caches before it accepts clients.',
-    'It speeds up the first logins after a restart, which helps if keyspace `system_auth` is large.',
+    'Loading them early speeds up the first logins after a restart, especially if keyspace `system_auth` is large.',
   ],
   auth_read_consistency_level: [
     'The consistency level for reading roles and permissions.',
     'With LOCAL_QUORUM, a login reads only from the local datacenter.',
     'Every datacenter then needs replicas of keyspace `system_auth`.',
+    'The default superuser `cassandra` is always read at QUORUM.',
   ],
   auth_write_consistency_level: [
     'The consistency level for writing roles and permissions.',
@@ -757,7 +769,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   cdc_total_space: [
     'The disk space for commit log files that wait for a change data capture (CDC) consumer.',
-    'When it is used up, writes to tables with CDC are rejected.',
+    'When this space is full, writes to tables with CDC are rejected, unless cdc_block_writes is `false`.',
   ],
   client_error_reporting_exclusions: [
     'Cassandra does not report client connection errors from these subnets.',
@@ -790,7 +802,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   roles_cache_active_update: ['Whether cached roles are refreshed in the background, even when no request uses them.'],
   data_disk_usage_max_disk_size: [
-    'The disk size that the data_disk_usage_percentage guardrails assume. By default, it is the real size.',
+    'The disk size that the data_disk_usage_percentage guardrails assume. The default is the real disk size.',
   ],
   partition_denylist_enabled: ['Whether requests for the partitions on the denylist are rejected.'],
   denylist_consistency_level: [
@@ -819,7 +831,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Whether max_hint_window starts when the oldest undelivered hint for a node was stored.',
     'With `true`, the window does not start again when that node restarts.',
     'If the oldest undelivered hint is older than max_hint_window, no new hints are stored for that node.',
-    'This is true even if that hint is left over from an earlier outage.',
+    'Even a hint from an earlier outage has this effect.',
   ],
   internode_application_receive_queue_reserve_endpoint_capacity: [
     'The reserve memory for incoming messages from one node, used when the queue of a connection is full.',
@@ -874,7 +886,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   prefer_local_connections: [
     'Whether this node connects to nodes in the same datacenter at their local addresses (listen_address).',
-    'Enable it only if those addresses are reachable without the tunnel.',
+    'Enable it only if the nodes in this datacenter can reach each other at those addresses.',
   ],
   read_before_write_list_operations_enabled: [
     'Whether users may run list operations that need a read before the write, such as setting an element by index.',
@@ -902,8 +914,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   streaming_state_size: ['The memory for the stream statistics in table `system_views.streaming`.'],
   streaming_stats_enabled: ['Whether the node collects stream statistics for table `system_views.streaming`.'],
   tombstone_read_purgeable_metric_granularity: [
-    'Reads can count the tombstones that compaction could already remove. ' +
-      'This setting selects whether the count is per row or per cell.',
+    'Selects the tombstones for a metric that counts purgeable tombstones during reads. ' +
+      '`row` counts partition, range and row tombstones. `cell` also counts cell tombstones.',
   ],
   traverse_auth_from_root: [
     'The order in which permissions are looked up.',
@@ -916,17 +928,18 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   zero_ttl_on_twcs_enabled: ['Whether tables may use `TimeWindowCompactionStrategy` without a default TTL.'],
   auto_repair: [
     'The settings for the built-in repair scheduler, with which the nodes take turns repairing their data.',
-    'The scheduler replaces an external repair schedule. All nodes must be repaired within gc_grace_seconds.',
+    'You can use it instead of an external repair tool. All nodes must be repaired within gc_grace_seconds.',
   ],
   paxos_variant: [
     'The version of the Paxos protocol that lightweight transactions use.',
     '`v2` is available since 4.1 and needs fewer round trips than `v1`. The gain is largest on high-latency links.',
-    'First run Paxos repairs, then switch all nodes to `v2`.',
+    'To switch, first run Paxos repairs, then set `v2` on all nodes.',
   ],
   paxos_state_purging: [
     'Controls when Cassandra deletes the Paxos state of lightweight transactions.',
     '`legacy` uses a TTL, `gc_grace` waits for gc_grace_seconds, and `repaired` waits for a Paxos repair.',
-    'Use `repaired` only if Paxos repairs run regularly.',
+    'Change this setting only after paxos_variant is `v2`. Use `repaired` only if Paxos repairs run regularly.',
+    'It is unsafe to change back to `legacy`. Use `gc_grace` instead.',
   ],
 }
 

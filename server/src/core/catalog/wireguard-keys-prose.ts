@@ -48,7 +48,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
-      'An invalid address causes an error only when the interface comes up and the address is checked by ip(8).',
+      'The addresses are not checked by ip(8) until the interface comes up, so a mistake shows only then.',
     example: '10.20.1.11/24',
     repeatable: true,
   },
@@ -79,7 +79,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'The routing table that gets the routes for AllowedIPs. The value is case-sensitive. ' +
-      '`auto` uses the main table, and `off` adds no routes. ' +
+      '`auto` uses the main table, but a default route (`/0`) gets its own table. `off` adds no routes. ' +
       'A number selects the routing table with that ID. ' +
       'If you use a number, add a routing rule for that table yourself.',
     example: 'auto',
@@ -133,7 +133,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg',
     description:
       'The public key that identifies the peer. It is derived from the PrivateKey of the peer. ' +
-      'Two [Peer] sections with the same key count as one peer, and the later section overrides the earlier one.',
+      'Two [Peer] sections with the same key count as one peer. ' +
+      'Only the AllowedIPs of the later section apply, even if that section has none.',
     example: 'the output of `wg pubkey`',
   },
   {
@@ -152,7 +153,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     description:
       'WireGuard sends traffic for these addresses to this peer. The peer may send only from these addresses. ' +
       'If an address matches several peers, WireGuard uses the peer with the longest matching prefix. ' +
-      'If several peers list the same prefix, WireGuard assigns it only to the one that comes last in the file. ' +
+      'If several peers list the same prefix, only the last of these peers in the file gets the prefix. ' +
       'An address without a prefix length means /32 (IPv4) or /128 (IPv6).',
     example: '10.20.1.12/32',
     repeatable: true,
