@@ -74,7 +74,7 @@ test('an assertion about several failures does not hide single points of failure
   ])
   expect(listMessages(text, 'failure')).toEqual([
     expect.stringMatching(
-      /While any one node in datacenter dc1 is down, .* from datacenter dc1 will fail for part of the data/,
+      /will fail while any one node in datacenter dc1 is down\. Part of the data .* clients in datacenter dc1/,
     ),
   ])
 })

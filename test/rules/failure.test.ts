@@ -41,7 +41,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-rack] While one of the racks r1 and r2 in datacenter dc1 is down, reads and writes of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail for part of the data. One rack in dc1 holds at least 3 of 5 replicas. That is too many: 3 replicas in dc1 must respond, but only 2 are up. Use as many racks as the replication factor.',
+      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail while one of the racks r1 and r2 in datacenter dc1 is down. Part of the data will be unavailable. One rack in dc1 holds at least 3 of 5 replicas. That is too many: 3 replicas in dc1 must respond, but only 2 are up. This affects clients in datacenter dc1. Use as many racks as the replication factor.',
     ])
   })
 
@@ -51,7 +51,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x4\n${racks}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
     expect(messages).toHaveLength(1)
-    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 is down, .* Rack r1 in dc1 holds at least 2 of 3 replicas/)
+    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 is down\. .* Rack r1 in dc1 holds at least 2 of 3 replicas/)
   })
 
   test('with known tokens, names only a rack that holds two replicas, and the affected share of the data', () => {
@@ -63,7 +63,7 @@ describe('failure of one rack', () => {
     )
     expect(messages).toEqual([
       expect.stringMatching(
-        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 is down, .* holds 2 of 4 replicas for \d+ % of the data\. That is too many: 3 replicas in dc1 must respond, but only 2 are up/,
+        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 is down\. .* holds 2 of 4 replicas for \d+ % of the data\. That is too many: 3 replicas in dc1 must respond, but only 2 are up/,
       ),
     ])
   })
@@ -109,7 +109,7 @@ describe('failure of one datacenter', () => {
       `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-datacenter] Reads of keyspace `shop` at QUORUM will fail for clients in dc1 while datacenter dc2 is down or unreachable, and for clients in dc2 while datacenter dc1 is down or unreachable: 4 replicas must respond, but only 3 are up. If you do not need consistency across datacenters, use LOCAL_QUORUM, which needs only local replicas.',
+      'warning[failure/lost-with-one-datacenter] Reads of keyspace `shop` at QUORUM will fail for clients in dc1 while datacenter dc2 is down or unreachable. 4 replicas must respond, but only 3 are up. The requests will also fail for clients in dc2 while datacenter dc1 is down or unreachable. If you do not need consistency across datacenters, use LOCAL_QUORUM, which needs only local replicas.',
     ])
   })
 

@@ -81,7 +81,7 @@ describe('a joining datacenter', () => {
     const withoutAssertions = joining.replace(/assertions:\n.*\n/, '')
     const findings = getFindings('failure/lost-with-one-datacenter', withoutAssertions)
     expect(findings.map(({ message }) => message)).toEqual([
-      expect.stringContaining('even after a failover: datacenter dc2 is joining and has no data yet'),
+      expect.stringContaining('even after a failover. Datacenter dc2 is joining and has no data yet'),
     ])
   })
 

@@ -201,7 +201,7 @@ export const commandTable = {
   replicas: {
     synopsis: '[PATH]',
     summary: 'Show which nodes store a key or token range',
-    description: 'Shows which nodes store a partition key, or each token range of the ring.',
+    description: 'Shows which nodes store a partition key. Without --key, shows the nodes for each token range.',
     maxPositionals: 1,
     options: {
       keyspace: value('NAME', 'Keyspace to look up. Required if there are several'),
@@ -227,7 +227,7 @@ export const commandTable = {
       node: value('NAME', 'Node to change'),
       keyspace: value('NAME', 'Keyspace to change. For add-datacenter, a comma-separated list'),
       dead: flag('For remove-datacenter: the nodes of the datacenter are permanently down'),
-      'accept-data-loss': flag('Print the plan even if some data has no replica outside the dead nodes'),
+      'accept-data-loss': flag('Print the plan even if the dead nodes hold the only replicas of some data'),
       new: {
         ...value(
           'HOST',

@@ -19,7 +19,7 @@ export default defineRule({
     "Reports a datacenter, rack or address in foretell.yaml that differs from the value in the node's own files.",
   rationale: joinSentences(
     'foretell.yaml is for facts that are missing from the other files.',
-    "If it disagrees with a file of the node, the node's file wins.",
+    "If foretell.yaml and a node's own file disagree, Foretell uses the value from the node's file.",
     'The line in foretell.yaml is probably out of date or meant for another node.',
   ),
   remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",

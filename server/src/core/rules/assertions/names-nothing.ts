@@ -22,8 +22,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unknown name in foretell.yaml',
-  description:
+  description: joinSentences(
     'Reports a name in foretell.yaml that matches no keyspace, datacenter, rack, node, tunnel or gateway in the files.',
+    'Checks the names in assertions, workloads, datacenter settings, network links and repair windows.',
+  ),
   rationale: joinSentences(
     'Foretell cannot check an entry with an unknown name.',
     'Without this finding, an entry with a typo would seem to have passed.',

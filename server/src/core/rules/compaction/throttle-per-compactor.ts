@@ -24,7 +24,8 @@ export default defineRule({
     'The number of compactors is set by concurrent_compactors.',
   rationale: joinSentences(
     'All compactors share compaction_throughput.',
-    'With only a few MiB/s each, compaction falls behind the writes, and reads have to access more and more SSTables.',
+    'With only a few MiB/s each, compaction can fall behind the writes.',
+    'Reads then have to access more and more SSTables.',
   ),
   remedy: 'Raise compaction_throughput or lower concurrent_compactors.',
   sources: ['cassandra.yaml: compaction_throughput', 'Cassandra: CompactionManager'],
@@ -59,7 +60,7 @@ compaction_throughput: 64MiB/s
       span: compactors.span ?? node.span,
       message: joinSentences(
         `The compaction throughput of ${formatBytes(rate)}/s is shared by ${pluralize(compactorCount, 'compactor')},`,
-        `which leaves ${formatBytes(rate / compactorCount)}/s for each. Compaction will fall behind the writes.`,
+        `which leaves ${formatBytes(rate / compactorCount)}/s for each. Compaction can fall behind the writes.`,
         'Raise the throughput limit or lower concurrent_compactors.',
       ),
       related: limit.kind === 'known' && limit.span ? [{ span: limit.span, message: 'throughput limit' }] : [],

@@ -28,8 +28,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'An analytics or search datacenter is kept separate so that long scans do not slow down the application.',
-    "But if a consistency level counts the replicas in that datacenter, the application's requests also go there.",
-    'These requests become slow whenever that datacenter is busy.',
+    "But if a consistency level counts the replicas in that datacenter, the application's requests can go there.",
+    'Requests that wait for those replicas become slow whenever that datacenter is busy.',
   ),
   remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the datacenter that serves the application.',
   sources: ['Apache Cassandra documentation: Dynamo, multiple datacenters', 'Cassandra: ConsistencyLevel'],

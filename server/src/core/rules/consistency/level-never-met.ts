@@ -48,8 +48,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'If the datacenter of the clients has too few replicas, add replicas there.',
-    'If the replication factor is higher than the number of nodes, make the two numbers match.',
+    'If the replication factor is higher than the number of nodes, add nodes or lower the replication factor.',
     'In both cases, you can use another consistency level instead.',
+    'If you add replicas, reads can miss data until the new replicas have been rebuilt or repaired.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: [

@@ -34,14 +34,14 @@ export default defineRule({
   title: 'consistency level that Cassandra rejects',
   description: joinSentences(
     'Reports a consistency level that Cassandra rejects.',
-    'Either the level is invalid for the operation, or it is not allowed on the nodes that clients connect to.',
+    'Either the level is invalid for the operation, or at least one node that clients connect to does not allow it.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Some consistency levels are valid only for reads or only for writes.',
     'NODE_LOCAL needs a system property at startup.',
     'From 4.1 on, a guardrail can disallow any level.',
-    'If a level is invalid or not allowed, Cassandra rejects every request that uses it.',
+    'If a level is invalid or not allowed, Cassandra rejects the request.',
   ),
   remedy: joinSentences(
     'Use a consistency level that is valid for the operation,',

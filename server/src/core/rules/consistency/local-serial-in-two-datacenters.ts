@@ -23,7 +23,10 @@ export default defineRule({
     'Transactions on the same row in two datacenters do not see each other.',
     'Both can be reported as applied, and the write with the later timestamp wins.',
   ),
-  remedy: 'Use SERIAL, or run the lightweight transactions of a keyspace in only one datacenter.',
+  remedy: joinSentences(
+    'Use SERIAL, or run the lightweight transactions of a keyspace in only one datacenter.',
+    'SERIAL needs a majority of all replicas, so it can fail during a datacenter outage.',
+  ),
   sources: ['Cassandra: Paxos, electorate of LOCAL_SERIAL'],
   invalid: `
 #- cluster: 2x3
@@ -87,7 +90,7 @@ workloads:
         'Each datacenter runs Paxos on its own, so two conflicting updates of the same row can both be applied.',
         toleratesDatacenterFailure(replication)
           ? 'Use SERIAL, or run the transactions in only one datacenter.'
-          : 'Run the transactions in only one datacenter. SERIAL is also safe, but fails during a datacenter outage.',
+          : 'Run the transactions in only one datacenter. SERIAL is also safe, but can fail if a datacenter is down.',
       ),
       related: serialUses.slice(serialUses.indexOf(first) + 1).map(({ workload, use }) => ({
         span: locateConsistencyLevel(workload, use, 'serial').span,

@@ -34,7 +34,8 @@ export default defineRule({
   rationale:
     'A read is guaranteed to see the latest acknowledged write only if at least one replica takes part in both ' +
     'the read and the write. If a read waits for R replicas and a write waits for W replicas, R + W must be ' +
-    'greater than the replication factor (RF). The read and the write must also count the same set of replicas.',
+    'greater than the replication factor (RF). ' +
+    'This formula applies only if both levels count the same replicas, such as those in one datacenter.',
   remedy: joinSentences(
     'Within one datacenter, read and write at LOCAL_QUORUM.',
     'Across datacenters, write at EACH_QUORUM and read at LOCAL_QUORUM, or read and write at QUORUM.',

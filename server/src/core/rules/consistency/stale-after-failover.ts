@@ -33,8 +33,8 @@ export default defineRule({
   remedy: joinSentences(
     'Move clients back to their original datacenter only after all hints have been delivered.',
     'If the outage was longer than the hint window, also run a repair before you move them back.',
-    'If reads must never miss a write, write at EACH_QUORUM.',
-    'However, EACH_QUORUM writes fail while any datacenter is down.',
+    'If reads must never miss a write, write at EACH_QUORUM and read at LOCAL_QUORUM.',
+    'However, EACH_QUORUM writes fail while any datacenter with replicas is down.',
   ),
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
   invalid: `

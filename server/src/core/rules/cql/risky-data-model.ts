@@ -31,8 +31,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'If you use a materialized view, a SASI index or a legacy secondary index, replace it with one table per query.',
-    'If you use a list that is not frozen, replace it with a set or a frozen list.',
-    'If the partition key is boolean, choose a key that has many possible values.',
+    'If you use a list that is not frozen, move its data to a frozen list.',
+    'If order and duplicates do not matter, you can use a set instead.',
+    'If the partition key is boolean, create a new table whose key has many possible values.',
     'If you have tested the design with your data, suppress the finding.',
   ),
   errorMessages: [
@@ -82,7 +83,7 @@ function adviseOnView({ creation }: SchemaTable, context: SchemaContext): Schema
     span: creation.name.span,
     message: joinSentences(
       `Materialized view ${code(creation.name.value)} can drift from its base table, and Cassandra will not detect it.`,
-      'Views are experimental, and they add a read to writes to the base table.',
+      'Views are experimental. They also slow down writes, because Cassandra must first read the base row.',
       'Consider a second table that the application writes.',
     ),
     relatedEntities: listSettingEntities(context, 'materialized_views_enabled'),
@@ -113,7 +114,7 @@ function* adviseOnColumns({ creation, columns, partitionKey }: SchemaTable): Ite
       message: joinSentences(
         msg`[Column|Columns] ${lists.map(({ name }) => code(name))} of table ${table} [is a list that is|are lists that are] not frozen.`,
         'A retried append will add its elements twice, and every overwrite will leave a tombstone.',
-        'In a new column, prefer a set, or a frozen list if it is always written as a whole.',
+        'For a new column, prefer a set. If you always write the whole list, use a frozen list.',
       ),
     }
 }

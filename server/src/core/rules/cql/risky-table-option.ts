@@ -14,7 +14,7 @@ export default defineRule({
   title: 'table option that is rarely a good choice',
   description: joinSentences(
     'Reports table options that make a table slow or unsafe.',
-    'For compaction, it reports `enabled: false`, and leveled SSTables of 16 MiB or less.',
+    'The rule reports disabled compaction, and LeveledCompactionStrategy with SSTables of 16 MiB or less.',
     'For TimeWindowCompactionStrategy, it reports more than 100 windows, and a missing default TTL.',
     'For caching, it reports a row cache for whole partitions, and a disabled key cache.',
     'It also reports disabled compression, compression chunks above 64 KiB, and `crc_check_chance = 0`.',
@@ -26,7 +26,7 @@ export default defineRule({
     'experiment. The problems appear only after the table has grown.',
   ),
   remedy: joinSentences(
-    'Change the option with ALTER TABLE, as the message describes.',
+    'Change the option as the message describes. Use ALTER TABLE, or ALTER MATERIALIZED VIEW for a view.',
     'If you have measured that the value suits the table, suppress the finding.',
   ),
   sources: [

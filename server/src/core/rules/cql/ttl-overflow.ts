@@ -44,7 +44,9 @@ export default defineRule({
   remedy: joinSentences(
     'Lower the TTL, or set it to 0 if the data does not need to expire.',
     'From Cassandra 5.0, you can instead allow expiration dates up to the year 2106.',
-    'To do so, set storage_compatibility_mode in cassandra.yaml to UPGRADING, and then to NONE.',
+    'To do so, first finish the upgrade on all nodes.',
+    'Then set `storage_compatibility_mode: UPGRADING` in every cassandra.yaml, and do a rolling restart.',
+    'Finally, change the mode to `NONE`, and do another rolling restart.',
     'As a workaround, you can add the JVM option `-Dcassandra.expiration_date_overflow_policy=CAP`.',
     'The writes then succeed, but their data expires early, on 2038-01-19.',
   ),
@@ -96,7 +98,8 @@ CREATE TABLE shop.invoices (id uuid PRIMARY KEY) WITH default_time_to_live = 630
           isOldVersion
             ? 'Before Cassandra 5.0, data cannot expire later than 2038-01-19. Lower the TTL.'
             : 'With `storage_compatibility_mode: CASSANDRA_4`, data cannot expire later than 2038-01-19.',
-          !isOldVersion && 'Lower the TTL, or move the mode through UPGRADING to NONE.',
+          !isOldVersion &&
+            'Lower the TTL, or change the mode to `UPGRADING` and then to `NONE`, with a rolling restart each time.',
         ),
       }
     }

@@ -29,7 +29,11 @@ export default defineRule({
     'Without keepalive, traffic stalls for up to 16.1 seconds.',
     'With a phi_convict_threshold below 7, a healthy node can be marked down before traffic flows again.',
   ),
-  remedy: 'Set `PersistentKeepalive = 25` on the peers, or set phi_convict_threshold to 10 or more.',
+  remedy: joinSentences(
+    'Set `PersistentKeepalive = 25` in the `[Peer]` sections at both ends of each tunnel.',
+    'After a restart, keepalive helps only if the section also has an `Endpoint`.',
+    'Alternatively, set phi_convict_threshold in cassandra.yaml to 10 or more.',
+  ),
   errorMessages: ['InetAddress … is now DOWN'],
   sources: ['Cassandra: FailureDetector', 'WireGuard protocol: REKEY_TIMEOUT and keepalive (measured)'],
   supersededBy: [supersededByOutOfRange],

@@ -36,7 +36,10 @@ export default defineRule({
     'EACH_QUORUM and ALL need every datacenter.',
     'So while a remote datacenter is down or unreachable, these requests fail although all local replicas are up.',
   ),
-  remedy: 'Use LOCAL_QUORUM. If you need a majority across datacenters, place replicas in three datacenters.',
+  remedy: joinSentences(
+    'If you do not need consistency across datacenters, use LOCAL_QUORUM.',
+    'If you need a majority across datacenters, place replicas in three datacenters.',
+  ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
@@ -83,8 +86,9 @@ workloads:
         ...locateWorkloadUse(first),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`${capitalize(describeWorkloadUse(keyspace, use))} will fail ${uses.map(describeFailureCase).join(', and ')}:`,
-          `${describeReplicaShortage(short)}.`,
+          msg`${capitalize(describeWorkloadUse(keyspace, use))} will fail ${describeFailureCase(first)}.`,
+          `${capitalize(describeReplicaShortage(short))}.`,
+          ...uses.slice(1).map(other => `The requests will also fail ${describeFailureCase(other)}.`),
           workload.levelsAssumed ? describeAssumedLevel(workload) : suggestLocalQuorum(use.level),
           !workload.levelsAssumed && suggestLocalQuorum(use.level) && describeLocalLevelFailover(workload),
         ),

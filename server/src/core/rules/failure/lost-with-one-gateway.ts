@@ -2,7 +2,7 @@
 
 import { filterUsedGroupRoutes } from '../../analysis/network/route-table.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
@@ -10,12 +10,11 @@ import { supersededByFailedAssertion, supersededByLocationName } from '../shared
 import {
   describeAssumedLevel,
   describeWorkloadUse,
-  formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeUnreachableReplicas } from './failure-messages.ts'
+import { describeAffectedClients, describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for three nodes that reach each other only through `hub`. */
 const hubAndSpokes = `
@@ -87,9 +86,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'requests that fail with one gateway down',
-  description:
-    'Reports client requests that fail while a single WireGuard gateway is down. Uses the consistency levels under ' +
-    '`workloads` in foretell.yaml.',
+  description: joinSentences(
+    'Reports client requests that fail while a single WireGuard gateway is down.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+  ),
   rationale: joinSentences(
     'WireGuard selects the peer for an address from AllowedIPs and never tries another route.',
     'While a gateway is down, the hosts behind it stay unreachable, even if a second gateway could reach them.',
@@ -147,9 +147,10 @@ workloads:
         ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While gateway ${gateways[0]} is down, ${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
+          msg`${capitalize(describeWorkloadUse(keyspace, use))} will fail while gateway ${gateways[0]} is down.`,
           describeUnreachableReplicas(failures[0]!),
-          `This gateway carries the traffic of ${formatList(routedNodes, 4)}.`,
+          describeAffectedClients(uses),
+          `The gateway carries the traffic of ${formatList(routedNodes, 4)}.`,
           gateways.length > 1 && msg`The same applies to [gateway|gateways] ${gateways.slice(1)}.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'WireGuard does not fail over to another route.',
         ),

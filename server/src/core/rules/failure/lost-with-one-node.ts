@@ -2,6 +2,7 @@
 
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
@@ -11,11 +12,11 @@ import { supersededByFailedAssertion, supersededByLocationName } from '../shared
 import {
   describeAssumedLevel,
   describeWorkloadUse,
-  formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
+import { describeAffectedClients } from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-node',
@@ -26,19 +27,19 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'consistency level that fails with one node down',
   description: joinSentences(
-    'Reports client requests that fail for part of the data when just one node is down.',
+    'Reports client requests that fail for part of the data while a single node is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'If a consistency level needs every replica, a request fails while one of its replicas is down.',
     'Even a restart of one node then causes errors.',
     'ALL always needs every replica.',
-    'A quorum needs every replica with RF 1 or 2.',
-    'TWO needs every replica with RF 2, and THREE needs every replica with RF 3.',
+    'The same is true for a quorum with RF 1 or 2, for TWO with RF 2, and for THREE with RF 3.',
   ),
   remedy: joinSentences(
     'For a quorum or TWO, use RF 3 and at least 3 nodes.',
     'For THREE, use RF 4 and at least 4 nodes.',
+    'After you raise the replication factor, run a full repair. Until the repair has finished, reads can miss data.',
     'Alternatively, use a weaker consistency level.',
     'With ALL, a higher replication factor does not help.',
   ),
@@ -83,13 +84,16 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const request = { cluster: keyspace.cluster!, replication: getRingReplication(keyspace)!, level: use.level }
       const shortages = failures.map(({ short }) => short)
       const isUncertain = worst.certainty === 'possible'
+      const modal = isUncertain ? 'may' : 'will'
       const datacenterClause = datacenters.some(name => name !== '') && ` in datacenter ${datacenters.join(' or ')}`
       yield {
         ...locateWorkloadUse(uses[0]!),
         effect: isUncertain || workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While any one node${datacenterClause} is down, ${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
-          msg`${isUncertain ? 'may fail' : 'will fail'} for part of the data: ${describeReplicaShortage(worst.short)}.`,
+          msg`${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
+          msg`while any one node${datacenterClause} is down.`,
+          `Part of the data ${modal} be unavailable: ${describeReplicaShortage(worst.short)}.`,
+          describeAffectedClients(uses),
           workload.levelsAssumed ? describeAssumedLevel(workload) : describeRemedies(request, shortages),
         ),
         ...getFailureEntities(keyspace, uses, failures),

@@ -10,12 +10,12 @@ import { supersededByFailedAssertion, supersededByLocationName } from '../shared
 import {
   describeAssumedLevel,
   describeWorkloadUse,
-  formatClientClause,
   formatShare,
   getFailureEntities,
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
+import { describeAffectedClients } from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-rack',
@@ -35,8 +35,10 @@ export default defineRule({
     'Requests for that data fail until the rack is back.',
   ),
   remedy: joinSentences(
-    'Use as many racks as the replication factor, each with the same number of nodes,',
-    'or use a consistency level that needs fewer replicas.',
+    'Use as many racks as the replication factor, each with the same number of nodes.',
+    'This helps only with NetworkTopologyStrategy, because SimpleStrategy ignores racks.',
+    'Do not change the rack of a node that has data.',
+    'Alternatively, use a consistency level that needs fewer replicas.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: ConsistencyLevel.blockFor'],
@@ -96,14 +98,16 @@ workloads:
       if (!workload.config && keyspace.replication.kind === 'network-topology') continue
       const failures = keepFirstPerDatacenter(uses.flatMap(tolerance => tolerance.failures[0]!.critical))
       const worst = failures.find(failure => failure.certainty !== 'possible') ?? failures[0]!
+      const modal = worst.certainty === 'possible' ? 'may' : 'will'
       yield {
         ...locateWorkloadUse(uses[0]!),
         effect: worst.certainty === 'possible' || levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While ${failures.map(describeRacks).join(' or ')} is down,`,
-          msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)}`,
-          `${worst.certainty === 'possible' ? 'may fail' : 'will fail'} for part of the data.`,
+          `${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
+          `while ${failures.map(describeRacks).join(' or ')} is down.`,
+          `Part of the data ${modal} be unavailable.`,
           ...failures.map(describeReplicasInRack),
+          describeAffectedClients(uses),
           levelsAssumed ? describeAssumedLevel(workload) : 'Use as many racks as the replication factor.',
         ),
         ...getFailureEntities(keyspace, uses, failures),

@@ -1,18 +1,18 @@
 /** Reports a workload that fails while a single tunnel between gateways is down. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
   describeAssumedLevel,
   describeWorkloadUse,
-  formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeUnreachableReplicas } from './failure-messages.ts'
+import { describeAffectedClients, describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for one tunnel that carries all traffic between dc1 and dc2. */
 const twoGateways = `
@@ -54,10 +54,13 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Two gateways are connected by one tunnel, and WireGuard never tries another route.',
-    'While that tunnel is down, the datacenters cannot reach each other.',
-    'Consistency levels that need replicas on the other side fail although every node is up.',
+    'While that tunnel is down, the nodes on one side cannot reach the nodes on the other side.',
+    'A request fails if it needs a replica beyond the tunnel, although every node is up.',
   ),
-  remedy: 'Use a local consistency level, or connect every node directly to every other node (a full mesh).',
+  remedy: joinSentences(
+    'Connect every node directly to every other node (a full mesh).',
+    'If the tunnel runs between datacenters, you can use a local consistency level instead.',
+  ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Cassandra: ConsistencyLevel.blockFor'],
   supersededBy: [
@@ -124,8 +127,10 @@ workloads:
         ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`While [WireGuard tunnel|any one of the WireGuard tunnels] ${tunnels} is down,`,
-          msg`${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
+          `${capitalize(describeWorkloadUse(keyspace, use))} will fail`,
+          msg`while [WireGuard tunnel|any one of the WireGuard tunnels] ${tunnels} is down.`,
+          describeUnreachableReplicas(failures[0]!),
+          describeAffectedClients(uses),
           gateways.length > 0 && msg`The same will happen while [gateway|any one of the gateways] ${gateways} is down.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'WireGuard does not fail over to another route.',
         ),

@@ -53,7 +53,8 @@ cluster_name: Prod
           span: reportSpan,
           message: joinSentences(
             msg`Node ${node} has cluster_name "${group.value}", but the other nodes have "${majority.value}".`,
-            msg`They will ignore its gossip, so ${node} will never join the cluster. Use the same name on all nodes.`,
+            msg`They will ignore its gossip, so ${node} will never join the cluster.`,
+            msg`If ${node} is new, give it the same name. If it has data, first find out which cluster it belongs to.`,
           ),
           related: reference.span ? [{ span: reference.span, message: `cluster_name "${majority.value}"` }] : [],
           entities: [nodeSettingEntity(node, 'cluster_name')],

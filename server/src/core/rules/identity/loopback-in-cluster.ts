@@ -29,7 +29,8 @@ export default defineRule({
     'If rpc_address is a loopback address, only clients on the same host can connect.',
   ),
   remedy: joinSentences(
-    'Use an address that the other nodes can reach, such as the WireGuard or private network address of the node.',
+    "Set listen_address to an address that the other nodes can reach, such as the node's WireGuard address.",
+    'If you set broadcast_address, the other nodes must be able to reach that address.',
     'For clients, set rpc_address to an address that they can reach.',
     'If you set rpc_address to 0.0.0.0, also set broadcast_rpc_address to an address that clients can reach.',
   ),

@@ -43,7 +43,7 @@ partitioner: RandomPartitioner
           message: joinSentences(
             msg`Node ${node} uses ${group.value}, but the other nodes use ${majority.value}.`,
             msg`They will ignore its gossip, so ${node} will never join the cluster.`,
-            'Use the same partitioner on all nodes.',
+            msg`If ${node} is new, give it the same partitioner. A node that has data cannot change its partitioner.`,
           ),
           related: reference.span ? [{ span: reference.span, message: `uses ${majority.value}` }] : [],
           entities: [nodeSettingEntity(node, 'partitioner')],

@@ -66,7 +66,7 @@ workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond
             `While ${name} is down, a node in datacenter ${datacenter.name} will have to serve`,
             `about ${Number(maxReads.toPrecision(2))} reads per second,`,
             `but its capacity in foretell.yaml is ${capacity}.`,
-            'The overload will take down the remaining nodes too. Add nodes.',
+            'The overload can take down the remaining nodes too. Add nodes.',
           ),
           entities: [datacenter],
         }

@@ -31,8 +31,9 @@ export default defineRule({
     'A datacenter must not serve clients until its rebuild has finished, even if that takes longer than planned.',
   ),
   remedy: joinSentences(
-    'Raise the streaming limits during the operation with `nodetool setstreamthroughput` and',
-    '`nodetool setinterdcstreamthroughput`, or plan a longer window.',
+    'If the streaming limits are the bottleneck, raise them during the operation.',
+    'Use `nodetool setstreamthroughput` and `nodetool setinterdcstreamthroughput` on the sending nodes.',
+    'If the network is the bottleneck, or you cannot raise the limits, plan a longer window.',
   ),
   sources: [
     'Cassandra: StreamManager.StreamRateLimiter',

@@ -42,10 +42,10 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'If a consistency level needs replicas in another datacenter,',
-    'each request waits for a round trip to that datacenter, and also for the replicas to do their work.',
+    'each request waits for a round trip to that datacenter. The replicas also need time for their work.',
     'If the round trip takes half of the timeout or more,',
     'a pause on the link or on a node is enough to time out the request.',
-    'If it takes the whole timeout, every request times out.',
+    'If the round trip takes the whole timeout, every request times out.',
   ),
   remedy: joinSentences(
     'On the nodes that clients connect to, raise the timeout to several times the round trip.',

@@ -19,7 +19,7 @@ export default defineRule({
     'If each zone is a datacenter, LOCAL_QUORUM counts only the replicas in one zone.',
     'When that zone is down, LOCAL_QUORUM fails for its clients.',
     'It is better to use one datacenter with three racks, one rack for each zone.',
-    'Each zone then holds one replica, and LOCAL_QUORUM tolerates one zone down.',
+    'With RF 3, each zone then holds one replica, and LOCAL_QUORUM tolerates one zone down.',
   ),
   remedy: 'Use the region as the datacenter and the zone as the rack. Do this only in a cluster that has no data yet.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],
@@ -45,7 +45,7 @@ rack=r1
       yield {
         span: zones[0]!.span,
         message: joinSentences(
-          msg`Datacenters ${zones} are availability zones of one region.`,
+          msg`Datacenters ${zones} look like availability zones of one region.`,
           'If a zone is down, LOCAL_QUORUM will fail in its datacenter.',
           'To tolerate a zone failure, use the region as the datacenter and the zones as racks.',
           'Make this change only in a new cluster that has no data yet.',

@@ -25,7 +25,7 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra compares names exactly.',
     'If the datacenter name is spelled differently on one node, that node is in a separate datacenter.',
-    'That datacenter has no replicas, so LOCAL_QUORUM requests there fail.',
+    'A keyspace that lists only the other spelling has no replicas there, so local requests to that node fail.',
   ),
   remedy: joinSentences(
     'Use one spelling on all nodes. A node that already has data cannot change its datacenter or rack.',

@@ -24,6 +24,7 @@ export default defineRule({
   remedy: joinSentences(
     'Use as many racks as the replication factor, each with the same number of nodes.',
     'If the racks do not represent real failure domains, use a single rack.',
+    'Do not change the rack of a node that has data.',
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
   supersededBy: [
