@@ -95,7 +95,11 @@ async function conversation(server, folder, settings) {
   const at = { textDocument: { uri: editor.uri(stockFile) }, position: { line: lineOfSetting(text), character: 3 } }
   const ask = async method => {
     const times = []
-    for (let i = 0; i < 7; i++) times.push((await timed(() => editor.request(method, at))).took)
+    for (let i = 0; i < 7; i++) {
+      const { took, value } = await timed(() => editor.request(method, at))
+      if (!value?.contents && !value?.items?.length) throw new Error(`${server[0]} gave an empty answer to ${method}.`)
+      times.push(took)
+    }
     return middle(times)
   }
   const hover = await ask('textDocument/hover')
@@ -208,7 +212,8 @@ function ratioOf(pairs) {
 async function besidePeer() {
   const folder = oneFile()
   const many = workspaceOf(1000)
-  const schema = { [pathToFileURL(join(cache, 'schema.json')).href]: '*.yaml' }
+  // The full path, because the peer's wildcards do not match below a folder whose name starts with a dot.
+  const schema = { [pathToFileURL(join(cache, 'schema.json')).href]: join(folder, stockFile) }
   const settings = {
     yaml: { schemas: schema, schemaStore: { enable: false }, validate: true, hover: true, completion: true },
   }
