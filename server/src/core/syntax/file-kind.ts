@@ -106,12 +106,13 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (file.readError !== undefined || isSpringConfigName(path)) return false
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !mentionsCqlSchema(path, file.text)
-  if (detectUnreadForm(file) || detectNetworkTool(file)) return false
-  if (passesExtraVariables(file.text)) return false
-  if (isUnreadFormCandidate(path) || mayDocumentAnsibleCommand(path)) return true
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
-  return isUndecided && !mayConcernClusterOrMesh(path, file.text)
+  const isOnlySearched = isUnreadFormCandidate(path) || mayDocumentAnsibleCommand(path)
+  // The path decides first, so that a thousand cassandra.yaml files are not searched for other tools.
+  if (!isUndecided && !isOnlySearched) return false
+  if (detectUnreadForm(file) || detectNetworkTool(file) || passesExtraVariables(file.text)) return false
+  return isOnlySearched || !mayConcernClusterOrMesh(path, file.text)
 }
 
 const wellKnownKinds: ReadonlySet<FileKind | undefined> = new Set<FileKind>([

@@ -1,4 +1,5 @@
 /** Lists the containers of all Compose projects and Kubernetes manifests, whatever they run. */
+
 import type { MappedText } from '../../source/mapped-text.ts'
 import { joinPath } from '../../source/source-file.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
@@ -17,6 +18,7 @@ import { resolveServiceImage } from '../compose/service-image.ts'
 import { relateServices, type ServiceInProject } from '../compose/service-in-project.ts'
 import { readServiceMounts } from '../compose/service-mounts.ts'
 import { readServiceVariables } from '../compose/service-variables.ts'
+import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { DeploymentSources } from '../deployment.ts'
 import { type ConfigMaps, resolveConfigMaps } from '../kubernetes/config-maps.ts'
 import { buildKustomizations } from '../kubernetes/kustomize/kustomizations.ts'
@@ -92,7 +94,9 @@ function readBuild(service: ComposeService): ApplicationContainer['build'] {
 function listKubernetesContainers(sources: DeploymentSources): readonly ApplicationContainer[] {
   // The overlay of an application need not mention Cassandra.
   const { objects: built, usedPaths } = buildKustomizations(sources, () => true)
-  const manifests = [...sources.byPath.values()].filter(({ path }) => !usedPaths.has(path)).flatMap(listManifests)
+  const manifests = listDeclarationCandidates(sources.byPath)
+    .filter(({ path }) => !usedPaths.has(path))
+    .flatMap(listManifests)
   const maps = manifests.filter(({ kind }) => /^(?:ConfigMap|Secret|List)$/.test(kind))
   return [
     ...findKubernetesObjectsByKind(manifests, kubernetesWorkloadKinds),

@@ -12,6 +12,7 @@ import { createSpan } from '../../source/span.ts'
 import { hasComposeStructure } from '../../syntax/deployment-candidates.ts'
 import { splitYamlDocuments } from '../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { DeploymentSources } from '../deployment.ts'
 import { isInertKey, type SkippedInput, skipNodes, skipUnknownKeys } from '../skipped-input.ts'
 import {
@@ -64,7 +65,7 @@ export const isComposeFile: (file: SourceFile) => boolean = memoize(({ path, tex
 })
 
 export function listComposeFiles({ byPath }: DeploymentSources): readonly SourceFile[] {
-  return [...byPath.values()].filter(file => /\.ya?ml$/i.test(file.path) && isComposeFile(file))
+  return listDeclarationCandidates(byPath).filter(file => /\.ya?ml$/i.test(file.path) && isComposeFile(file))
 }
 
 export function findComposeProjects(sources: DeploymentSources): readonly ComposeProject[] {

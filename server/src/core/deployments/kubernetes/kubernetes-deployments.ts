@@ -6,6 +6,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
 import { createSkippedDeployments } from '../skipped-input.ts'
@@ -44,7 +45,7 @@ export const scanManifestFile = memoize((file: SourceFile): ManifestScan | undef
 
 export function readKubernetesDeployments(sources: DeploymentSources): readonly Deployment[] {
   const scans: ManifestScan[] = []
-  for (const file of sources.byPath.values()) {
+  for (const file of listDeclarationCandidates(sources.byPath)) {
     const scan = scanManifestFile(file)
     if (scan) scans.push(scan)
   }

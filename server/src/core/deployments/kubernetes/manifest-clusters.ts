@@ -6,6 +6,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { separateIsolatedNodes } from '../isolated-nodes.ts'
 import { throwIfTooManyNodes } from '../node-limit.ts'
@@ -44,7 +45,7 @@ function collectSupportingManifests(
   { usedPaths }: KustomizeOutput,
 ): readonly KubernetesManifest[] {
   const lists: (readonly KubernetesManifest[])[] = []
-  for (const file of byPath.values()) {
+  for (const file of listDeclarationCandidates(byPath)) {
     const supporting = listSupportingManifests(file)
     if (supporting.length > 0 && !usedPaths.has(file.path)) lists.push(supporting)
   }

@@ -1,4 +1,5 @@
 /** Finds the inventories, variable files, playbooks and roles of a cluster or mesh that Ansible cannot parse. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
@@ -8,6 +9,7 @@ import { listNamedPaths } from '../../syntax/named-files.ts'
 import { parseAnsibleYaml } from '../../syntax/yaml/tool-yaml.ts'
 import { getAnsibleTemplateRoot, isNodeConfigTemplate } from '../ansible/inventory/ansible-files.ts'
 import { listInventorySources } from '../ansible/inventory/inventory-sources.ts'
+import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { hasHosts } from '../deployment-paths.ts'
 import { type AnsibleFileRole, guessAnsibleFileRole } from './ansible-file-role.ts'
@@ -36,7 +38,7 @@ export function findUnreadableAnsibleFiles(
   provisional: readonly Deployment[],
 ): readonly UnreadableFileImpact[] {
   const deployments = provisional.filter(hasHosts)
-  const files = [...byPath.values()]
+  const files = listDeclarationCandidates(byPath)
   const listByKind = (kind: AnsibleFileRole['kind']) => files.filter(file => guessAnsibleFileRole(file)?.kind === kind)
   const templates = listByKind('template').filter(isNodeConfigTemplate)
   const roleFolders = new Set(templates.map(({ path }) => getAnsibleTemplateRoot(path)))
@@ -54,7 +56,11 @@ export function findUnreadableAnsibleFiles(
     )
   const index = { deployments, templates, roleFolders, playbooks, inventories, configured }
   const includedPaths = new Set(playbooks.flatMap(listNamedPaths))
-  return files.flatMap(file => {
+  // A variable file may be named cassandra.yaml and hold the settings under their own names.
+  const variableFiles = [...byPath.values()].filter(
+    ({ path }) => includedPaths.has(path) || /(?:vars|defaults)\//.test(path),
+  )
+  return [...new Set([...files, ...variableFiles])].flatMap(file => {
     const role = guessAnsibleFileRole(file)
     if (!role || role.kind === 'template') return []
     const isIncluded = role.kind === 'other' && includedPaths.has(file.path) && !isCopiedByTask(file, playbooks)

@@ -1,9 +1,11 @@
 /** Finds the Compose files of a cluster or mesh that Compose cannot parse. */
+
 import { groupBy } from '../../collections/group-by.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { findMergeConflict } from '../../syntax/merge-conflict.ts'
 import { parseComposeYaml } from '../../syntax/yaml/tool-yaml.ts'
 import { isComposeFile } from '../compose/compose-projects.ts'
+import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import {
   type FileGraph,
@@ -50,7 +52,7 @@ export function findUnreadableComposeFiles(
 }
 
 function buildComposeGraph({ byPath }: DeploymentSources): FileGraph {
-  const files = [...byPath.values()].filter(
+  const files = listDeclarationCandidates(byPath).filter(
     file => mayBeComposeFile(file) || (baseName(file.path) === '.env' && file.text.includes('COMPOSE_FILE')),
   )
   const overrides = groupBy(files.filter(isOverrideFile), ({ path }) => dirName(path))

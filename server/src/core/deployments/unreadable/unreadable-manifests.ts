@@ -2,6 +2,7 @@
  * Finds the manifests, kustomizations and patches of a cluster that cannot be parsed. The documents of other
  * applications are not parsed, even if they are in the same file.
  */
+
 import { memoize } from '../../cache/memoize.ts'
 import { findMappedSpan, sliceMappedText } from '../../source/mapped-text.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -10,6 +11,7 @@ import { findMergeConflict } from '../../syntax/merge-conflict.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import { parseKubernetesYaml, splitYamlDocuments, type YamlDocumentRange } from '../../syntax/yaml/tool-yaml.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
+import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { isKustomization } from '../kubernetes/kustomize/kustomization-file.ts'
 import { findManifestField, readKubernetesListField } from '../kubernetes/resource-fields.ts'
@@ -60,7 +62,7 @@ export function findUnreadableManifests(
   sources: DeploymentSources,
   deployments: readonly Deployment[],
 ): readonly UnreadableFileImpact[] {
-  const files = [...sources.byPath.values()]
+  const files = listDeclarationCandidates(sources.byPath)
   const cassandraDocuments = files.flatMap(listCassandraDocuments)
   if (cassandraDocuments.length === 0) return []
   const graph = buildKustomizeGraph(sources)

@@ -2,6 +2,7 @@
  * Finds the Helm releases of Cassandra in a workspace, and builds the objects that their charts render. Templates are
  * not evaluated. Each known chart has a model of what its templates do with the values.
  */
+
 import { lazy, memoize } from '../../../cache/memoize.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
@@ -9,6 +10,7 @@ import { isHelmFileName } from '../../../syntax/deployment-candidates.ts'
 import { findDatabaseChart, helmAdvice } from '../../../syntax/unread-forms.ts'
 import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { cacheWithFileReads } from '../../compose/tracked-sources.ts'
+import { listDeclarationCandidates } from '../../declaration-candidates.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { type SkippedInput, skipNodes } from '../../skipped-input.ts'
 import type { KustomizeOutput } from '../kustomize/kustomizations.ts'
@@ -39,7 +41,7 @@ const classifyFile = memoize((file: SourceFile): 'declaration' | 'support' | und
 })
 
 export function buildHelmReleases(sources: DeploymentSources, kustomized: KustomizeOutput): HelmOutput {
-  const files = [...sources.byPath.values()].filter(classifyFile)
+  const files = listDeclarationCandidates(sources.byPath).filter(classifyFile)
   if (!files.some(file => classifyFile(file) === 'declaration'))
     return { objects: [], releases: new Map(), skipped: [], usedPaths: new Set() }
   const cacheKey = { key: 'helm releases', inputs: [...files, ...kustomized.objects] }
