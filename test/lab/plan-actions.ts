@@ -110,7 +110,7 @@ type InstructionHandler = (cluster: PlanCluster, captures: readonly string[], in
 
 const instructions: readonly (readonly [RegExp, InstructionHandler])[] = [
   [
-    /^Start Cassandra on node (\w+)\. .*`auto_bootstrap: false` and empty data directories\.$/,
+    /^Start Cassandra on node (\w+)\. .*empty data directories, and `auto_bootstrap: false`/,
     (cluster, [name]) => startEmptyNode(cluster, name!, []),
   ],
   [

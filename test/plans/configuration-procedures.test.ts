@@ -69,7 +69,7 @@ describe('upgrade', () => {
     const steps = outline('upgrade', { to: '6.0' }, sample)
     const index = steps.findIndex(({ commands }) => commands.includes('nodetool cms initialize'))
     expect(steps[index]!.commands[1]).toBe('nodetool cms reconfigure amsterdam:3 frankfurt:3')
-    expect(steps[index]!.getPreconditions()[0]!.description).toContain('will not roll back')
+    expect(steps[index]!.getPreconditions()[0]!.description).toContain('decided not to roll back')
     expect(steps[index + 1]!.title).toContain('UPGRADING')
   })
 
