@@ -1,7 +1,8 @@
 /** Tests the advice around the commands of a plan, which must be safe to follow literally: undo, order and warnings. */
 import { describe, expect, test } from 'vitest'
+import { buildPlanReport } from '../../server/src/core/plans/plan-report.ts'
 import { buildCluster } from './cluster-sketch.ts'
-import { createClusterState } from './plan-fixtures.ts'
+import { createClusterState, requirePlan } from './plan-fixtures.ts'
 import { parseFixtureFiles, planText, tryPlanText } from './plan-text.ts'
 
 const load = (text: string) => createClusterState(parseFixtureFiles(text))
@@ -60,6 +61,24 @@ describe('a plan for dead nodes', () => {
     expect(text).toContain('Every node except a1 is up (UN).')
   })
 
+  test('has no failure tolerance in its JSON while the node is down', () => {
+    const [seeds, replacement] = buildPlanReport(requirePlan('replace-node', { node: 'a1' }, twoDatacenters)).steps
+    expect(seeds!.after).toMatchObject({ says: [], rows: [] })
+    expect(replacement!.after.says.join()).toContain('any one node')
+    expect(replacement!.after.rows).not.toEqual([])
+  })
+
+  test('says when dead nodes block a join', () => {
+    const plan = (version: string) =>
+      planText(
+        buildCluster({ nodes: [3, 3], keyspaces: { shop: [3, 3] }, version }),
+        'remove-datacenter',
+        '--dc dc2 --dead',
+      )
+    expect(plan('5.0')).toMatch(/takes over a token range from a dead node.*old schema version/)
+    expect(plan('6.0')).not.toContain('old schema version')
+  })
+
   test('does not suggest a plan that needs every node', () => {
     const text = planText(twoDatacenters, 'remove-node', '--node a3')
     expect(text).toContain('Replace the node instead')
@@ -86,6 +105,53 @@ describe('a plan for dead nodes', () => {
     )
     expect(text).toMatch(/On hosts a1 and a2:\s+ip route replace 10\.20\.1\.9 dev wg0[\s\S]*Start Cassandra on node a3/)
   })
+})
+
+describe('switch-clients', () => {
+  const plan = (gcGraceSeconds: number, keyspaces = {}) => {
+    const table = `CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = ${gcGraceSeconds};`
+    const files = { 'schema/002_carts.cql': table }
+    const state = buildCluster({ nodes: [3, 3], keyspaces: { shop: [3, 3], ...keyspaces }, files })
+    return planText(state, 'switch-clients', '--dc dc1 --to dc2')
+  }
+
+  test.each([
+    [864000, 'was down for more than 3 h, run `nodetool repair -full`'],
+    [3600, 'was down for more than 1 h, run `nodetool repair -full`'],
+    [0, 'was down at all, run `nodetool repair -full`'],
+  ])('asks for a repair once hints stop or expire (gc_grace_seconds: %i)', (seconds, advice) => {
+    expect(getStep(plan(seconds), 'Move the clients back')).toContain(advice)
+  })
+
+  test('warns about old data before the nodes are started', () => {
+    const text = plan(3600)
+    expect(getStep(text, 'Do the maintenance')).toContain('Down for more than 1 h: Do not restart')
+    expect(text).not.toContain('Down for longer:')
+    expect(getStep(text, 'Move the clients back')).toMatch(/do not start its nodes yet.*is up \(UN\)/s)
+  })
+
+  test('does not wipe the only replicas of a keyspace', () => {
+    const text = plan(864000, { reports: [3, 0] })
+    expect(text).toContain('Do not remove or replace')
+    expect(text).not.toMatch(/wipe|empty nodes/i)
+  })
+})
+
+test('a plan mentions remote datacenters only if there are any', () => {
+  const oneDatacenter = buildCluster({ nodes: [3], keyspaces: { shop: [3] } })
+  expect(planText(oneDatacenter, 'rolling-restart')).toContain('tolerate the failure of any one node.')
+  expect(planText(twoDatacenters, 'rolling-restart')).toContain('any one node or all remote datacenters.')
+})
+
+test('change-snitch keeps what a cloud snitch needs', () => {
+  const state = load(`#- db1/cassandra.yaml
+cluster_name: orders
+endpoint_snitch: Ec2Snitch
+#- foretell.yaml
+nodes:
+  db1: {datacenter: eu-west, rack: 1a}
+`)
+  expect(planText(state, 'change-snitch')).toContain('Keep lines such as `dc_suffix`')
 })
 
 test('a plan that pauses repairs ends by resuming them', () => {
@@ -134,6 +200,13 @@ ${schema}`)
     expect(getStep(text, 'from the seed lists')).toMatch(/OnDelete[\s\S]*\n\s+Edit /)
     expect(text).toContain('exec -it db-1 -- nodetool status')
     expect(text).toContain('Deleting a claim usually destroys its disk')
+  })
+
+  test('a live pod is not suggested in place of a dead one', () => {
+    expect(tryPlanText(statefulSet, 'remove-node', '--node db-1')).toEqual({
+      ok: false,
+      error: expect.stringContaining('would recreate db-1. To replace node db-1, use'),
+    })
   })
 
   test('a decommissioned pod is removed, not stopped', () => {

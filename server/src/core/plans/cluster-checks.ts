@@ -1,12 +1,9 @@
 /** Checks and precautions on the running cluster that several procedures share. */
 
-import { formatDuration } from '../format/duration.ts'
 import { joinSentences } from '../format/message-template.ts'
-import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
-import { parseFailure } from '../simulation/failure-targets.ts'
-import { buildFailureTimeline } from '../simulation/failure-timeline.ts'
 import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
+import { formatHintCoverage } from './step-outage.ts'
 
 export const stableRingPrecondition: PlanPrecondition = {
   description: 'Every node is up (UN), and none is joining (UJ), leaving (UL) or moving (UM).',
@@ -36,19 +33,12 @@ export const pauseRepairsAction: PlanStepAction = {
 }
 
 /** Describes when a node needs a repair after planned downtime. */
-export function describeRepairAfterDowntime(
-  { cluster }: PlanClusterState,
-  node: string,
-  subject = `node ${node}`,
-): string {
-  const { failure } = parseFailure([`node:${node}`], getClusterAnalysisInput(cluster)).named
-  const seconds = buildFailureTimeline(cluster, failure, undefined, undefined).find(
-    ({ event }) => event === 'hints-stop' || event === 'hints-expire',
-  )?.after
-  return !seconds
+export function describeRepairAfterDowntime(state: PlanClusterState, node: string, subject = `node ${node}`): string {
+  const hintCoverage = formatHintCoverage(state, [`node:${node}`])
+  return hintCoverage === undefined
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
     : joinSentences(
-        `If ${subject} was unreachable for more than ${formatDuration(seconds * 1000, 'rounded')},`,
+        `If ${subject} was unreachable for more than ${hintCoverage},`,
         'run `nodetool repair -full` on it once it is up. Hints do not cover a longer outage.',
       )
 }

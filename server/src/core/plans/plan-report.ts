@@ -5,7 +5,13 @@
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import { containsSecret } from '../source/redact-secrets.ts'
 import type { EditDescription } from './edit-description.ts'
-import { getPlannedFileChangeKind, type Plan, type PlannedFileChange, type PlannedStep } from './plan.ts'
+import {
+  findRecoveryStep,
+  getPlannedFileChangeKind,
+  type Plan,
+  type PlannedFileChange,
+  type PlannedStep,
+} from './plan.ts'
 import { listPlaceholders, summarizePlan } from './plan-summary.ts'
 import type { PlanStepAction } from './procedure.ts'
 import { describeStepEdits } from './step-edits.ts'
@@ -13,6 +19,8 @@ import { describeStepEdits } from './step-edits.ts'
 export function buildPlanReport(plan: Plan) {
   const { name, cluster, title, rationale, notes, steps } = plan
   const edits = describeStepEdits(plan)
+  // The simulated tolerance counts dead nodes as up, so it holds only once they are replaced or removed.
+  const firstValid = findRecoveryStep(plan)?.index ?? 0
   return {
     version: 1,
     name,
@@ -21,13 +29,14 @@ export function buildPlanReport(plan: Plan) {
     why: rationale,
     summary: summarizePlan(plan, edits),
     notes,
-    steps: steps.map((step, index) => toStepJson(step, edits[index]!)),
+    steps: steps.map((step, index) => toStepJson(step, edits[index]!, index >= firstValid)),
   }
 }
 
 function toStepJson(
   { title, preconditions, files, actions, guarantee, result, outOfOrder }: PlannedStep,
   edits: readonly EditDescription[],
+  hasTolerance: boolean,
 ) {
   return {
     do: title,
@@ -47,9 +56,9 @@ function toStepJson(
       promise: guarantee,
       kept: result.guarantee.isMet ?? null,
       because: result.guarantee.reasons,
-      says: result.tolerance,
+      says: hasTolerance ? result.tolerance : [],
       dataRisks: result.dataRisks,
-      rows: result.rows.map(
+      rows: (hasTolerance ? result.rows : []).map(
         ({ keyspace, operation, level, commitLevel, clientDatacenter, smallestFatal, tolerates }) => ({
           keyspace,
           operation,

@@ -9,7 +9,7 @@ import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { buildFailureReport } from '../reports/failure-report.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { parseFailure } from '../simulation/failure-targets.ts'
-import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/failure-timeline.ts'
+import { buildFailureTimeline } from '../simulation/failure-timeline.ts'
 import type { SimulationSummaryLine } from '../simulation/summary-lines.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
 
@@ -49,27 +49,22 @@ export function buildOutagePrecondition(
   return { description: `Foretell predicts that client requests will succeed while ${subject} is down.`, isMet: true }
 }
 
-/** Returns the most urgent recovery advice for an outage, such as the time within which no repair is needed. */
+/** Returns the recovery advice for every possible duration of an outage. */
 export function listRecoveryActions(
   { snapshot, cluster }: PlanClusterState,
   targets: readonly string[],
 ): readonly PlanStepAction[] {
   const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
   return (result.ok ? result.value.pages : [])
-    .flatMap(({ advice }) => advice.slice(0, 1))
+    .flatMap(({ advice }) => advice)
     .map(instruction => ({ kind: 'do', instruction }))
 }
 
-/**
- * Returns two formatted durations: how long other nodes store hints for the targets, and the downtime after which
- * deleted rows could come back.
- */
-export function getOutageDeadlines({ cluster }: PlanClusterState, targets: readonly string[]) {
+/** Formats the longest outage for which hints cover every write. Undefined if any outage needs a repair. */
+export function formatHintCoverage({ cluster }: PlanClusterState, targets: readonly string[]): string | undefined {
   const { failure } = parseFailure(targets, getClusterAnalysisInput(cluster)).named
-  const timeline = buildFailureTimeline(cluster, failure, undefined, undefined)
-  const formatDeadline = (kind: ReportedTimelineEntry['event']) => {
-    const after = timeline.find(({ event }) => event === kind)?.after
-    return after === undefined ? undefined : formatDuration(after * 1000, 'rounded')
-  }
-  return { hintWindow: formatDeadline('hints-stop'), gcGrace: formatDeadline('tombstones-expire') }
+  const seconds = buildFailureTimeline(cluster, failure, undefined, undefined).find(
+    ({ event }) => event === 'hints-stop' || event === 'hints-expire' || event === 'hints-full',
+  )?.after
+  return seconds ? formatDuration(seconds * 1000, 'rounded') : undefined
 }

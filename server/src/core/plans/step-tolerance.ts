@@ -88,7 +88,8 @@ function describeTolerance(row: ResilienceRow, units: readonly FailureUnitKind[]
   const tolerances = units.map(unit => ({ unit, amount: formatTolerated(row, unit) }))
   if (tolerances.some(({ amount }) => amount === '?')) return 'may fail for part of the data even with all nodes up'
   const phrases = tolerances
-    .filter(({ amount }) => amount !== '0')
+    // The amount is also `any` if the cluster has no such unit, such as a remote datacenter.
+    .filter(({ unit, amount }) => amount !== '0' && (amount !== 'any' || row.tolerates[unit] > 0))
     .map(({ unit, amount }) => describeUnitCount(unit, amount))
   if (phrases.length === 0) return 'tolerate no failures'
   const last = phrases.length > 1 ? ` or ${phrases.pop()}` : ''

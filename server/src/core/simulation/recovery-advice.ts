@@ -106,7 +106,7 @@ function adviseAnyDuration(outage: Outage): readonly string[] {
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   return [
     joinSentences(`Down for up to ${window}: Hints replace the missed writes.`, describeCrash(outage.downNodes)),
-    `Down for longer: ${repair}`,
+    ...(hintSeconds < graceSeconds ? [`Down for longer: ${repair}`] : []),
     late,
   ]
 }

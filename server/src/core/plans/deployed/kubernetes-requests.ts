@@ -118,7 +118,8 @@ export function adaptRequestToStatefulSet(
     return err(
       joinSentences(
         `StatefulSet ${getDeclaredName(node)} can remove only its pod with the highest number, and would recreate ${node.name}.`,
-        `Choose that pod, or use ${code('foretell plan replace-node')}.`,
+        procedure === 'decommission' && 'To get fewer nodes, decommission the pod with the highest number.',
+        `To replace node ${node.name}, use ${code('foretell plan replace-node')}.`,
       ),
     )
   const datacenter = findRequestedDatacenter(request, cluster)

@@ -104,7 +104,7 @@ function formatNodes(nodes: readonly Node[]): string {
     12,
   )}`
   if (platform === 'ansible') return `${list} (use a host variable, or run the playbook with ${code('--limit')})`
-  return platform === 'kubernetes' ? `${list} (restart no other pod after the edit)` : list
+  return platform === 'kubernetes' ? `${list} (do not restart any other pod after the edit)` : list
 }
 
 /** Formats the lines of cassandra-rackdc.properties as the variables of a container, if its image has them. */
@@ -141,7 +141,7 @@ function describeTextEdits(edits: readonly PendingEdit[], { nodes }: Cluster) {
     if (sources.length === 0 && !name.endsWith('.conf')) return { where: `Add this to ${name} of ${hosts}:`, changes }
     if (sources.length === 0)
       return {
-        where: `Add host ${hosts} to your deployment with this ${name}, but do not start Cassandra there:`,
+        where: `Add host ${hosts} to your deployment with this ${name}, but do not start Cassandra there yet:`,
         changes,
       }
     return {

@@ -111,7 +111,11 @@ export function describeRemovedNodes(removed: readonly Node[], cluster: Cluster)
     const size = declared.get(declaration)?.length ?? 0
     if (size <= nodes.length) deleted.push(nodes[0]!)
     else if (getNodePlatform(nodes[0]!) !== 'compose') resized.push(describeResize(nodes[0]!, size, -nodes.length))
-    else resized.push({ where: `In service ${declaration}:`, changes: [`replicas: ${size} → ${size - nodes.length}`] })
+    else
+      resized.push({
+        where: `In service ${getDeclaredName(nodes[0]!)} (${formatSourceLocation(nodes[0]!.span)}):`,
+        changes: [`replicas: ${size} → ${size - nodes.length}`],
+      })
   }
   const [first] = deleted
   if (!first) return resized

@@ -24,7 +24,8 @@ export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
         'The operator then sets the paths and passwords. It also enables TLS for JMX, so nodetool will need `--ssl`.',
       )
     : joinSentences(
-        'Put the stores in a Secret, and mount it in the container `cassandra` so that the paths above exist.',
+        'Put the keystore and any truststore in a Secret.',
+        'Mount the Secret in the container `cassandra` so that the paths above exist.',
         'The passwords will be in the resource as plain text, so keep it out of version control or encrypt it.',
         isK8ssandra(first.node)
           ? joinSentences(
@@ -32,7 +33,7 @@ export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
               'and its `volumeMounts` to an entry named `cassandra` in `spec.cassandra.containers`.',
               'The operator ignores `serverEncryptionStores` while `internode_encryption` is `none`.',
             )
-          : 'Use `spec.podTemplateSpec` for that.',
+          : 'Add the volume and its mount to `spec.podTemplateSpec`.',
       )
   return {
     ...step,

@@ -63,7 +63,7 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
       actions.some(({ kind, data }) => kind === 'restart' || data?.kind === 'replace')
     const reason = joinSentences(
       `Foretell cannot plan this change for ${platform === 'mixed' ? 'a cluster with some ' : ''}nodes that ${operator} manages.`,
-      'The operator starts, restarts and removes nodes itself, and commands that you run beside it can conflict with it.',
+      'The operator starts, restarts and removes nodes itself. Manual commands can conflict with that.',
       'Follow the documentation of the operator, and review your edit with `foretell diff`.',
     )
     return changesNodes ? reason : undefined
@@ -71,7 +71,8 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
   if (actions.some(({ data }) => data?.kind === 'remove-node'))
     return joinSentences(
       `The nodes are managed by ${operator}, which can remove a datacenter only while its nodes are up.`,
-      'Bring them back first, or follow the documentation of the operator to take the datacenter out of its control.',
+      'Start the nodes first, but only if they have been down for less than gc_grace_seconds.',
+      'Otherwise, follow the documentation of the operator to take the datacenter out of its control.',
     )
   if (platform === 'k8ssandra' && name === 'change-factor' && actions.some(altersSystemKeyspace))
     return 'The K8ssandra operator sets the replication of the system keyspaces itself, and would undo this change.'
@@ -213,6 +214,7 @@ function adaptCommand(
   const instruction = joinSentences(
     'Wait for the cleanup task that the operator creates once the new nodes have joined.',
     'It creates none if the datacenter has the annotation `cassandra.datastax.com/no-cleanup`.',
+    'In that case, run `nodetool cleanup` on each node of the datacenter, one at a time.',
   )
   const verify = `${code(`${formatPodKubectl(nodes[0])} get cassandratasks`)} must show the task as completed.`
   return [{ kind: 'do', instruction, verify, data }]

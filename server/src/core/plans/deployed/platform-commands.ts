@@ -56,7 +56,15 @@ export function describeRestart(restart: Restart): readonly RestartInstruction[]
     case 'kubernetes':
       return canRollOut(restart) ? describeRollout(restart) : [describePodRestart(restart, inTurn)]
     default:
-      return [{ text: joinSentences(`On ${subject}, run ${code(drain)} and restart Cassandra.`, instruction) }]
+      return [
+        {
+          text: joinSentences(
+            `On ${subject}, run ${code(drain)} and stop Cassandra.`,
+            instruction,
+            'Then start Cassandra again.',
+          ),
+        },
+      ]
   }
 }
 
@@ -120,7 +128,7 @@ function describeRollout({ nodes, instruction, hasEdits }: Restart): readonly Re
     instruction,
     'Kubernetes restarts the pods one at a time, in its own order.',
     hasEdits
-      ? 'Apply the edit. If that does not start a rollout, as with a ConfigMap, start one:'
+      ? 'Apply the edit. If no rollout starts, for example because only a ConfigMap changed, start one:'
       : 'Start the rollout:',
   )
   return [

@@ -79,7 +79,12 @@ function addContainerActions({ actions, pendingEdits }: PlannedStep, cluster: Cl
   const mountsStores = pendingEdits.some(isStoreEdit) && cluster.nodes.some(isContainer)
   return [
     ...(mountsStores
-      ? [{ kind: 'do', instruction: 'Mount the stores in each container, at the paths above.' } as const]
+      ? [
+          {
+            kind: 'do',
+            instruction: 'Mount the keystore and any truststore in each container, at the paths above.',
+          } as const,
+        ]
       : []),
     ...actions.flatMap((action, i) => (i === index ? appendActions(action, startActions) : action)),
     ...buildRemoveActions(removed),
@@ -116,8 +121,8 @@ function buildReplaceActions(node: Node): readonly PlanStepAction[] {
       ? `If service ${getDeclaredName(node)} keeps its data in a named volume or a host folder, give it a new, empty one.`
       : joinSentences(
           'The variable applies to every pod of the StatefulSet, so set `spec.updateStrategy` to `{type: OnDelete}` first.',
+          'Deleting a claim usually destroys its disk, so take a volume snapshot now if you may need the old data.',
           `Then apply the edit, delete the PersistentVolumeClaims of pod ${node.name}, and delete the pod.`,
-          'Deleting a claim usually destroys its disk, so take a volume snapshot first if you may need the old data.',
           'If the new pod stays Pending because its claim is gone, delete the pod once more.',
         ),
   )
@@ -139,7 +144,8 @@ function buildRemoveActions(nodes: readonly Node[]): readonly PlanStepAction[] {
     return isScaled ? [] : [{ kind: 'run', on, command: `${formatCompose(first)} rm --stop --force ${services}` }]
   }
   const instruction = joinSentences(
-    msg`After the edit below has removed [pod|pods] ${nodes}, delete [its|their] PersistentVolumeClaims.`,
+    msg`The edit below removes [pod|pods] ${nodes}.`,
+    msg`Once the whole plan is finished, delete the PersistentVolumeClaims of [pod|pods] ${nodes}.`,
     'Otherwise, a new pod with the same name will start with the old data.',
     `\`${formatPodKubectl(first)} get pvc\` lists the claims.`,
   )

@@ -35,7 +35,7 @@ export const changeClientPortProcedure: Procedure = {
     return ok({
       title: `Change the client port to ${to}`,
       rationale: joinSentences(
-        'A node has only one client port. After the change, drivers that use the old port cannot reach the node.',
+        'Once a node restarts with the new port, drivers that use the old port cannot reach it.',
         datacenters.length > 1 &&
           'So this plan changes one datacenter at a time, while its clients use another datacenter.',
       ),
@@ -67,6 +67,7 @@ function checkNoClients({ cluster }: PlanClusterState, datacenter: string): Plan
         )
       : joinSentences(
           `You have moved the clients of datacenter ${datacenter} to another datacenter for this step.`,
+          'If that datacenter already has the new port, the clients must use the new port there.',
           'See `foretell plan switch-clients`.',
         )
   return hasClients && cluster.datacenters.length === 1 ? { description, isMet: false } : { description }

@@ -34,8 +34,8 @@ export const changeMtuProcedure: Procedure = {
     return ok({
       title: `Change the MTU of the WireGuard mesh to ${to}`,
       rationale: joinSentences(
-        'Packets that are too large for the network path are silently dropped.',
-        'Small requests then succeed while streaming hangs.',
+        'Packets that are too large for the network path are fragmented, or silently dropped.',
+        'If they are dropped, small requests succeed while streaming hangs.',
       ),
       steps: [createMtuStep(interfaces, newMtu)],
     })
@@ -100,7 +100,7 @@ function describeTunnelPing({ host, peers }: MeshInterface, mtu: number): string
   const address = peers.flatMap(({ remote }) => remote?.addresses[0] ?? []).at(-1)?.address
   if (!address) return undefined
   const ping = `ping -c 3 -M do -s ${mtu - pingHeaderBytes[address.family]} ${formatIpAddress(address)}`
-  return `Afterward, full-size packets must pass through the tunnels, such as ${code(ping)} on host ${host.name}.`
+  return `Afterward, full-size packets must pass through the tunnels. For example, run ${code(ping)} on host ${host.name}.`
 }
 
 /** Checks the MTU against the smallest underlay MTU in foretell.yaml, minus WireGuard's overhead. */
@@ -117,5 +117,7 @@ function checkUnderlayMtu({ cluster: { config, mesh } }: PlanClusterState, newMt
   if (underlayMtus.length === 0) return { description: requirement, verifyWith }
   const minMtu = Math.min(...underlayMtus)
   const description = `${requirement} The smallest path MTU in foretell.yaml is ${minMtu}.`
-  return { description, isMet: minMtu >= newMtu + overhead, verifyWith }
+  if (minMtu < newMtu + overhead) return { description, isMet: false, verifyWith }
+  // The MTU of a link says nothing about the other paths.
+  return config.underlayMtu ? { description, isMet: true, verifyWith } : { description, verifyWith }
 }

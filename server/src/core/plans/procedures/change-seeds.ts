@@ -55,7 +55,7 @@ export const changeSeedsProcedure: Procedure = {
         createSeedStep(
           'Remove the old seeds',
           seeds => (seeds.every(isNewSeed) ? seeds : newSeeds),
-          'Nodes that list only the old seeds depend on hosts that may no longer exist.',
+          'Until this step is done, the old seeds are still seeds. Do not replace or remove them before that.',
         ),
       ],
     })

@@ -4,11 +4,12 @@
  */
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName } from '../../source/source-file.ts'
 import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
-import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { createRollingStep } from '../rolling-restart.ts'
 
 const targetSnitch = 'GossipingPropertyFileSnitch'
@@ -64,9 +65,22 @@ const getRackdcPath = ({ rackdc, yaml }: Node) => {
   return rackdc?.file.path ?? `${folder === '' ? '' : `${folder}/`}cassandra-rackdc.properties`
 }
 
+const cloudSnitchPrecondition: PlanPrecondition = {
+  description: joinSentences(
+    'The current snitch also reads cassandra-rackdc.properties.',
+    'Keep lines such as `dc_suffix` and `ec2_naming_scheme` until the node has the new snitch.',
+    'If the current snitch is Ec2MultiRegionSnitch, set `broadcast_address` to the public IP address of each node.',
+    'Do the same for `broadcast_rpc_address` if it is not set. The new snitch does not set these addresses.',
+  ),
+}
+
 const writeRackdcStep: PlanStep = {
   title: 'Write the current datacenter and rack names to cassandra-rackdc.properties',
   guarantee: 'as before',
+  preconditions: ({ cluster }) =>
+    cluster.nodes.some(({ snitch }) => locationSourceBySnitch[knownValue(snitch) ?? ''] === 'cloud')
+      ? [cloudSnitchPrecondition]
+      : [],
   edit(state) {
     const drafts = createPlanFileDrafts(state)
     for (const node of state.cluster.nodes.filter(({ snitch }) => knownValue(snitch) !== targetSnitch)) {

@@ -65,8 +65,8 @@ export const changeStrategyProcedure: Procedure = {
         moved.length === 0
           ? 'In this cluster, both strategies choose the same replicas, so no data moves.'
           : joinSentences(
-              'NetworkTopologyStrategy chooses replicas by datacenter and rack, so other nodes become replicas.',
-              'They are empty until you run a repair.',
+              'NetworkTopologyStrategy chooses replicas by datacenter and rack, so other nodes can become replicas.',
+              'The new replicas lack the existing data until you run a repair.',
               'Every datacenter gets replicas, because any of them may hold the only replica of some data now.',
             ),
       steps: [...listStrategySteps(cluster, factors), ...(moved.length > 0 ? [createCleanupStep(moved)] : [])],
@@ -146,8 +146,8 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
         .map(name => buildRepairAction(cluster, name)),
     ],
     outOfOrder: joinSentences(
-      'SimpleStrategy ignores datacenters,',
-      'so the nodes of a new datacenter would become replicas without having the data.',
+      'SimpleStrategy ignores datacenters.',
+      'If you add a datacenter before this step, its nodes can become replicas without having the data.',
       moved.length > 0 && 'Between the statement and the end of the repair, some replicas are empty.',
     ),
   }
@@ -157,7 +157,7 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
       'Repair before the strategy changes',
       joinSentences(
         'Only one replica of each token range is certain to stay.',
-        'Without the repair, the writes that it has missed will be lost.',
+        'Without the repair, the writes that this replica has missed can be lost.',
       ),
     ),
     ...withRestrictedReads(safeguards, 'the strategy change', [alterStep]),
@@ -178,6 +178,8 @@ const createCleanupStep = (keyspaces: readonly string[]): PlanStep => ({
   guarantee: 'as before',
   preconditions: () => [{ description: 'The repair has succeeded on every node.' }],
   actions: ({ cluster }) => keyspaces.map(name => buildCleanupAction(cluster.nodes, 'each node of the cluster', name)),
-  outOfOrder:
-    'A cleanup before the repair can leave some data on a single replica. Without it, no disk space is freed.',
+  outOfOrder: joinSentences(
+    'A cleanup before the repair can leave some data on a single replica.',
+    'Without a cleanup, the moved data still uses disk space on the old replicas.',
+  ),
 })

@@ -82,7 +82,10 @@ const createSwitchClientsStep = (to: 'on' | 'off', nodes: readonly Node[]): Plan
   actions: () => [
     {
       kind: 'do',
-      instruction: 'Roll out the new driver setting. Include tools such as cqlsh, backups and monitoring.',
+      instruction: joinSentences(
+        'Roll out the new driver setting. Include tools such as cqlsh, backups and monitoring.',
+        to === 'on' && 'Each client must trust the certificates of the nodes.',
+      ),
       verify: nodes.every(({ version }) => isVersionCertainlySince(version, '4.0'))
         ? joinSentences(
             `On every node, \`nodetool clientstats --all\` must show`,

@@ -47,7 +47,7 @@ export const enableAuthProcedure: Procedure = {
       title: 'Enable authentication and authorization',
       rationale: joinSentences(
         'Once a node restarts with authentication enabled, it rejects clients without credentials.',
-        'Until then it ignores credentials, so clients can start sending them early.',
+        'A node without authentication ignores credentials, so clients can start sending them early.',
       ),
       steps: [
         ...listReplicationSteps(state),
@@ -108,8 +108,8 @@ function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
       stableRingPrecondition,
       {
         description: joinSentences(
-          'The statement below lowers no replication factor of the running cluster, and omits no datacenter.',
-          'Note the current replication.',
+          'Write down the current replication of keyspace `system_auth`.',
+          'The statement below must not lower a replication factor or omit a datacenter.',
         ),
         verifyWith: describeKeyspace,
       },
@@ -120,7 +120,7 @@ function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
       {
         ...buildAlterAuthAction(cluster),
         verify: '`nodetool describecluster` must show one schema version.',
-        undo: 'Before authentication is enabled, you can alter the keyspace back to the replication that you noted.',
+        undo: 'Before authentication is enabled, you can alter the keyspace back to the replication that you wrote down.',
       },
       {
         kind: 'run',
@@ -181,8 +181,8 @@ function createFirstNodeStep({ isEnabled, key, value, missing, buildSetupAction,
       {
         description: joinSentences(
           `No client uses node ${getFirstNode(state).name}.`,
-          'Drivers discover every node by themselves, so block its client port for them.',
-          `The node will reject them until they have their ${missing}. Unblock the port after that.`,
+          'Drivers discover every node automatically, so block its client port in a firewall.',
+          `Unblock the port once the clients have their ${missing}. Until then, the node will reject them.`,
         ),
       },
     ],

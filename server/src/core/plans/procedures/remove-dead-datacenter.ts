@@ -3,6 +3,7 @@
  * replicas are dropped first, which also makes QUORUM available again.
  */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { buildRemoveNodeAction } from '../data-commands.ts'
@@ -35,7 +36,15 @@ export function planDeadDatacenterRemoval(request: PlanRequest, removal: Datacen
       createLeaveStep(removal, {
         title: msg`Remove [node|nodes] ${nodes} from the ring`,
         buildAction: (group, isForced) => buildRemoveNodeAction(start.cluster, group, isForced),
-        outOfOrder: 'While the dead nodes are in the ring, TRUNCATE fails, and new nodes may fail to join.',
+        outOfOrder: joinSentences(
+          'While the dead nodes are in the ring, TRUNCATE fails.',
+          // RangeStreamer streams from the replica that gives up the range (cassandra.consistent.rangemovement).
+          'A new node cannot join if it takes over a token range from a dead node.',
+          'That can happen in any keyspace that uses SimpleStrategy.',
+          // MigrationCoordinator.awaitSchemaRequests waits for every schema version in gossip.
+          !isSince(start.cluster.version.series, '6.0') &&
+            'A new node can also time out while it waits for the old schema version of the dead nodes.',
+        ),
       }),
       repairAfterRemovalStep,
     ],

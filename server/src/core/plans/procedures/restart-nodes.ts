@@ -119,7 +119,8 @@ const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): P
 
 function describeFailedStart(state: PlanClusterState, node: string): string {
   return joinSentences(
-    'If a node does not start, restart no other node. Read its system.log, and restore its previous configuration.',
+    'If a node does not start, do not restart any other node.',
+    'Read the system.log of the failed node, and restore its previous configuration.',
     describeRepairAfterDowntime(state, node, 'the node'),
   )
 }
@@ -129,5 +130,5 @@ const completionStep: PlanStep = {
   guarantee: 'as before',
   preconditions: () => [stableRingPrecondition],
   actions: () => [resumeRepairsAction],
-  outOfOrder: 'If repairs stay paused for longer than gc_grace_seconds, deleted data can come back.',
+  outOfOrder: 'If more than gc_grace_seconds pass between two repairs of a table, deleted data can come back.',
 }

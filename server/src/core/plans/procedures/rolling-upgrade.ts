@@ -61,7 +61,8 @@ export const rollingUpgradeProcedure: Procedure = {
       rationale: joinSentences(
         'Old and new nodes serve requests together during the upgrade.',
         describeRollbackLimit(upgrade),
-        target !== requested && `${formatCassandraVersion(target)} is the newest ${target.series} that Foretell knows.`,
+        target !== requested &&
+          `${formatCassandraVersion(target)} is the newest ${target.series} release that Foretell knows.`,
       ),
       steps: [
         createPreparationStep(upgrade, getMigration),

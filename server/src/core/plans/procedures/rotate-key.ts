@@ -83,7 +83,7 @@ function createKeyStep(iface: MeshInterface): PlanStep {
         // With `set -C`, running this again cannot overwrite either key.
         command: `(umask 077; set -C; wg genkey >${newKey} && wg show ${device} private-key >${oldKey}) && wg pubkey <${newKey}`,
         verify: 'The command must print the new public key. It also saves the current key, which stays in use.',
-        undo: `Run ${code(`rm ${newKey} ${oldKey}`)}.`,
+        undo: `If the host still uses the old key, run ${code(`rm ${newKey} ${oldKey}`)}.`,
       },
     ],
     outOfOrder: 'The peers need the new public key in their files before the host starts to use the new key.',
@@ -108,7 +108,7 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
     ),
     iface.node?.deployment?.kind === 'ansible' && 'Make sure that no handler of your playbook reloads it.',
     outsiders > 0 &&
-      msg`Host ${name} also has ${outsiders} [peer|peers] whose [file is|files are] not in this workspace. Update the key there too.`,
+      msg`Host ${name} also has ${outsiders} [peer|peers] whose [file is|files are] not in this workspace. Update the key there too, and reload [that peer|those peers] in the next step.`,
   )
   return {
     title: 'Put the new public key into the files of the peers',
@@ -123,8 +123,9 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
       },
     ],
     outOfOrder: joinSentences(
-      'A peer that reloads its file or reboots before the next',
-      `step loses its tunnel to host ${name}. Continue right away.`,
+      `A peer that reloads its file or reboots before the next step loses its tunnel to host ${name}.`,
+      hasInlineKey(iface) && `If host ${name} does so, it loses all its tunnels.`,
+      'Continue right away.',
     ),
   }
 }
@@ -177,7 +178,8 @@ function buildKeepKeyAction(iface: MeshInterface): PlanStepAction {
       kind: 'do',
       instruction: joinSentences(
         `Store the key from ${newKey} wherever host ${iface.host.name} gets its private key at startup.`,
-        `Otherwise, the old key returns at the next reboot. Then delete ${newKey} and ${oldKey}.`,
+        'Otherwise, the old key returns at the next reboot.',
+        `Once ${code(`wg show ${device}`)} lists a new handshake for every peer, delete ${newKey} and ${oldKey}.`,
       ),
       undo,
     }

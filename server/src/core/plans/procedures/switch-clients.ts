@@ -16,7 +16,7 @@ import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Proc
 import { createDatacenterOption, successorOption } from '../procedure-options.ts'
 import { writeWorkloadClients } from '../project-config-edits.ts'
 import { findRfByDatacenter } from '../replication-edits.ts'
-import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from '../step-outage.ts'
+import { buildOutagePrecondition, formatHintCoverage, listRecoveryActions } from '../step-outage.ts'
 
 export const switchClientsProcedure: Procedure = {
   name: 'switch-clients',
@@ -85,7 +85,13 @@ const createMaintenanceStep = (from: string): PlanStep => ({
   guarantee: 'as before',
   preconditions: state => [buildOutagePrecondition(state, `datacenter ${from}`, [`dc:${from}`])],
   actions: state => [
-    { kind: 'do', instruction: `You can now stop the nodes of datacenter ${from}. Record how long they are down.` },
+    {
+      kind: 'do',
+      instruction: joinSentences(
+        `You can now stop the nodes of datacenter ${from}. Record how long they are down.`,
+        'Read all of the following before you start them again.',
+      ),
+    },
     ...listRecoveryActions(state, [`dc:${from}`]),
   ],
   outOfOrder: `Clients that still use datacenter ${from} will lose their connections.`,
@@ -114,6 +120,12 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
   title: `Move the clients back to datacenter ${from}`,
   guarantee: 'as before',
   preconditions: state => [
+    {
+      description: joinSentences(
+        `If datacenter ${from} was down for longer than gc_grace_seconds, do not start its nodes yet.`,
+        'Deleted data could come back. Follow the advice in the previous step first.',
+      ),
+    },
     { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },
     ...listCatchUpPreconditions(state, from),
   ],
@@ -135,40 +147,21 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
   outOfOrder: `Clients that return to datacenter ${from} too early will read stale data.`,
 })
 
-/**
- * Lists how the datacenter catches up, depending on the length of the outage: by hints, by a repair, or by a rebuild
- * from scratch.
- */
+/** Lists how the datacenter catches up, depending on the length of the outage: by hints or by a repair. */
 function listCatchUpPreconditions(state: PlanClusterState, from: string): readonly PlanPrecondition[] {
-  const { hintWindow, gcGrace } = getOutageDeadlines(state, [`dc:${from}`])
+  const hintCoverage = formatHintCoverage(state, [`dc:${from}`])
+  const repair = 'run `nodetool repair -full` on each of its nodes before you move the clients back.'
+  if (hintCoverage === undefined)
+    return [{ description: `Some writes get no usable hints. If datacenter ${from} was down at all, ${repair}` }]
   const hintCheck = isSince(state.cluster.version.series, '4.1') ? { verifyWith: 'nodetool listpendinghints' } : {}
   return [
-    ...(hintWindow === undefined
-      ? []
-      : [
-          {
-            description: joinSentences(
-              `If the outage was shorter than the hint window (${hintWindow}),`,
-              `wait until the other nodes have delivered their hints to datacenter ${from}.`,
-            ),
-            ...hintCheck,
-          },
-        ]),
     {
-      description:
-        `If datacenter ${from} was down for longer than the hint window, ` +
-        'run `nodetool repair -full` on each of its nodes before you move the clients back.',
+      description: joinSentences(
+        `If the outage was shorter than ${hintCoverage},`,
+        `wait until the other nodes have delivered their hints to datacenter ${from}.`,
+      ),
+      ...hintCheck,
     },
-    ...(gcGrace === undefined
-      ? []
-      : [
-          {
-            description: joinSentences(
-              `If datacenter ${from} was down for more than ${gcGrace} (gc_grace_seconds),`,
-              'do not repair it or start its nodes with their old data.',
-              'Deleted data could come back. Wipe and rebuild the datacenter instead.',
-            ),
-          },
-        ]),
+    { description: `If datacenter ${from} was down for more than ${hintCoverage}, ${repair}` },
   ]
 }

@@ -78,12 +78,13 @@ function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): r
     describeSnapshotSource(state),
     joinSentences(
       withoutFiles.length === nodes.length
-        ? 'No node has files here.'
-        : msg`[Node|Nodes] ${withoutFiles} [has|have] no files here.`,
+        ? 'The workspace has no configuration files for these nodes.'
+        : msg`The workspace has no configuration files for [node|nodes] ${withoutFiles}.`,
       'The plan assumes defaults for the settings that the snapshot does not show, such as authentication and encryption.',
-      'The real seed lists are unknown too. Skip the seed edits for a node that is not a seed,',
-      'and check that the lists name only nodes that stay in the cluster.',
-      !version.stated && `It assumes Cassandra ${version.series}. Add the output of \`nodetool version\` to be sure.`,
+      'The real seed lists are unknown too. Check that they name only nodes that stay in the cluster.',
+      'If the node that you remove, replace or move is in no seed list, skip the seed edits.',
+      !version.stated &&
+        `The plan assumes Cassandra ${version.series}. Add the output of \`nodetool version\` to be sure.`,
     ),
   ]
 }
@@ -92,7 +93,11 @@ function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): r
 function checkRingState({ down, changing }: SnapshotState, handled: readonly string[]): readonly PlanPrecondition[] {
   const others = down.filter(node => !handled.includes(node.name) && !changing.includes(node))
   return [
-    others.length > 0 && msg`[Node|Nodes] ${others} [is|are] down in the snapshot. Start or replace [it|them] first.`,
+    others.length > 0 &&
+      joinSentences(
+        msg`[Node|Nodes] ${others} [is|are] down in the snapshot. Start or replace [it|them] first.`,
+        'If a node has been down for longer than gc_grace_seconds, starting it can bring deleted data back.',
+      ),
     changing.length > 0 &&
       msg`[Node|Nodes] ${changing} [is|are] joining, leaving or moving. Wait until that has finished.`,
   ].flatMap(description => (description === false ? [] : { description, isMet: false }))
