@@ -56,14 +56,33 @@ describe('drift in a cluster', () => {
     expect(message).toContain('client_encryption_options.enabled is false on node db3, but true on nodes db1 and db2')
     expect(message).not.toContain('two')
   })
-  test('the fix sets the value of the other nodes', () => {
-    const paxosV2 = { paxos_variant: 'v2' }
+  test('the fix sets the guardrail of the other nodes', () => {
+    const guardrail = { tables_fail_threshold: '150' }
     checkFix(
       'drift/differs-in-cluster',
-      `#- cassandra: 4.1\n${threeNodes(paxosV2, paxosV2, { paxos_variant: 'v1' })}`,
-      `#- cassandra: 4.1\n${threeNodes(paxosV2, paxosV2, paxosV2)}`,
+      `#- cassandra: 4.1\n${threeNodes(guardrail, guardrail, { tables_fail_threshold: '300' })}`,
+      `#- cassandra: 4.1\n${threeNodes(guardrail, guardrail, guardrail)}`,
     )
   })
+})
+
+test.each<[Settings, Settings]>([
+  [{ authenticator: 'AllowAllAuthenticator' }, { authenticator: 'PasswordAuthenticator' }],
+  [{ authenticator: 'PasswordAuthenticator' }, { authenticator: 'AllowAllAuthenticator' }],
+  [
+    { authenticator: 'PasswordAuthenticator', authorizer: 'AllowAllAuthorizer' },
+    { authenticator: 'PasswordAuthenticator', authorizer: 'CassandraAuthorizer' },
+  ],
+  [{ cdc_enabled: 'false' }, { cdc_enabled: 'true' }],
+  [{ paxos_variant: 'v1' }, { paxos_variant: 'v2' }],
+  [{ tables_fail_threshold: '150' }, { tables_warn_threshold: '200', tables_fail_threshold: '300' }],
+  [{ commitlog_sync: 'batch', commitlog_sync_period: undefined }, { commitlog_sync: 'periodic' }],
+  [{ native_transport_port: '9042' }, { native_transport_port: '9142' }],
+  [{ disk_failure_policy: 'best_effort' }, { disk_failure_policy: 'stop' }],
+])('offers no fix that copies %o to a node with %o', (majority, outlier) => {
+  const findings = getFindings('drift', `#- cassandra: 4.1\n${threeNodes(majority, majority, outlier)}`)
+  expect(findings).not.toEqual([])
+  expect(findings.flatMap(finding => finding.fixes())).toEqual([])
 })
 
 describe('drift in a datacenter', () => {

@@ -9,8 +9,10 @@ import {
   formatNodeSettingValue,
 } from '../../model/node/compare-settings.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getSetting } from '../../model/node/setting.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
 import type { NodeValueGroup } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
 import { toAnchorSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByDriftRootCause } from '../shared-supersessions.ts'
@@ -30,8 +32,10 @@ const clusterWideSettings = new Set([
   'cdc_enabled',
 ])
 
+const isGuardrail = (name: string) => name.endsWith('_disallowed') || name.endsWith('_fail_threshold')
+
 const settingsToCompare = defineComparedSettings(
-  name => clusterWideSettings.has(name) || name.endsWith('_disallowed') || name.endsWith('_fail_threshold'),
+  name => clusterWideSettings.has(name) || isGuardrail(name),
   ['client_encryption_options.enabled'],
 )
 
@@ -52,7 +56,10 @@ export default defineRule({
     'If these settings differ between nodes, one node can accept a request that another node rejects.',
     'If only some nodes have cdc_enabled, the change data capture log has gaps.',
   ),
-  remedy: 'Use the same value on all nodes, and roll out every change to the whole cluster.',
+  remedy: joinSentences(
+    'Use the same value on all nodes, and roll out every change to the whole cluster.',
+    'Do not turn off authentication, authorization or TLS just to match the other nodes.',
+  ),
   sources: [
     'Cassandra: DatabaseDescriptor, Guardrails, AuthConfig',
     'Montecristo (Apache Cassandra health checks): configuration drift',
@@ -66,8 +73,19 @@ authenticator: PasswordAuthenticator
 authenticator: PasswordAuthenticator
 #- dc1/db3/cassandra.yaml (patch)
 authenticator: AllowAllAuthenticator
-#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2
+#              ^^^^^^^^^^^^^^^^^^^^^ warning[drift/differs-in-cluster]: db1 and db2
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- cassandra: 5.0
+#- dc1/*/cassandra.yaml (patch)
+tables_fail_threshold: 150
+#- dc1/db3/cassandra.yaml (patch)
+tables_fail_threshold: 300
+#                      ^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2
+`,
+  ],
   valid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
@@ -95,6 +113,7 @@ authenticator: PasswordAuthenticator
           entities: [nodeSettingEntity(outlier.node, name)],
           relatedEntities: minority.nodes.slice(0, 20).flatMap(({ node }) => [node, nodeSettingEntity(node, name)]),
           fixes: () => {
+            if (!minority.nodes.every(({ node }) => canCopyValue(name, example.node, node))) return []
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
             return edits.length === 0
               ? []
@@ -120,5 +139,16 @@ authenticator: PasswordAuthenticator
     }
   },
 })
+
+/**
+ * Only a guardrail can be copied. The majority's value of another setting may turn off authentication, hints or CDC,
+ * lock out clients, or depend on a setting that the node lacks.
+ */
+function canCopyValue(name: string, source: Node, target: Node): boolean {
+  if (!name.endsWith('_fail_threshold')) return isGuardrail(name)
+  // A node will not start if its warning threshold is above its failure threshold.
+  const warnName = name.replace('_fail_', '_warn_')
+  return knownValue(getSetting(source, warnName)) === knownValue(getSetting(target, warnName))
+}
 
 const listNodes = ({ nodes }: NodeValueGroup<string>): readonly Node[] => nodes.map(({ node }) => node)

@@ -21,6 +21,8 @@ import { supersededByDriftRootCause } from '../shared-supersessions.ts'
 const includedSettingPattern =
   /^(?:phi_convict_threshold|max_hint_window|native_transport_port)$|^(?:concurrent|memtable|commitlog)_|throughput|_cache_|_(?:timeout|throttle|failure_policy)$/
 const excludedSettingPattern = /director|class_name|disk_access_mode/
+/** Copying one of these can keep the node from starting, cut off its clients, or make it ignore disk failures. */
+const unsafeToCopyPattern = /^(?:commitlog_sync|native_transport_port)$|_failure_policy$/
 
 /** The properties that are compared in addition to the settings of cassandra.yaml. */
 const otherProperties: readonly {
@@ -117,6 +119,7 @@ phi_convict_threshold: 8
         yield {
           ...createViolation(datacenter, minority, majority!, difference),
           fixes: () => {
+            if (unsafeToCopyPattern.test(name)) return []
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
             return edits.length === 0
               ? []
