@@ -104,7 +104,7 @@ only migrations and no nodes. Reformatting a statement or moving it to another f
 | A lower or higher replication factor, or another strategy | Warning |
 | A new datacenter in a keyspace | Warning if reads elsewhere can use the empty replicas, as QUORUM does |
 | A lower \`gc_grace_seconds\`, or another compaction strategy | Warning |
-| An edit of \`CREATE … IF NOT EXISTS\`, or of a numbered migration that the base already has | Warning, because a running cluster never runs it |
+| An edit of \`CREATE … IF NOT EXISTS\`, or of a numbered migration that the base already has | Warning, because a running cluster never runs it. Other findings show what the change will do once you apply it |
 | Another primary key, clustering order or column type | Warning, because no statement can apply it |
 | A new table, column, type or index, or any other table option | Listed as a change |
 | A deleted statement | Listed as having no effect |
@@ -141,6 +141,7 @@ image that changes to \`latest\`, or to no tag, is a warning.
 | Another name or namespace of the resource | Error: deleting the old resource deletes its volumes |
 | A deleted resource or datacenter | Warning |
 | Another \`size\` | Info: the operator starts or decommissions the nodes |
+| A setting that \`nodetool\` could change on a running node | Listed as taking effect at a restart, because the operator restarts the pods |
 | A new datacenter in K8ssandra | Info: the operator alters and rebuilds the keyspaces in \`k8ssandra.io/dc-replication\` |
 | An upgrade to 5.0 without \`storage_compatibility_mode: CASSANDRA_4\` | Warning: the operator's default is \`NONE\` |
 | In K8ssandra, \`internode_encryption: none\` with \`optional: true\` | Error: the operator no longer mounts the keystore |`

@@ -152,3 +152,12 @@ describe('a K8ssandraCluster', () => {
     expect(review.text).toContain('will not remove datacenter west while keyspace `shop`')
   })
 })
+
+test.each([
+  ['CassandraDatacenter', `${datacenter('east')}  config: { cassandra-yaml: { max_hint_window: 3h } }\n`],
+  ['K8ssandraCluster', `${k8ssandra}    config: { cassandraYaml: { max_hint_window: 3h } }\n`],
+])('suggests no nodetool command for a setting of a %s, whose pods restart', (_, resource) => {
+  const review = reviewReplacement(resource, ['3h', '2h'])
+  expect(review.report.changes).toMatchObject([{ key: 'max_hint_window', takesEffect: 'restart' }])
+  expect(review.text).not.toContain('nodetool')
+})

@@ -22,6 +22,8 @@ import { listInputFileIds, requireSafeOutput, writeReport } from './write-report
 export async function runDiffCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('diff', argv)
   const { base, format, 'fail-on': failOn } = values
+  if (values.cluster !== undefined)
+    host.writeStderr('foretell: Option --cluster is ignored, because diff always compares all clusters.\n')
   const { report, formatPath, missing, incomplete, listInputIds } = compareDirectoryWithBase(
     base,
     positionals[0],

@@ -16,6 +16,7 @@ import { listChangedInterfaces, listChangedStandaloneInterfaces } from './change
 import { createClientMembershipChange, listClientChanges } from './client-changes.ts'
 import type { ChangedCluster, ModelComparison } from './comparison.ts'
 import { listContainerChanges, listImageChanges, listResourceChanges } from './deployment/list-deployment-changes.ts'
+import { isOperatorManaged } from './deployment/match-operators.ts'
 import { listOverriddenNodes } from './deployment/operator-changes.ts'
 import { keepsStorage } from './deployment/storage-changes.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
@@ -154,7 +155,7 @@ function diffVersion({ before, after }: BeforeAfter<Node>, cluster: Cluster | un
 }
 
 function toSettingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): RevisionChange {
-  const activation = getSettingActivation(node.version.series, change.name)
+  const activation = getActivationOnNode(node, change.name)
   return {
     kind: 'setting',
     nodes: [node],
@@ -166,6 +167,12 @@ function toSettingChange(node: Node, change: SettingChange, conflict: SavedState
     span: change.span,
     side: change.side,
   }
+}
+
+/** An operator restarts the pods after every edit of their configuration, so no setting is applied live. */
+function getActivationOnNode(node: Node, name: string): SettingActivation {
+  const activation = getSettingActivation(node.version.series, name)
+  return activation.when === 'live' && isOperatorManaged(node) ? { when: 'restart' } : activation
 }
 
 /** A setting that is checked against the node's saved state has no effect if it does not conflict with that state. */

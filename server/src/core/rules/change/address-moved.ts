@@ -56,14 +56,14 @@ rpc_address: 10.20.1.31
       if (oldAddress === undefined || newAddress === undefined || oldAddress === newAddress || isLoopback(oldAddress))
         continue
       if (change.after.nodes.some(node => node !== after && node.knownAddresses.includes(oldAddress))) continue
-      const spans = listAddressReferences(oldAddress, change, after.knownAddresses.includes(oldAddress))
-      const [first, ...rest] = spans
+      const references = listAddressReferences(oldAddress, change, after.knownAddresses.includes(oldAddress))
+      const [first, ...rest] = references.map(({ span }) => span)
       if (!first) continue
       yield {
         span: first,
         message: joinSentences(
           msg`Node ${after} moves to ${newAddress}, but its old address ${oldAddress}`,
-          msg`is still used in ${spans.length} [location|locations]. Replace the old address with the new one.`,
+          msg`is still used in ${references.length} [location|locations]. Replace the old address with the new one.`,
         ),
         related: rest.slice(0, 20).map(span => ({ span, message: 'The old address is also used here' })),
         entities: [addressEntity(change.after, oldAddress)],
@@ -72,13 +72,24 @@ rpc_address: 10.20.1.31
           {
             title: `Replace with ${newAddress}`,
             safe: false,
-            edits: spans.map(span => ({ span, newText: newAddress })),
+            edits: references.map(({ span, port }) => ({ span, newText: appendPort(newAddress, port) })),
           },
         ],
       }
     }
   },
 })
+
+interface AddressReference {
+  readonly span: Span
+  /** The port of a seed, which is part of the span. */
+  readonly port?: number | undefined
+}
+
+function appendPort(address: string, port: number | undefined): string {
+  if (port === undefined) return address
+  return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
+}
 
 /**
  * Lists the distinct spans in seed lists, topology files and AllowedIPs that name exactly this address. AllowedIPs are
@@ -88,21 +99,21 @@ function listAddressReferences(
   address: string,
   { after: { nodes } }: ChangedCluster,
   isStillAssigned: boolean,
-): readonly Span[] {
-  const spans = new Map<string, Span>()
+): readonly AddressReference[] {
+  const references = new Map<string, AddressReference>()
   for (const node of nodes)
-    for (const span of listReferencesInNode(isStillAssigned ? { ...node, wireguard: [] } : node, address))
-      spans.set(`${span.file.path} ${span.start}`, span)
-  return [...spans.values()]
+    for (const reference of listReferencesInNode(isStillAssigned ? { ...node, wireguard: [] } : node, address))
+      references.set(`${reference.span.file.path} ${reference.span.start}`, reference)
+  return [...references.values()]
 }
 
-function* listReferencesInNode({ seeds, topology, wireguard }: Node, address: string): Generator<Span> {
-  for (const { value, span } of knownValue(seeds) ?? [])
-    if (value.address === address && value.text === value.host) yield span
-  for (const { key, keySpan } of topology?.entries ?? []) if (normalizeIpAddress(key) === address) yield keySpan
+function* listReferencesInNode({ seeds, topology, wireguard }: Node, address: string): Generator<AddressReference> {
+  for (const { value, span } of knownValue(seeds) ?? []) if (value.address === address) yield { span, port: value.port }
+  for (const { key, keySpan } of topology?.entries ?? [])
+    if (normalizeIpAddress(key) === address) yield { span: keySpan }
   for (const { peers } of wireguard)
     for (const { allowedIps } of peers)
       for (const { text, span } of allowedIps)
         if (normalizeIpAddress(text.replace(/\/(?:32|128)$/, '')) === address)
-          yield { ...span, end: span.start + text.replace(/\/\d+$/, '').length }
+          yield { span: { ...span, end: span.start + text.replace(/\/\d+$/, '').length } }
 }

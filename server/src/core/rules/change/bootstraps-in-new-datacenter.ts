@@ -2,7 +2,9 @@
 
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
+import { findLoginWorkload, findPossibleLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
@@ -17,7 +19,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unnecessary bootstrap in a new datacenter',
-  description: 'Reports nodes that will bootstrap in a new datacenter in which no keyspace has replicas yet.',
+  description:
+    'Reports nodes that will bootstrap in a new datacenter in which no keyspace has replicas yet. Reports nothing ' +
+    'if a keyspace uses SimpleStrategy, because the new nodes then need its data. This includes the default ' +
+    '`system_auth` if authentication is enabled.',
   rationale:
     'With NetworkTopologyStrategy, a bootstrapping node streams data only for keyspaces that have replicas in its ' +
     'datacenter. A new datacenter has no replicas yet, so there is nothing to stream. The new nodes must still ' +
@@ -46,6 +51,7 @@ seed_provider:
 #- cluster: 2x2
 `,
   *check({ before, after, added }) {
+    if ([before, after].some(mayReplicateToAnyDatacenter)) return
     const existingDatacenters = new Set(before.datacenters.map(({ name }) => name as string))
     for (const datacenter of after.datacenters) {
       if (existingDatacenters.has(datacenter.name) || datacenter.config?.state !== undefined) continue
@@ -63,14 +69,15 @@ seed_provider:
         span: bootstrapping[0]!.span,
         message: joinSentences(
           msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream.`,
-          'No keyspace has replicas there yet. Set `auto_bootstrap: false`.',
+          'No keyspace in the checked files has replicas there yet.',
+          'If no keyspace with your data uses SimpleStrategy, set `auto_bootstrap: false`.',
           'Later, add the datacenter to the keyspaces and run `nodetool rebuild`.',
         ),
         entities: [datacenter],
         relatedEntities: bootstrapping,
         fixes: () => [
           {
-            title: 'Set auto_bootstrap to false',
+            title: 'Set auto_bootstrap to false (only if no keyspace with your data uses SimpleStrategy)',
             safe: false,
             edits: [...new Map(bootstrapping.map(node => [node.yaml, node])).values()].flatMap(disableAutoBootstrap),
           },
@@ -79,6 +86,13 @@ seed_provider:
     }
   },
 })
+
+/** SimpleStrategy ignores datacenters, and `system_auth` uses it until it is altered (AuthKeyspace.metadata). */
+function mayReplicateToAnyDatacenter(cluster: Cluster): boolean {
+  const logins = findLoginWorkload(cluster) ?? findPossibleLoginWorkload(cluster)
+  const keyspaces = [...cluster.keyspaces.filter(({ isSystem }) => !isSystem), ...(logins ? [logins.keyspace] : [])]
+  return keyspaces.some(keyspace => keyspace?.replication.kind !== 'network-topology')
+}
 
 function disableAutoBootstrap(node: Node) {
   const fact = getSetting(node, 'auto_bootstrap')

@@ -38,7 +38,8 @@ export default defineRule({
   remedy:
     'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +
     '`internode_encryption: none`. Second, set `internode_encryption: all` and `optional: true`. Third, set ' +
-    '`optional: false`. Reverse the order to turn encryption off. In 3.11, plan a shutdown of the whole cluster.',
+    '`optional: false`. For `dc` or `rack`, set that mode in the second step and skip the third. Reverse the order ' +
+    'to turn encryption off. In 3.11, plan a shutdown of the whole cluster.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: OutboundConnectionSettings',
@@ -92,19 +93,19 @@ server_encryption_options:
       const conflict = listLinks(cluster, before)
         .map(link => [getTlsSupport(before, link), getTlsSupport(after, link)])
         .find(([old, next]) => old && next && !(canAccept(old, next) && canAccept(next, old)))
-      const newTls = conflict?.[1]
-      if (!newTls) continue
+      const [oldTls, newTls] = conflict ?? []
+      if (!oldTls || !newTls) continue
       const isBeforeVersion4 = isCertainlyBefore(after.version, '4.0')
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
           `${describeNodeCapitalized(after)} may not start during a rolling restart.`,
-          `It will connect ${newTls.initiatesTls ? 'with' : 'without'} TLS,`,
-          'and nodes that still run with the old settings will reject the connection.',
+          describeConflict(oldTls, newTls),
           isBeforeVersion4
             ? 'Before 4.0 there is no rolling procedure, so stop all nodes for this change.'
-            : describeRollout(newTls),
+            : describeRollout(newTls, oldTls.mode, before),
           !isBeforeVersion4 &&
+            [oldTls.mode, newTls.mode].includes('none') &&
             after.deployment?.kind === 'k8ssandra' &&
             'While internode_encryption is `none`, the operator mounts no keystore, so mount it yourself with `extraVolumes`.',
         ),
@@ -115,21 +116,33 @@ server_encryption_options:
   },
 })
 
-function describeRollout({ initiatesTls }: TlsSupport): string {
-  return initiatesTls
-    ? joinSentences(
-        'Use three steps, with a rolling restart after each step.',
-        'First add the keystores and keep `internode_encryption: none`.',
-        'Second, set `internode_encryption: all` and `optional: true`. Third, set `optional: false`.',
-      )
-    : joinSentences(
-        'Use three steps, with a rolling restart after each step. First set `optional: true`.',
-        'Second, set `internode_encryption: none`. Third, set `optional: false`.',
-      )
+function describeConflict(oldTls: TlsSupport, newTls: TlsSupport): string {
+  const describeKind = ({ initiatesTls }: TlsSupport) => (initiatesTls ? 'with TLS' : 'without TLS')
+  const oldNodes = 'nodes that still run with the old settings'
+  return canAccept(oldTls, newTls)
+    ? `It will reject ${oldNodes}, because they connect ${describeKind(oldTls)}.`
+    : `It will connect ${describeKind(newTls)}, and ${oldNodes} will reject the connection.`
+}
+
+function describeRollout({ initiatesTls, mode }: TlsSupport, oldMode: TlsSupport['mode'], before: Node): string {
+  const rejectsTls = knownValue(getBooleanSetting(before, 'server_encryption_options.optional')) === false
+  const addKeystores = rejectsTls ? 'add the keystores, set `optional: true`' : 'add the keystores'
+  const setMode = `set \`internode_encryption: ${mode}\``
+  const steps = [
+    initiatesTls && oldMode === 'none' && `${addKeystores} and keep \`internode_encryption: none\``,
+    !initiatesTls && 'set `optional: true`',
+    mode === 'all' ? `${setMode} and \`optional: true\`` : setMode,
+    (mode === 'all' || mode === 'none') && 'set `optional: false`',
+  ].filter(step => step !== false)
+  return joinSentences(
+    `Use ${steps.length === 3 ? 'three' : 'two'} steps, with a rolling restart after each step.`,
+    ...steps.map((step, index) => `${['First', 'Second,', 'Third,'][index]} ${step}.`),
+  )
 }
 
 /** The kinds of internode connection that a node initiates and accepts. */
 interface TlsSupport {
+  readonly mode: keyof typeof firstEncryptedLink
   readonly initiatesTls: boolean
   readonly initiatesPlaintext: boolean
   readonly acceptsTls: boolean
@@ -159,6 +172,7 @@ function getTlsSupport(node: Node, link: number): TlsSupport | undefined {
   const initiatesTls = link >= firstEncryptedLink[mode]
   if (isCertainlyBefore(node.version, '4.0'))
     return {
+      mode,
       initiatesTls,
       initiatesPlaintext: !initiatesTls,
       acceptsTls: mode !== 'none',
@@ -169,6 +183,7 @@ function getTlsSupport(node: Node, link: number): TlsSupport | undefined {
   // A node without encryption accepts both kinds if it has a configured keystore, unless `optional` is false.
   const hasKeystore = keystore.kind === 'known' && keystore.span !== undefined && !isDeploymentDefault(keystore.span)
   return {
+    mode,
     initiatesTls,
     initiatesPlaintext: !initiatesTls || (optional === true && supportsTlsFallback(node)),
     acceptsTls: mode !== 'none' || (hasKeystore && optional !== false),

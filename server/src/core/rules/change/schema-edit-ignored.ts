@@ -65,9 +65,19 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
   for (const changes of groupBy(skipped, ({ operation }) => operation).values()) {
     const change = changes.find(other => other.action === 'changed' && !canAlter(other)) ?? changes[0]!
     const message = describeSkippedChange(change, changes.length > 1)
-    if (message !== undefined) yield { ...locateSchemaChange(edit, change), message }
+    if (message === undefined) continue
+    const note =
+      changes.some(isReviewedAsApplied) &&
+      'Other findings about this edit describe what will happen when you apply the change, so read them first.'
+    yield { ...locateSchemaChange(edit, change), message: joinSentences(message, note) }
   }
 }
+
+/** Other rules report what a new value of these options will do, whether or not the edited statement runs. */
+const reviewedOptions: ReadonlySet<string> = new Set(['replication', 'gc_grace_seconds', 'compaction'])
+
+const isReviewedAsApplied = (change: SchemaChange) =>
+  change.action === 'changed' && change.attribute.kind === 'option' && reviewedOptions.has(change.attribute.name)
 
 function describeSkippedChange(change: SchemaChange, hasOthers: boolean): string | undefined {
   const { conditional, script, objectKind } = change.operation
