@@ -1,5 +1,6 @@
 /** Tests which files on disk are read as saved output, and that their secrets reach no output. */
 import { expect, test } from 'vitest'
+import { createRunningNodes, formatStatus } from '../saved-outputs.ts'
 import { findLeaks } from '../secrets/planted-secrets.ts'
 import { createTempFolder } from './temp-folder.ts'
 
@@ -121,3 +122,12 @@ test.each([
 test.each(Object.entries(filesWithSecrets))('the secrets in %s are reported', async (path, text) => {
   expect(await listReportedRules({ [path]: text })).toContain('live/secret-in-output')
 })
+
+test.each(['pretty', 'concise', 'sarif', 'github', 'gitlab', 'junit', 'markdown'])(
+  'the %s format names the snapshot once',
+  async format => {
+    const folder = createTempFolder({ 'status.txt': formatStatus(createRunningNodes(['UN', 'UN', 'UN'])) })
+    const { output } = await folder.foretell('check', '--format', format)
+    expect(output.match(/saved output in \S*status\.txt/g)).toHaveLength(1)
+  },
+)

@@ -90,10 +90,11 @@ function printInFormat(
         version: host.version,
         isComplete: missing.length === 0,
         coverage: report.coverage,
+        snapshots: report.snapshots,
         formatPath,
       })
     case 'github':
-      return printGithub(findings, report.coverage, formatPath)
+      return printGithub(findings, report, formatPath)
     case 'pretty':
       return printChanges(report, formatPath, createTerminalLayout(host.terminal))
   }

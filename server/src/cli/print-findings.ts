@@ -2,6 +2,7 @@
 
 import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
+import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { listConfigurationPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
@@ -17,6 +18,9 @@ export function printFindings(findings: readonly Finding[], run: CheckRun): stri
   const { format, quiet } = run.request
   const omitsCoverage = ['concise', 'gitlab', 'junit'].includes(format) || (format === 'pretty' && quiet)
   if (omitsCoverage) warnAboutCoverage(mapCoveragePaths(run.snapshot.coverage, run.formatPath), run.host)
+  if (format === 'concise' || format === 'gitlab')
+    for (const note of formatSnapshotNotes(buildSummary(run).snapshots, run.formatPath))
+      run.host.writeStderr(`foretell: ${escapeControlCharacters(note)}\n`)
   if (format === 'json' || format === 'sarif' || format === 'gitlab') return printInFormat(findings, run)
   // Machine-readable formats keep paths unchanged. The other formats keep each path on one line.
   const text = printInFormat(findings, { ...run, formatPath: path => escapeControlCharacters(run.formatPath(path)) })
@@ -39,14 +43,15 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
         version: host.version,
         isComplete: !workspace.incomplete && snapshot.failedRules.length === 0,
         coverage: snapshot.coverage,
+        snapshots: summary.snapshots,
         formatPath,
       })
     case 'github':
-      return printGithub(findings, snapshot.coverage, formatPath)
+      return printGithub(findings, summary, formatPath)
     case 'gitlab':
       return printGitlab(findings, formatPath)
     case 'junit':
-      return printJunit(findings, request.failOn, formatPath)
+      return printJunit(findings, request.failOn, summary.snapshots, formatPath)
     case 'concise':
       return printConciseFindings(findings, formatPath)
     case 'markdown':

@@ -16,7 +16,7 @@ import {
   renderCoverageMarkdown,
 } from '../core/reports/coverage-text.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { type CheckSummary, describeCheckScope, describeEmptyCheck } from './print-json.ts'
 import { replaceControlCharacters } from './terminal-text.ts'
@@ -28,16 +28,19 @@ const workflowCommands: { readonly [S in Severity]: string } = {
   hint: 'notice',
 }
 
-/** Prints one GitHub Actions workflow command per finding, and a notice for each part that was not analyzed. */
+/** Prints one GitHub Actions workflow command per finding, and notices for unanalyzed parts and for saved output. */
 export function printGithub(
   findings: readonly Finding[],
-  coverage: Coverage,
+  { coverage, snapshots }: Pick<CheckSummary, 'coverage' | 'snapshots'>,
   formatPath: (path: string) => string,
 ): string {
   const notices = coverage.notAnalyzed.map(({ file, line = 1, reason }) => {
     const properties = `file=${escapeWorkflowProperty(formatPath(file))},line=${line},title=${notAnalyzedHeading}`
     return `::notice ${properties}::${escapeWorkflowData(replaceControlCharacters(reason))}\n`
   })
+  const notes = formatSnapshotNotes(snapshots, formatPath).map(
+    note => `::notice title=Saved output::${escapeWorkflowData(replaceControlCharacters(note))}\n`,
+  )
   return findings
     .map(({ span, severity, rule, message }) => {
       const { start, end } = toOneBasedRange(span)
@@ -51,7 +54,7 @@ export function printGithub(
       ]
       return `::${workflowCommands[severity]} ${properties.join(',')}::${escapeWorkflowData(replaceControlCharacters(message))}\n`
     })
-    .concat(notices)
+    .concat(notices, notes)
     .join('')
 }
 

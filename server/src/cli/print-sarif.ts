@@ -6,7 +6,7 @@ import type { SuppressedFinding } from '../core/findings/suppressions.ts'
 import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/escape.ts'
 import { formatExplainCommand, getOnlineUrl, getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { findRuleById, getDefaultSeverity, renderRulePage } from '../core/help/rule-page.ts'
-import { notAnalyzedHeading } from '../core/reports/coverage-text.ts'
+import { formatSnapshotNotes, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
 import type { AnyRule, Fix, Severity } from '../core/rules/rule.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -33,6 +33,8 @@ export interface SarifReport {
   /** Whether every requested path could be read. */
   readonly isComplete: boolean
   readonly coverage: Coverage
+  /** The files of saved output that the analysis used. */
+  readonly snapshots: readonly string[]
   formatPath(path: string): string
 }
 
@@ -84,7 +86,7 @@ function keepMostSevere(findings: readonly Finding[]): readonly Finding[] {
   return severityThresholds.flatMap(level => findings.filter(({ severity }) => severity === level)).slice(0, maxResults)
 }
 
-function toSarifNotifications({ findings, coverage, formatPath }: SarifReport): Notification[] {
+function toSarifNotifications({ findings, coverage, snapshots, formatPath }: SarifReport): Notification[] {
   const omittedText = `Only the ${maxResults} most severe of ${findings.length} findings are listed.`
   const omitted: Notification[] =
     findings.length > maxResults ? [{ level: 'warning', message: { text: omittedText } }] : []
@@ -100,7 +102,10 @@ function toSarifNotifications({ findings, coverage, formatPath }: SarifReport): 
       },
     ],
   }))
-  return [...omitted, ...notAnalyzed]
+  const notes = formatSnapshotNotes(snapshots, formatPath).map(
+    (text): Notification => ({ level: 'note', message: { text } }),
+  )
+  return [...omitted, ...notAnalyzed, ...notes]
 }
 
 function toSarifRule(id: string): ReportingDescriptor {
