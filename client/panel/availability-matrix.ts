@@ -14,6 +14,8 @@ import {
   buildAvailabilityRows,
   getAvailabilityCellKey,
   getAvailabilityColumnLabel,
+  getRowGroupLabel,
+  isAssumedGroup,
   isPreexistingOutcome,
   selectOutcome,
 } from './matrix-rows.ts'
@@ -91,9 +93,9 @@ export function renderAvailabilityMatrix(
                     scope: 'rowgroup',
                     rowspan: group.rows.length,
                     class: 'keyspace',
-                    title: group.keyspaces.join(', '),
+                    title: getRowGroupLabel(group, group.keyspaces.length),
                   },
-                  formatTruncatedList(group.keyspaces, 4),
+                  getRowGroupLabel(group, 4),
                 )
               : undefined,
             createElement(
@@ -122,10 +124,11 @@ export function revealSelectedCell(container: HTMLElement): void {
 /**
  * Describes a cell. Names only the client datacenter that its explanation is about, even if the row stands for several.
  */
-function describeCell({ keyspaces }: AvailabilityRowGroup, outcome: Outcome): string {
+function describeCell(group: AvailabilityRowGroup, outcome: Outcome): string {
   const verdict = getDisplayedVerdict(outcome)
   const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
-  const subject = `${keyspaces.length === 1 ? 'Keyspace' : 'Keyspaces'} ${formatTruncatedList(keyspaces, 3)}`
+  const noun = group.keyspaces.length === 1 ? 'Keyspace ' : 'Keyspaces '
+  const subject = `${isAssumedGroup(group) ? '' : noun}${getRowGroupLabel(group, 3)}`
   const request = `${subject}, clients in ${outcome.clientDatacenter}: ${getAvailabilityColumnLabel(outcome)}`
   const result =
     verdict === 'survives' && outcome.dependsOnCoordinator ? 'fails on some coordinators' : verdictVerbs[verdict]

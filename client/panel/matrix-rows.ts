@@ -6,7 +6,9 @@
  */
 import { consistencyLevelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
+import { formatTruncatedList } from '../../server/src/core/format/text-format.ts'
 import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
+import type { assumedKeyspaceName } from '../../server/src/core/simulation/scenario.ts'
 
 export interface AvailabilityRow {
   readonly clients: readonly string[]
@@ -23,6 +25,14 @@ export interface AvailabilityMatrixRows {
   readonly groups: readonly AvailabilityRowGroup[]
 }
 
+const assumedKeyspace: typeof assumedKeyspaceName = '(assumed)'
+
+/** The keyspace that stands in for a missing schema has no name, and shares no rows. */
+export const isAssumedGroup = ({ keyspaces }: AvailabilityRowGroup): boolean => keyspaces[0] === assumedKeyspace
+
+export const getRowGroupLabel = (group: AvailabilityRowGroup, maxNames: number): string =>
+  isAssumedGroup(group) ? 'Assumed keyspace' : formatTruncatedList(group.keyspaces, maxNames)
+
 const getColumnRank = (column: string) => consistencyLevelOrder.indexOf(column.split(',')[0] as Outcome['level'])
 
 export function getAvailabilityColumnLabel({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
@@ -36,9 +46,10 @@ export function buildAvailabilityRows(outcomes: readonly Outcome[]): Availabilit
   const groups = new Map<string, { keyspaces: string[]; rows: readonly AvailabilityRow[] }>()
   for (const [keyspace, keyspaceOutcomes] of groupBy(outcomes, outcome => outcome.keyspace)) {
     const rows = mergeClientRows(keyspaceOutcomes, columns)
-    const key = JSON.stringify(
+    const key = JSON.stringify([
+      keyspace === assumedKeyspace,
       rows.map(({ clients, cells }) => [clients, cells.map(getDisplayedValues), cells.map(cell => cell?.because)]),
-    )
+    ])
     const existing = groups.get(key)
     if (existing) existing.keyspaces.push(keyspace)
     else groups.set(key, { keyspaces: [keyspace], rows })

@@ -17,6 +17,11 @@ interface SummarizedResult {
  */
 const maxLines = 4
 
+/** Leaves out a line that the page shows elsewhere, such as the sentence in the snapshot banner. */
+export function omitSummaryLine({ lose, failure }: SummarizedResult, text: string | undefined): SummarizedResult {
+  return { lose, failure: { ...failure, says: failure.says.filter(({ says }) => says !== text) } }
+}
+
 /** Renders the summary. A saved page shows every line. */
 export function renderSummaryPane(
   { lose: selected, failure: { says, snapshot } }: SummarizedResult,

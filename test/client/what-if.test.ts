@@ -1,7 +1,12 @@
 /** Tests the parts of the what-if panel and its picker that need neither a browser nor VS Code. */
 
 import { describe, expect, test } from 'vitest'
-import { getAvailabilityCellKey, selectOutcome } from '../../client/panel/matrix-rows.ts'
+import {
+  buildAvailabilityRows,
+  getAvailabilityCellKey,
+  getRowGroupLabel,
+  selectOutcome,
+} from '../../client/panel/matrix-rows.ts'
 import { abbreviateNodeNames } from '../../client/panel/node-labels.ts'
 import { findTypedTarget } from '../../client/src/typed-target.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
@@ -84,4 +89,10 @@ test.each([
   const ids = ['dc:london', 'rack:london/r1', 'node:lon10', 'node:lon1', 'node:nyc1', 'tunnel:lon1/nyc1']
   const targets = [{}, ...ids.map(id => ({ id, name: id.split(':')[1]! }))]
   expect(findTypedTarget<{ id?: string; name?: string }>(targets, text)?.id).toBe(expected)
+})
+
+test('the assumed keyspace has its own rows in the matrix', () => {
+  const outcomes = ['system_traces', '(assumed)'].map(keyspace => ({ keyspace, level: 'ONE', clientDatacenter: 'dc1' }))
+  const { groups } = buildAvailabilityRows(outcomes as unknown as Parameters<typeof buildAvailabilityRows>[0])
+  expect(groups.map(group => getRowGroupLabel(group, 4))).toEqual(['system_traces', 'Assumed keyspace'])
 })
