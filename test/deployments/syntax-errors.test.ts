@@ -104,6 +104,20 @@ describe('a file with a syntax error', () => {
     expect(keyspaces.map(({ statement }) => statement.file.path)).toEqual(['cloud/schema.cql'])
   })
 
+  test.each([
+    ['east', ['shop']],
+    ['north', []],
+  ])('leaves a schema beside it to the cluster that has its datacenters (%s)', (datacenter, names) => {
+    const snapshot = analyze({
+      'compose.yaml': brokenCompose['compose.yaml']!,
+      'schema.cql': `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', '${datacenter}': 1};`,
+      'prod/db1/cassandra.yaml':
+        'cluster_name: orders\nlisten_address: 10.0.0.1\nendpoint_snitch: GossipingPropertyFileSnitch\n',
+      'prod/db1/cassandra-rackdc.properties': 'dc=east\nrack=r1\n',
+    })
+    expect(snapshot.keyspaces.map(({ name }) => name)).toEqual(names)
+  })
+
   test('does not give its schema to another cluster', () => {
     const snapshot = analyze({ ...brokenCompose, 'compose.dev.yaml': 'services:\n  dev:\n    image: cassandra:5.0\n' })
     expect(listNodes(snapshot)).toEqual(['dev'])

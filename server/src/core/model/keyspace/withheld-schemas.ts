@@ -5,12 +5,19 @@
 
 import type { Deployment } from '../../deployments/deployment.ts'
 import { listSyntaxErrors } from '../../deployments/deployment-paths.ts'
+import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { countCommonFolders } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
+import { listSchemaDatacenters } from './gather-keyspaces.ts'
+import { namesCustomDatacenter } from './schema-fit.ts'
 
-/** Keeps a schema only if a remaining node is declared closer to it than every unreadable file. */
+/**
+ * Keeps a schema only if a remaining node is declared closer to it than every unreadable file. In a tie, its datacenter
+ * names must identify the remaining nodes.
+ */
 export function dropWithheldSchemas(
   files: readonly ParsedFile[],
   deployments: readonly Deployment[],
@@ -21,7 +28,12 @@ export function dropWithheldSchemas(
   const nodePaths = [...new Set(nodes.map(({ span }) => resolveOrigin(span).file.path))]
   const getProximity = (path: string, others: readonly string[]) =>
     others.reduce((max, other) => Math.max(max, countCommonFolders(path, other)), -1)
-  return files.filter(
-    ({ kind, file: { path } }) => kind !== 'cql' || getProximity(path, nodePaths) > getProximity(path, unreadablePaths),
-  )
+  const getLead = ({ file }: ParsedFile) =>
+    getProximity(file.path, nodePaths) - getProximity(file.path, unreadablePaths)
+  // Migrations build on each other, so the schemas that are equally close to both are kept or dropped together.
+  const tied = files.filter((file): file is ParsedCql => file.kind === 'cql' && getLead(file) === 0)
+  const datacenters = new Set<string | undefined>(nodes.map(({ location }) => knownValue(location.datacenter)))
+  const keepsTied =
+    tied.some(namesCustomDatacenter) && tied.flatMap(listSchemaDatacenters).every(name => datacenters.has(name))
+  return files.filter(file => file.kind !== 'cql' || getLead(file) >= (keepsTied ? 0 : 1))
 }
