@@ -51,7 +51,7 @@ export function joinOutputs(
   for (const { group } of leftovers.filter(isCluster)) drafts.push({ declared: [], outputs: group, hasMembers: true })
   const notAnalyzed: NotAnalyzed[] = []
   for (const { group } of leftovers.filter(leftover => !isCluster(leftover))) {
-    const draft = group.every(({ keys }) => keys.flat().length === 0) ? findNearest(group, drafts) : undefined
+    const draft = group.every(({ keys }) => keys.flat().length === 0) ? findNearest(group, drafts).draft : undefined
     if (draft) draft.outputs = [...draft.outputs, ...group]
     else notAnalyzed.push(notAnalyzedAt(group[0]!.output.span, unassignedReason))
   }
@@ -202,15 +202,17 @@ function measureProximity(group: readonly KeyedOutput[], { declared, outputs }: 
 function isNearerToFiles(keyed: KeyedOutput, all: readonly KeyedOutput[], drafts: readonly ClusterDraft[]): boolean {
   const namesNodes = ({ keys }: KeyedOutput) => keys.some(own => own.length > 0)
   if (namesNodes(keyed)) return false
-  const depth = Math.max(0, ...drafts.map(draft => measureProximity([keyed], draft)))
+  const { depth } = findNearest([keyed], drafts)
   const { path } = keyed.output.span.file
   return (
     depth > 0 && !all.some(other => namesNodes(other) && countCommonFolders(path, other.output.span.file.path) >= depth)
   )
 }
 
-function findNearest(group: readonly KeyedOutput[], drafts: readonly ClusterDraft[]): ClusterDraft | undefined {
+/** Returns the most folders that a cluster shares with the outputs, and that cluster unless there is a tie. */
+function findNearest(group: readonly KeyedOutput[], drafts: readonly ClusterDraft[]) {
   const depths = drafts.map(draft => measureProximity(group, draft))
-  const nearest = drafts.filter((_, i) => depths[i] === Math.max(0, ...depths))
-  return nearest.length === 1 ? nearest[0] : undefined
+  const depth = Math.max(0, ...depths)
+  const nearest = drafts.filter((_, i) => depths[i] === depth)
+  return { depth, draft: nearest.length === 1 ? nearest[0] : undefined }
 }
