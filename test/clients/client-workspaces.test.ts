@@ -175,3 +175,69 @@ services:
     expect([listClientFindings(text), listGaps(text)]).toEqual([[], []])
   })
 })
+
+describe('values that the files do not settle', () => {
+  const withDefault = twoDatacenters + springFile('${DC:dc1}', 'request.consistency: local_quorum')
+  const simulate = (text: string) =>
+    unwrap(buildFailureReport(load(text), { lose: ['dc:dc2'], allUp: true, failOnOutage: true })).report
+
+  test('the default of a placeholder is an assumption, on which the outage check does not pass', () => {
+    const { clusters, gate } = simulate(withDefault)
+    const text = 'Client `shop` is assumed to use local datacenter dc1, but `DC` may set another value.'
+    expect(clusters[0]!.assuming).toContain(text)
+    expect(unwrap(buildResilienceReport(load(withDefault), {})).report.clusters[0]!.assuming).toContain(text)
+    expect(gate!.reasons).toEqual([expect.stringContaining(text)])
+  })
+
+  test.each([service(), '#- foretell.yaml\nworkloads: [{ keyspace: shop, clients: [dc1] }]\n'])(
+    '%j settles it',
+    file => {
+      const { clusters, gate } = simulate(withDefault + file)
+      expect(clusters[0]!.assuming.filter(text => text.includes('`DC`'))).toEqual([])
+      expect(gate!.passed).toBe(true)
+    },
+  )
+
+  test.each(["'dc2': 3", "'dc1': 7, 'dc2': 3"])('a default datacenter gives no error with %s', factors => {
+    const listErrors = (text: string) =>
+      load(text.replace("'dc1': 3, 'dc2': 3", factors)).findings.filter(
+        ({ severity, span }) => severity === 'error' && span.file.path.endsWith('application.yml'),
+      )
+    expect(listErrors(withDefault)).toEqual([])
+    expect(listErrors(withDefault.replace('${DC:dc1}', 'dc1'))).not.toEqual([])
+  })
+
+  test.each(['file("/etc/site.conf")', 'required(url("file:///etc/site.conf"))'])('include %s', source => {
+    const after = `${twoDatacenters + driverFile(two)}include ${source}\n`
+    expect(listGaps(after)).toContainEqual(expect.stringContaining('included file was not read'))
+    expect(simulateWrites(after, 'dc:dc2')).toEqual([])
+    const before = twoDatacenters + driverFile(two).replace('\n', `\ninclude ${source}\n`)
+    expect(listGaps(before)).toEqual([expect.stringContaining('included file was not read')])
+    expect(simulateWrites(before, 'dc:dc2')).toEqual(['TWO from dc1 survives'])
+    expect(listClientFindings(after).concat(listClientFindings(before))).toEqual([])
+  })
+})
+
+test.each([
+  ['rpc_address: 10.30.1.11', ['error client/wrong-port application.yml']],
+  ['rpc_address: localhost', ['error client/wrong-port application.yml']],
+  ['rpc_address: 0.0.0.0\nbroadcast_rpc_address: 10.30.1.11', []],
+  ['rpc_address: 10.30.1.11\nbroadcast_rpc_address: 10.20.1.11', []],
+  ['rpc_address: db1.example.org', []],
+])('a contact point at listen_address, with %j', (settings, findings) => {
+  const client = withHosts(springFile('dc1'), '10.20.1.11')
+  const text = `${twoDatacenters}#- dc1/db1/cassandra.yaml (patch)\n${settings}\n${client}`
+  expect(listClientFindings(text).filter(line => line.includes('wrong-port'))).toEqual(findings)
+})
+
+test.each([
+  ['SERIAL', [expect.stringContaining('SERIAL reads from datacenter dc1 take at least 450 ms')]],
+  ['LOCAL_SERIAL', []],
+])('the timeout of a client at %s is compared with its reads', (level, messages) => {
+  const links = '#- foretell.yaml\nnetwork: { links: [{ between: [dc1, dc2], roundTrip: 150ms }] }\n'
+  const client = driverFile(`basic.request { consistency = ${level}, timeout = 400ms }`)
+  const findings = load(twoDatacenters + links + client).findings.filter(
+    ({ rule }) => rule === 'client/timeout-too-short',
+  )
+  expect(findings.map(({ message }) => message)).toEqual(messages)
+})

@@ -5,6 +5,7 @@ import type { Failure } from '../analysis/network/reachability.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
+import { listAssumedClientSettings } from '../model/client/assumed-settings.ts'
 import { describeClient } from '../model/client/client.ts'
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
@@ -48,6 +49,7 @@ export function evaluateOutageGate(
       return [
         ...checkRequests(page),
         ...checkLogins(page),
+        ...checkClientDatacenters(page),
         ...checkKeyspaces(page, request),
         ...checkNodes(page, request),
       ]
@@ -160,6 +162,16 @@ function checkLogins({ lines, scenario, failure, mayBlockLogins }: GateInput): R
     scenario.skippedKeyspaces.has(authKeyspaceName) && 'Logins cannot be simulated.',
     mayBlockLogins && 'Logins may fail if authentication is enabled. If it is not, add `--no-auth`.',
   ]
+}
+
+/** Only the assumed datacenter is simulated, so a failure of the real one would go unnoticed. */
+function checkClientDatacenters(page: GateInput): Reasons {
+  if (page.filter.clientDatacenters) return []
+  const checked = new Set(selectResults(page).map(({ keyspace }) => keyspace))
+  const texts = listAssumedClientSettings(page.scenario.cluster)
+    .filter(({ noun, keyspace }) => noun === 'local datacenter' && checked.has(keyspace))
+    .map(({ text }) => `${text} List the \`clients\` of its workload in foretell.yaml, or use \`--client-dc\`.`)
+  return [...new Set(texts)]
 }
 
 function checkKeyspaces(page: GateInput, request: ScenarioRequest): Reasons {

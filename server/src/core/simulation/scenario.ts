@@ -10,6 +10,7 @@ import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts
 import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { memoizeByKey } from '../cache/memoize.ts'
 import { msg } from '../format/message-template.ts'
+import { listAssumedClientSettings } from '../model/client/assumed-settings.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import {
   authKeyspaceName,
@@ -63,7 +64,7 @@ export interface Scenario {
   readonly possibleLogins: LoginScenario | undefined
   /** Undefined without saved output. */
   readonly snapshot: SnapshotState | undefined
-  /** What is assumed because the saved output does not show it, in addition to `notices`. */
+  /** What is assumed because the saved output or the files of a client do not show it, in addition to `notices`. */
   readonly assuming: readonly string[]
 }
 
@@ -112,9 +113,11 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
   return {
     cluster: isUnchanged ? original : cluster,
     snapshot,
-    assuming: snapshot
-      ? [...listSnapshotAssumptions(original, snapshot), ...(possibleLogins ? [noAuthenticationAssumption] : [])]
-      : [],
+    assuming: [
+      ...(snapshot ? listSnapshotAssumptions(original, snapshot) : []),
+      ...(snapshot && possibleLogins ? [noAuthenticationAssumption] : []),
+      ...new Set(listAssumedClientSettings(original).map(({ text }) => text)),
+    ],
     notices: [
       ...(snapshot ? listSnapshotNotices(snapshot) : []),
       ...(changed ? [describeChange(original, [...replications.keys()], changed, isAssumed)] : []),

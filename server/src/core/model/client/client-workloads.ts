@@ -42,7 +42,7 @@ export function inferKeyspace({ keyspaces, config }: Cluster, client: Client): s
   return client.keyspace.kind === 'absent' && !second && config.workloads.length === 0 ? only?.name : undefined
 }
 
-function toWorkloadConfig(cluster: Cluster, source: ClientProfile): EffectiveWorkloadConfig | undefined {
+export function toWorkloadConfig(cluster: Cluster, source: ClientProfile): EffectiveWorkloadConfig | undefined {
   const { client, profile } = source
   const { consistency, serialConsistency, loadBalancing } = profile
   const clients = listLocalDatacenters(cluster, client, profile)
@@ -95,7 +95,7 @@ function completeWorkload(
   return merged.map(workload => ({ ...workload, ...Object.fromEntries(rates) }))
 }
 
-const hasLevels = ({ read, write, serial }: WorkloadConfig): boolean => (read ?? write ?? serial) !== undefined
+export const hasLevels = ({ read, write, serial }: WorkloadConfig): boolean => (read ?? write ?? serial) !== undefined
 
 function mergeWorkloads(
   cluster: Cluster,

@@ -100,3 +100,13 @@ export function describeClient({ name, variant }: Client, profile?: ExecutionPro
   const suffix = details.filter(Boolean).join(', ')
   return `client \`${name}\`${suffix === '' ? '' : ` (${suffix})`}`
 }
+
+const unreadSources: ReadonlyMap<string, string> = new Map([
+  ['include', 'the included file that was not read'],
+  ['spring.config.import', 'the import that was not read'],
+  ['SPRING_CASSANDRA_*', 'a variable that was not read'],
+  ['SPRING_PROFILES_ACTIVE', 'an active Spring profile'],
+])
+
+/** Names the `unlessVariable` of a setting. */
+export const describeOverride = (variable: string): string => unreadSources.get(variable) ?? `\`${variable}\``

@@ -8,7 +8,13 @@ import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { Application } from './applications.ts'
 import type { Client } from './client.ts'
 import { type ConfigValue, markOverridable, readLaunchValue } from './config-value.ts'
-import { driverDefaults, listOptionSpans, readDriverSettings, type SettingProblems } from './driver-settings.ts'
+import {
+  driverDefaults,
+  driverOptions,
+  listOptionSpans,
+  readDriverSettings,
+  type SettingProblems,
+} from './driver-settings.ts'
 import { flattenHocon, type HoconAssignment } from './hocon-assignments.ts'
 import { resolveHoconPath } from './resolve-hocon.ts'
 import { readSpringCassandra } from './spring-cassandra.ts'
@@ -72,13 +78,28 @@ interface DriverLayers {
   readonly span: Span
 }
 
+/** The contact points stay known, because they tie the client to its cluster. */
+const replaceablePaths = (
+  [
+    'keyspace',
+    'consistency',
+    'serialConsistency',
+    'timeout',
+    'localDatacenter',
+    'maxRemoteNodes',
+    'allowsLocalLevels',
+    'tls',
+    'authProvider',
+  ] as const
+).map(name => [driverConfigRoot, ...driverOptions[name].split('.')])
+
 /** System properties take precedence over Spring's properties, those over the file, and the file over the defaults. */
 function resolveDriverConfig(
   { application, container, byPath }: ClientOrigin,
   { file, overrides, span }: DriverLayers,
   { skipped }: SettingProblems,
 ): ConfigValue | undefined {
-  const flat = file && flattenHocon(file, { byPath, folder: application?.folder ?? '' })
+  const flat = file && flattenHocon(file, { byPath, folder: application?.folder ?? '' }, replaceablePaths)
   for (const entry of flat?.skipped ?? []) skipped.push(entry)
   const systemProperties = (container?.systemProperties ?? []).map(property => ({
     path: property.name.split('.'),

@@ -1,5 +1,6 @@
 /** Flattens a HOCON file and the files that it includes into assignments, in the order in which they apply. */
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
+import { unknown } from '../../source/fact.ts'
 import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
 import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import type {
@@ -33,10 +34,19 @@ export interface HoconFiles {
   readonly folder: string
 }
 
-export function flattenHocon(root: SourceFile, sources: HoconFiles): FlatHocon {
+export const startsWith = (path: readonly string[], prefix: readonly string[]): boolean =>
+  prefix.length <= path.length && prefix.every((key, index) => key === path[index])
+
+/** An include of `file()` or `url()` makes the values at `replaceablePaths` unknown, until they are set again. */
+export function flattenHocon(
+  root: SourceFile,
+  sources: HoconFiles,
+  replaceablePaths: readonly (readonly string[])[] = [],
+): FlatHocon {
   const assignments: HoconAssignment[] = []
   const files = new Set([root])
   const skipped: SkippedInput[] = []
+  const assignedPaths = new Set<string>()
   let memberCount = 0
   let overridableCount = 0
   const addMembers = (members: readonly HoconMember[], prefix: readonly string[], includes: IncludeChain): void => {
@@ -60,6 +70,12 @@ export function flattenHocon(root: SourceFile, sources: HoconFiles): FlatHocon {
       reason: 'The included file was not read. It may change the settings of a client.',
     })
     overridableCount = assignments.length
+    if (!isExternal(include)) return
+    for (const path of replaceablePaths.filter(candidate => startsWith(candidate, prefix))) {
+      // Only a value that the file has set gets its own entry in the list of what was not analyzed.
+      const span = assignedPaths.has(path.join('.')) ? include.span : undefined
+      assignments.push({ path, value: unknown('the included file may replace it', span) })
+    }
   }
   const addField = (
     { value, isAppended, keySpan }: HoconField,
@@ -67,6 +83,7 @@ export function flattenHocon(root: SourceFile, sources: HoconFiles): FlatHocon {
     includes: IncludeChain,
   ): void => {
     const { scope } = includes
+    assignedPaths.add(path.join('.'))
     const assign = (parts: readonly HoconPart[], span = value.span) =>
       assignments.push({ path, scope, expression: { parts, span } })
     if (isAppended)
@@ -93,11 +110,11 @@ interface IncludeChain {
 }
 
 /** `file()` and `url()` depend on the machine that runs the application. */
-function findIncludedFile(
-  { name, source, span }: HoconInclude,
-  { byPath, folder }: HoconFiles,
-): SourceFile | undefined {
-  if (source === 'file' || source === 'url') return undefined
+const isExternal = ({ source }: HoconInclude): boolean => source === 'file' || source === 'url'
+
+function findIncludedFile(include: HoconInclude, { byPath, folder }: HoconFiles): SourceFile | undefined {
+  if (isExternal(include)) return undefined
+  const { name, source, span } = include
   const base = source === 'classpath' || name.startsWith('/') ? folder : dirName(span.file.path)
   const path = joinPath(base, name.replace(/^\//, ''))
   const file = byPath.get(path.endsWith('.conf') ? path : `${path}.conf`)

@@ -19,7 +19,7 @@ import {
   readLaunchValue,
   withFallback,
 } from './config-value.ts'
-import type { HoconAssignment } from './hocon-assignments.ts'
+import { type HoconAssignment, startsWith } from './hocon-assignments.ts'
 
 export interface HoconResolution {
   readonly assignments: readonly HoconAssignment[]
@@ -51,9 +51,6 @@ export function resolveHoconPath(resolution: HoconResolution, path: readonly str
   }
   return lookUp({ ...resolution, results: new Map(), active: new Set(), charge }, path, resolution.assignments.length)
 }
-
-const startsWith = (path: readonly string[], prefix: readonly string[]): boolean =>
-  prefix.length <= path.length && prefix.every((key, index) => key === path[index])
 
 /** Returns the value that the assignments before `end` give to a path. */
 function lookUp(resolver: Resolver, path: readonly string[], end: number): ConfigValue | undefined {

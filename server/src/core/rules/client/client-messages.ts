@@ -4,7 +4,13 @@ import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
-import { type Client, type ClientSetting, describeClient, type ExecutionProfile } from '../../model/client/client.ts'
+import {
+  type Client,
+  type ClientSetting,
+  describeClient,
+  describeOverride,
+  type ExecutionProfile,
+} from '../../model/client/client.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { type Entity, fileEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -60,15 +66,6 @@ export function* checkClients(
       }
     }
 }
-
-const unreadSources: ReadonlyMap<string, string> = new Map([
-  ['include', 'the included file that was not read'],
-  ['spring.config.import', 'the import that was not read'],
-  ['SPRING_CASSANDRA_*', 'a variable that was not read'],
-  ['SPRING_PROFILES_ACTIVE', 'an active Spring profile'],
-])
-
-const describeOverride = (variable: string): string => unreadSources.get(variable) ?? `\`${variable}\``
 
 /** Runs a check on each execution profile of each client. */
 export function checkProfiles(

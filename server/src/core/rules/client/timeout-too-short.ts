@@ -1,5 +1,6 @@
 /** Reports a request timeout of a client that is too short for the round trips of its consistency level. */
 
+import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
@@ -30,10 +31,11 @@ export default defineRule({
   rationale: joinSentences(
     'A request that waits for replicas in another datacenter takes at least one round trip, and a lightweight',
     'transaction takes several.',
+    'A read takes as long as a write, or up to three times as long if the replicas disagree and are repaired.',
     'The driver stops waiting after `basic.request.timeout`.',
     'Cassandra may still apply a write that timed out.',
   ),
-  remedy: 'Raise the timeout, or use a consistency level that local replicas can meet.',
+  remedy: 'Raise the timeout, with a margin for read repair, or use a consistency level that local replicas can meet.',
   errorMessages: ['Query timed out after …'],
   sources: ['Java driver: reference.conf, basic.request.timeout', 'Cassandra: ConsistencyLevel.blockFor'],
   invalid: `
@@ -115,14 +117,18 @@ function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubjec
   if (!target || clientDatacenter === undefined || consistency.kind !== 'known') return
   if (timeout.kind !== 'known' || timeout.value <= 0) return
   const paxos = getClusterAnalysisInput(cluster).simulated.paxos ?? 'v1'
-  const serialLevel = knownValue(serial) === 'LOCAL_SERIAL' ? 'LOCAL_SERIAL' : 'SERIAL'
-  const getMinMillis = (operation: 'write' | 'lwt') => {
+  // At a serial level, reads go through Paxos, and Cassandra rejects writes and lightweight transactions.
+  const readsOnly = isSerialLevel(consistency.value)
+  const serialLevel = knownValue(readsOnly ? consistency : serial) === 'LOCAL_SERIAL' ? 'LOCAL_SERIAL' : 'SERIAL'
+  const getMinMillis = (operation: 'write' | 'serialRead' | 'lwt') => {
     const request = { operation, level: consistency.value, serial: serialLevel, paxos, clientDatacenter } as const
     const result = computeRequestMinLatency(cluster, target.replication, request)
     return result?.kind === 'floor' ? result.time.minMillis : 0
   }
-  const isPlain = getMinMillis('write') * 2 > timeout.value
-  const millis = getMinMillis(isPlain ? 'write' : 'lwt')
+  // At any other level, a read has the same minimum latency as a write.
+  const plainMillis = getMinMillis(readsOnly ? 'serialRead' : 'write')
+  const isPlain = readsOnly || plainMillis * 2 > timeout.value
+  const millis = isPlain ? plainMillis : getMinMillis('lwt')
   if (millis * 2 <= timeout.value || (!isPlain && serial.kind !== 'known')) return
   const isCertain = millis >= timeout.value
   const level = isPlain ? consistency : serial
@@ -134,10 +140,18 @@ function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubjec
     basis: [timeout, level],
     message: joinSentences(
       `${name} has a timeout of ${formatDuration(timeout.value)}, but`,
-      isPlain ? `${consistency.value} requests` : `lightweight transactions at ${serialLevel}`,
+      isPlain ? describeRequests(consistency.value) : `lightweight transactions at ${serialLevel}`,
       `from datacenter ${clientDatacenter} take at least ${formatDuration(millis)} on the network alone.`,
-      isCertain ? 'They will always time out.' : 'A small delay will make them time out.',
+      describeEffect(isCertain, isPlain),
       `Raise the timeout to at least ${formatDuration(millis * 2)}.`,
     ),
   }
+}
+
+const describeRequests = (level: ConsistencyLevel): string => `${level} ${isSerialLevel(level) ? 'reads' : 'requests'}`
+
+/** A lightweight transaction whose condition is not met needs fewer round trips. */
+function describeEffect(isCertain: boolean, isPlain: boolean): string {
+  if (!isCertain) return 'A small delay will make them time out.'
+  return isPlain ? 'They will always time out.' : 'They will time out whenever their condition is met.'
 }

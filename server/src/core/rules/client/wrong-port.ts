@@ -1,8 +1,9 @@
-/** Reports contact points on a port on which the node does not accept clients. */
+/** Reports contact points on a port or address on which the node does not accept clients. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { classifyIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import type { ContactPoint } from '../../model/client/client.ts'
-import { findContactNodes } from '../../model/client/contact-nodes.ts'
+import { findContactNodes, isLocalHost } from '../../model/client/contact-nodes.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -16,20 +17,26 @@ export default defineRule({
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'contact point on the wrong port',
+  title: 'contact point on the wrong port or address',
   description: joinSentences(
     'Reports a contact point whose port is not the `native_transport_port` of its node.',
-    'Also reports a contact point without a port in application.conf.',
+    'Also reports a contact point without a port in application.conf, and one that is the `listen_address` of a node',
+    'with a different `rpc_address`.',
   ),
   rationale: joinSentences(
     'Clients connect to `native_transport_port`, which is 9042 by default.',
+    'Cassandra opens that port only on `rpc_address`.',
     'Port 7000 is for other nodes, and 7199 is for JMX.',
     'In application.conf, the driver ignores a contact point without a port.',
     'In Spring Boot properties, the port defaults to `spring.cassandra.port`.',
   ),
-  remedy: "Write each contact point as `host:port`, with the node's `native_transport_port`.",
+  remedy: "Write each contact point as `host:port`, with the node's `rpc_address` and `native_transport_port`.",
   errorMessages: ['Could not reach any contact point', 'Ignoring invalid contact point … (expecting host:port)'],
-  sources: ['cassandra.yaml: native_transport_port', 'Java driver: ContactPoints.extract'],
+  sources: [
+    'cassandra.yaml: native_transport_port',
+    'cassandra.yaml: rpc_address',
+    'Java driver: ContactPoints.extract',
+  ],
   invalid: `
 #- cluster: 1x3
 #- app/application.yml
@@ -61,6 +68,17 @@ spring:
 #                   ^^^^^^^^^^ info[client/wrong-port]: 9043
     local-datacenter: dc1
 `,
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 10.30.1.11
+#- app/application.yml
+spring:
+  cassandra:
+    contact-points: 10.20.1.11,10.20.1.12
+#                   ^^^^^^^^^^ warning[client/wrong-port]: 10.30.1.11
+    local-datacenter: dc1
+`,
   ],
   valid: `
 #- cluster: 1x3
@@ -71,7 +89,7 @@ spring:
     local-datacenter: dc1
     port: 9042
 `,
-  check: cluster => checkClients(cluster, checkPorts),
+  check: cluster => [...checkClients(cluster, checkPorts), ...checkClients(cluster, checkAddresses)],
 })
 
 const otherPorts: ReadonlyMap<number, string> = new Map([
@@ -119,6 +137,45 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
       return edits.size > 0 && isUniform ? [{ title, safe: isTotal, edits: [...edits.values()] }] : []
     },
   }
+}
+
+function* checkAddresses({ cluster, client, name }: ClientSubject): Generator<ClientViolation> {
+  const wrong = client.contactPoints.flatMap(point => {
+    const [node, second] = findContactNodes(cluster.nodes, client, point)
+    return node && !second && isInternodeOnly(node, point.host) ? { point, node } : []
+  })
+  const [first] = wrong
+  if (!first) return
+  const { point, node } = first
+  const rpcAddress = knownValue(node.addresses.rpc)!
+  const isTotal = wrong.length === client.contactPoints.length && !client.hasUnknownContactPoints
+  const others = wrong.map(entry => entry.node).filter(other => other !== node)
+  yield {
+    span: point.span,
+    effect: selectEffect({ isDefault: false, isTotal }),
+    basis: [point],
+    message: joinSentences(
+      msg`${name} contacts node ${node} at its listen_address, but the node accepts clients only on`,
+      `${rpcAddress} (rpc_address).`,
+      others.length > 0 && msg`[Node|Nodes] ${others} [has|have] the same problem.`,
+      isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
+      isLocalHost(rpcAddress)
+        ? 'Set rpc_address to an address that the client can reach.'
+        : `Replace ${point.host} with ${knownValue(node.addresses.broadcastRpc) ?? rpcAddress}.`,
+    ),
+  }
+}
+
+/** NAT may forward the address that a node broadcasts to clients, so that one is never reported. */
+function isInternodeOnly({ addresses }: Node, host: string): boolean {
+  const address = normalizeIpAddress(host)
+  const rpc = parseIpAddress(knownValue(addresses.rpc) ?? '')
+  if (!address || !rpc || classifyIpAddress(rpc) === 'unspecified' || addresses.broadcastRpc.kind === 'unknown')
+    return false
+  return (
+    address === knownValue(addresses.listen) &&
+    ![addresses.rpc, addresses.broadcastRpc].map(knownValue).includes(address)
+  )
 }
 
 /** Returns the client port of the nodes if the contact point certainly does not reach it. */

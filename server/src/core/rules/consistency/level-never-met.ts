@@ -1,8 +1,10 @@
 /** Reports a consistency level that needs more replicas than exist. */
 
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
+import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import {
@@ -119,14 +121,21 @@ workloads:
     for (const group of groups.values()) {
       const first = group[0]!
       const { healthyShortage, workload, use } = first
+      const assumed = listAssumedClientSettings(cluster).find(
+        ({ noun, keyspace: name, clients }) =>
+          name === keyspace.name &&
+          group.every(({ client }) => client !== undefined && clients.includes(client)) &&
+          (noun === 'keyspace' || (noun === 'local datacenter' && isLocalLevel(use.level))),
+      )
       yield {
         ...locateWorkloadUse(first),
-        effect: workload.levelsAssumed ? 'informs' : 'never-works',
+        effect: workload.levelsAssumed || assumed ? 'informs' : 'never-works',
         message: joinSentences(
           msg`${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(group)} will always fail,`,
           msg`even with every node up: ${describeMissingReplicas(healthyShortage)}.`,
           adviseOnUnmetLevel({ cluster, replication, level: use.level }, healthyShortage),
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'Alternatively, use another consistency level.',
+          assumed?.text,
         ),
         entities: [keyspace],
         relatedEntities: [
