@@ -41,7 +41,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail while one of the racks r1 and r2 in datacenter dc1 is down. Part of the data will be unavailable. One rack in dc1 holds at least 3 of 5 replicas. That is too many: 3 replicas in dc1 must respond, but only 2 are up. This affects clients in datacenter dc1. Use as many racks as the replication factor.',
+      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail while one of the racks r1 and r2 in datacenter dc1 is down. At least part of the data will be unavailable. One rack in dc1 holds at least 3 of 5 replicas. That is too many: 3 replicas in dc1 must respond, but only 2 are up. This affects clients in datacenter dc1. Use as many racks as the replication factor.',
     ])
   })
 

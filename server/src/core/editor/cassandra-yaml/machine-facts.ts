@@ -1,8 +1,9 @@
 /**
  * Known facts about a node's machine: heap size (configured, or derived from its memory), cores and data directories.
  */
-import { computeDefaultHeap } from '../../analysis/failure/heap-sizing.ts'
+import { computeDefaultHeap, getCalculatedHeap, usesHalfOfMemory } from '../../analysis/failure/heap-sizing.ts'
 import { memoize } from '../../cache/memoize.ts'
+import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -30,10 +31,17 @@ export const getMachineFacts: (node: Node) => MachineFacts = memoize(node => {
  * cores in the project config.
  */
 function getHeapBytes(node: Node): number | undefined {
-  const configured = getJvmFacts(node).maxHeapBytes
+  const { maxHeapBytes: configured, gc } = getJvmFacts(node)
   if (configured.kind !== 'absent') return knownValue(configured)
   const { memoryBytes, cores } = node.config
   if (memoryBytes === undefined || cores === undefined) return undefined
+  const { version } = node
+  if (usesHalfOfMemory(version)) {
+    const { share, maxBytes } = getCalculatedHeap(version, knownValue(gc) === 'CMS')
+    return Math.min(Math.floor((memoryBytes * share) / MiB) * MiB, maxBytes)
+  }
+  const isFormulaKnown = isCertainlyBefore(version, '5.0') || isVersionCertainlySince(version, '5.0')
+  if (!isFormulaKnown) return undefined
   return computeDefaultHeap(Math.floor(memoryBytes / MiB), cores).heap * MiB
 }
 

@@ -140,7 +140,12 @@ export function formatSeedAddress(node: Node): string | undefined {
   // A seed without a port is reached on the local storage port, which the replicas of a container share.
   const port = knownValue(node.storagePort) ?? (node.deployed?.pod ? 7000 : undefined)
   if (address === undefined || isLoopback(address) || port === undefined) return undefined
-  if (port === 7000) return address
+  return formatSeedEntry(address, port === 7000 ? undefined : port)
+}
+
+/** Formats a seed list entry. An IPv6 address needs brackets if a port follows it. */
+export function formatSeedEntry(address: string, port: number | undefined): string {
+  if (port === undefined) return address
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 }
 

@@ -1,6 +1,7 @@
 /** Message text for requests that fail while a node, rack, tunnel or gateway is down. */
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { capitalize } from '../../format/text-format.ts'
+import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import type { WorkloadUseTolerance } from '../../simulation/workload-tolerance.ts'
 import { formatDatacenters, formatShare } from '../workload-messages.ts'
@@ -12,6 +13,22 @@ import { formatDatacenters, formatShare } from '../workload-messages.ts'
 export function describeUnreachableReplicas({ short, share }: SinglePointOfFailure): string {
   const portion = share === undefined || share > 0.9995 ? '' : `for ${formatShare(share)} of the data, `
   return capitalize(`${portion}${describeReplicaShortage(short, true)}.`)
+}
+
+/** Says how much data the failure of any one of the given nodes or racks affects, as the subject of a sentence. */
+export function describeAffectedData(keyspace: Keyspace, failures: readonly SinglePointOfFailure[]): string {
+  if (failures.every(({ share }) => share !== undefined && share <= 0.9995)) return 'Part of the data'
+  // The share belongs to the worst unit, so it says nothing about any other node.
+  const affectsAll = failures.every(
+    failure => isEveryNodeReplica(keyspace, failure) || (failure.kind === 'rack' && (failure.share ?? 0) > 0.9995),
+  )
+  return affectsAll ? 'All of the data' : 'At least part of the data'
+}
+
+function isEveryNodeReplica({ cluster, replication }: Keyspace, { datacenter, placed }: SinglePointOfFailure): boolean {
+  if (!cluster || !isClusterComplete(cluster)) return false
+  const scope = replication.kind === 'simple' ? cluster : cluster.datacenters.find(({ name }) => name === datacenter)
+  return scope !== undefined && placed >= scope.nodes.length
 }
 
 /** Names the datacenters of the clients in one sentence. Returns false if the clients can be anywhere. */

@@ -16,7 +16,7 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedClients } from './failure-messages.ts'
+import { describeAffectedClients, describeAffectedData } from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-node',
@@ -27,7 +27,7 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'consistency level that fails with one node down',
   description: joinSentences(
-    'Reports client requests that fail for part of the data while a single node is down.',
+    'Reports client requests that fail for some or all of the data while a single node is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
@@ -92,7 +92,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         message: joinSentences(
           msg`${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
           msg`while any one node${datacenterClause} is down.`,
-          `Part of the data ${modal} be unavailable: ${describeReplicaShortage(worst.short)}.`,
+          `${describeAffectedData(keyspace, failures)} ${modal} be unavailable: ${describeReplicaShortage(worst.short)}.`,
           describeAffectedClients(uses),
           workload.levelsAssumed ? describeAssumedLevel(workload) : describeRemedies(request, shortages),
         ),

@@ -3,6 +3,7 @@
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
@@ -15,7 +16,7 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedClients } from './failure-messages.ts'
+import { describeAffectedClients, describeAffectedData } from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-rack',
@@ -26,7 +27,7 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'requests that fail with one rack down',
   description: joinSentences(
-    'Reports client requests that fail, or may fail, for part of the data while a single rack is down.',
+    'Reports client requests that fail, or may fail, for some or all of the data while a single rack is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
@@ -105,16 +106,24 @@ workloads:
         message: joinSentences(
           `${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
           `while ${failures.map(describeRacks).join(' or ')} is down.`,
-          `Part of the data ${modal} be unavailable.`,
+          `${describeAffectedData(keyspace, failures)} ${modal} be unavailable.`,
           ...failures.map(describeReplicasInRack),
           describeAffectedClients(uses),
-          levelsAssumed ? describeAssumedLevel(workload) : 'Use as many racks as the replication factor.',
+          levelsAssumed ? describeAssumedLevel(workload) : describeRemedy(keyspace),
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }
     }
   },
 })
+
+function describeRemedy({ replication }: Keyspace): string {
+  if (replication.kind !== 'simple') return 'Use as many racks as the replication factor.'
+  return joinSentences(
+    'SimpleStrategy ignores racks. Use NetworkTopologyStrategy, with as many racks as the replication factor.',
+    'That change can move replicas, so reads can miss data until a full repair has finished.',
+  )
+}
 
 function describeRacks({ datacenter, units, certainty }: SinglePointOfFailure): string {
   const racks =

@@ -1,14 +1,15 @@
 /** Reports a heap that takes more than half of the node's memory. Cassandra also needs memory outside the heap. */
 
+import { getCalculatedHeap } from '../../analysis/failure/heap-sizing.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
 import { createSpan, getSpanText, type Located } from '../../source/span.ts'
 import { describeNode } from '../node-messages.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { getCalculatedHeap } from './heap-table.ts'
 
 export default defineRule({
   id: 'jvm/heap-beyond-memory',
@@ -27,7 +28,8 @@ export default defineRule({
     'If too little memory is left, the node swaps or is killed by the operating system.',
     'If no heap size is set, cassandra-env.sh calculates the heap size from the memory of the host.',
     'The script ignores the memory limit of the container.',
-    'It uses a quarter of the host memory, or half in Cassandra 5.0 and later.',
+    'Since Cassandra 5.0.4, it uses half of the host memory, up to 31 GiB (15.5 GiB with CMS).',
+    'Earlier versions use a quarter, up to 8 GiB. On a host with less than 4 GiB, they use half, up to 1 GiB.',
   ),
   remedy: 'Set the heap to at most half of the memory. A quarter is common.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
@@ -135,7 +137,7 @@ const smallLimitBytes = 2 * 2 ** 30
 
 /** cassandra-env.sh reads the memory of the host with `free`, which does not know the limit of the container. */
 function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Violation> {
-  const { share, maxBytes } = getCalculatedHeap(node.version)
+  const { share, maxBytes } = getCalculatedHeap(node.version, knownValue(getJvmFacts(node).gc) === 'CMS')
   const hostMemory = node.config.memoryBytes ?? Number.POSITIVE_INFINITY
   if (limit.value > Math.min(maxBytes, hostMemory * share)) return
   yield {

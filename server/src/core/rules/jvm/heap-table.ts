@@ -1,5 +1,4 @@
 /** Heap sizes, in bytes, at which the JVM or its garbage collectors change behavior. */
-import { type CassandraVersion, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import type { GarbageCollector } from '../../model/node/jvm-facts.ts'
 
 const mebibyte = 2 ** 20
@@ -19,13 +18,3 @@ export const minUncompressedHeapBytes: Partial<Readonly<Record<GarbageCollector,
 
 /** Above this size, collectors that stop the world to collect a whole generation may cause long pauses. */
 export const largeHeapBytes = 16 * gibibyte
-
-/**
- * The heap that cassandra-env.sh calculates: a share of the host's memory, up to a maximum. For an unknown version, it
- * is the smaller of the two formulas.
- */
-export function getCalculatedHeap(version: CassandraVersion): { readonly share: number; readonly maxBytes: number } {
-  return isVersionCertainlySince(version, '5.0')
-    ? { share: 1 / 2, maxBytes: 31 * gibibyte }
-    : { share: 1 / 4, maxBytes: 8 * gibibyte }
-}

@@ -26,7 +26,7 @@ export default defineRule({
   ),
   sources: [
     'Apache Cassandra documentation: Hardware choices, Memory',
-    'cassandra-env.sh: calculate_heap_sizes (at most 8192 MB)',
+    'cassandra-env.sh: calculate_heap_sizes (at most 8192 MB before 5.0.4, and 31744 MB since)',
   ],
   supersededBy: [
     { rule: 'jvm/heap-beyond-memory', sharing: 'node' },

@@ -58,7 +58,12 @@ CREATE KEYSPACE shop WITH replication =
     if (replication.kind !== 'network-topology' || !map || !isReplicationStatementAccepted(keyspace)) return
     const hasImplicitRf = map.entries.some(({ key }) => key.text === 'replication_factor')
     if (hasImplicitRf) return
-    const keepsEntry = version.candidates.every(series => !hasReplicationBehavior('drops-zero-factors', series))
+    const keepingSeries = version.candidates.filter(series => !hasReplicationBehavior('drops-zero-factors', series))
+    const keepsEntry = keepingSeries.length === version.candidates.length
+    const otherEffect =
+      keepingSeries.length > 0
+        ? 'so EACH_QUORUM requests will always fail if the cluster runs Cassandra 3.x. Later versions drop this entry.'
+        : 'so Cassandra will drop this entry.'
     for (const [i, entry] of map.entries.entries()) {
       if (entry.key.text === 'class' || entry.value?.text !== '0' || entry.key.placeholder) continue
       const datacenter = entry.key.text
@@ -68,7 +73,7 @@ CREATE KEYSPACE shop WITH replication =
         effect: keepsEntry ? 'breaks-later' : 'tidies',
         message: joinSentences(
           `Keyspace ${code(name)} has RF 0 in datacenter ${datacenter},`,
-          keepsEntry ? 'so EACH_QUORUM requests will always fail.' : 'so Cassandra will drop this entry.',
+          keepsEntry ? 'so EACH_QUORUM requests will always fail.' : otherEffect,
           'Remove the datacenter from the replication map.',
         ),
         entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, datacenter)],

@@ -26,7 +26,7 @@ export default defineRule({
   rationale: joinSentences(
     'Without TLS, anyone on the network path can read queries, data and passwords.',
     'A tunnel between the nodes protects clients only if they connect to an address inside that tunnel.',
-    'If native_transport_port_ssl is set, only that port uses TLS.',
+    'If native_transport_port_ssl differs from native_transport_port, only that port uses TLS.',
     'The regular client port stays open and unencrypted.',
   ),
   remedy: joinSentences(
@@ -133,6 +133,11 @@ function describeRemedy(node: Node): string {
       )
 }
 
-const hasSeparateTlsPort = (node: Node): boolean =>
-  knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true &&
-  getNumberSetting(node, 'native_transport_port_ssl').kind === 'known'
+function hasSeparateTlsPort(node: Node): boolean {
+  const tlsPort = knownValue(getNumberSetting(node, 'native_transport_port_ssl'))
+  return (
+    knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true &&
+    tlsPort !== undefined &&
+    tlsPort !== knownValue(getNumberSetting(node, 'native_transport_port'))
+  )
+}

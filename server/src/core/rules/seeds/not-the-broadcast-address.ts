@@ -3,11 +3,12 @@
  */
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import { formatSeedEntry, getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import type { Node } from '../../model/node/node.ts'
+import type { Node, SeedEntry } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { Span } from '../../source/span.ts'
+import type { Located } from '../../source/span.ts'
+import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLoopback } from '../shared-supersessions.ts'
 
@@ -42,7 +43,7 @@ seed_provider:
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const seedsByAddress = new Map<string, { readonly target: Node; readonly spans: Span[] }>()
+    const seedsByAddress = new Map<string, { readonly target: Node; readonly entries: Located<SeedEntry>[] }>()
     for (const seeds of getResolvedSeedMap(cluster).editableLists.values())
       for (const { entry, target } of seeds) {
         if (typeof target === 'string') continue
@@ -56,30 +57,29 @@ seed_provider:
         )
           continue
         const existing = seedsByAddress.get(address)
-        if (!existing) seedsByAddress.set(address, { target, spans: [entry.span] })
-        else if (!existing.spans.some(span => span.file === entry.span.file)) existing.spans.push(entry.span)
+        if (!existing) seedsByAddress.set(address, { target, entries: [entry] })
+        else if (!existing.entries.some(({ span }) => span.file === entry.span.file)) existing.entries.push(entry)
       }
-    for (const [address, { target, spans }] of seedsByAddress) {
+    for (const [address, { target, entries }] of seedsByAddress) {
       const replacement = knownValue(target.addresses.broadcast)!
+      const first = entries[0]!
+      const firstReplacement = formatSeedEntry(replacement, first.value.port)
       yield {
-        span: spans[0]!,
+        span: first.span,
         message: joinSentences(
           msg`Seed ${address} is the listen address of node ${target}, not its broadcast address ${replacement}.`,
           msg`Node ${target} will not recognize itself as a seed.`,
           msg`If all nodes start at once, node ${target} will have to wait until another seed is up.`,
-          msg`Change the seed entry to ${code(replacement)}.`,
+          msg`Change the seed entry to ${code(firstReplacement)}.`,
         ),
-        related: spans.slice(1, 20).map(span => ({ span, message: 'same seed in another list' })),
+        related: entries.slice(1, 20).map(({ span }) => ({ span, message: 'same seed in another list' })),
         entities: [target],
         relatedEntities: [nodeSettingEntity(target, 'seed_provider')],
         fixes: () => [
           {
-            title: `Replace with ${replacement}`,
+            title: `Replace with ${firstReplacement}`,
             safe: true,
-            edits: spans.map(span => ({
-              span,
-              newText: replacement.includes(':') && /:\d+$/.test(address) ? `[${replacement}]` : replacement,
-            })),
+            edits: entries.map(({ span, value }) => replaceSpan(span, formatSeedEntry(replacement, value.port))),
           },
         ],
       }

@@ -3,7 +3,7 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import { formatSeedEntry, getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
@@ -74,6 +74,7 @@ seed_provider:
 
 interface SeedLocation {
   readonly span: Span
+  readonly port: number | undefined
   readonly node: Node
 }
 
@@ -91,7 +92,7 @@ function findUnknownSeeds(cluster: Cluster): ReadonlyMap<string, readonly SeedLo
       if (target !== 'stranger' || configuredAddresses.has(entry.value.address!)) continue
       const locations = unknownSeeds.get(entry.value.address!) ?? []
       if (!locations.some(location => location.span.file === entry.span.file))
-        locations.push({ span: entry.span, node })
+        locations.push({ span: entry.span, port: entry.value.port, node })
       unknownSeeds.set(entry.value.address!, locations)
     }
   }
@@ -118,7 +119,7 @@ function buildFixes(
     {
       title: msg`Replace with ${suggestion}`,
       safe: false,
-      edits: locations.map(({ span }) => replaceSpan(span, suggestion)),
+      edits: locations.map(({ span, port }) => replaceSpan(span, formatSeedEntry(suggestion, port))),
     },
   ]
 }

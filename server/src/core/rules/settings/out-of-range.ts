@@ -1,8 +1,12 @@
 /** Reports a number outside the range that the node's Cassandra version accepts. */
 
+import { findConfigClassProperty } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { findLegacyMaximum } from '../../validation/cassandra-yaml/load/legacy-converters.ts'
+import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
@@ -18,7 +22,7 @@ export default defineRule({
   description:
     'Reports a number in cassandra.yaml that is too small or too large for the Cassandra version of the node.',
   rationale: 'Cassandra checks these ranges before it opens any port, and will not start if a value is out of range.',
-  remedy: 'Set a value within the range that the message gives.',
+  remedy: 'Set a value within the limit that the message gives.',
   errorMessages: [
     'phi_convict_threshold must be between 5 and 16, but was …',
     'concurrent_reads must be at least 2, but was …',
@@ -51,7 +55,7 @@ seed_provider:
         span: error.span,
         message: joinSentences(
           `Cassandra will not start because ${quoteSettingValue(error.path, error.text ?? '')} is out of range`,
-          `for ${error.path}. Expected ${describeExpectedType(node.version.series, error.type)}.${error.suffix}`,
+          `for ${error.path}. Expected ${describeLimit(node.version.series, error)}.${error.suffix}`,
         ),
         entities: [nodeSettingEntity(node, error.path)],
       }
@@ -76,3 +80,14 @@ seed_provider:
     }
   },
 })
+
+/** Describes the limit of the Java type that a number violates. The startup checks can restrict a setting further. */
+function describeLimit(series: VersionSeries, { type, owner, path, text, quantityProblem }: SettingLoadError): string {
+  if (type === 'OptionaldPositiveInt') return 'a positive integer or -1'
+  if (quantityProblem === 'grammar' || quantityProblem === 'unit-too-small') return describeExpectedType(series, type)
+  const resolved = findConfigClassProperty(series, owner, path.slice(path.lastIndexOf('.') + 1))
+  const legacyMax = resolved && findLegacyMaximum(resolved)
+  const typeMax = type === 'int' || type === 'Integer' ? 2n ** 31n - 1n : 2n ** 63n - 1n
+  if (text?.startsWith('-')) return `a value of at least ${legacyMax === undefined ? -typeMax - 1n : 0}`
+  return `a value of at most ${legacyMax !== undefined && legacyMax < typeMax ? legacyMax : typeMax}`
+}

@@ -70,12 +70,13 @@ endpoint_snitch: SimpleSnitch
     yield {
       span: isFromVariable ? dcSpan : (findFactSpan(first.snitch) ?? first.span),
       message: joinSentences(
-        msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
-        'because SimpleSnitch puts every node in datacenter datacenter1, rack rack1.',
+        describeEffect(cluster, nodes, names),
         isFromVariable
           ? adviseGossipingSnitch(first)
           : 'On new nodes, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
-        'Nodes that already have data must stay in datacenter1 and rack1.',
+        nodes.length < cluster.nodes.length
+          ? 'A node that already has data and uses SimpleSnitch must stay in datacenter1 and rack1.'
+          : 'Nodes that already have data must stay in datacenter1 and rack1.',
       ),
       related: [
         ...[...datacenters.values()]
@@ -93,6 +94,19 @@ endpoint_snitch: SimpleSnitch
     }
   },
 })
+
+function describeEffect(cluster: Cluster, nodes: readonly Node[], names: readonly string[]): string {
+  if (nodes.length < cluster.nodes.length)
+    return joinSentences(
+      msg`[Node|Nodes] ${nodes} will have no replicas`,
+      msg`for [datacenter|datacenters] ${names},`,
+      'because SimpleSnitch puts a node in datacenter datacenter1, rack rack1.',
+    )
+  return joinSentences(
+    msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
+    'because SimpleSnitch puts every node in datacenter datacenter1, rack rack1.',
+  )
+}
 
 /** Collects the datacenters other than datacenter1 that rackdc files, foretell.yaml or keyspaces refer to. */
 function collectReferencedDatacenters(cluster: Cluster, nodes: readonly Node[]): ReadonlyMap<string, Located<string>> {

@@ -9,7 +9,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type WorkloadOperation } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNumberSetting } from '../../model/node/setting.ts'
+import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { findLinkWithRoundTrip } from '../workload-messages.ts'
@@ -201,7 +201,7 @@ function checkTimeout(cluster: Cluster, setting: string, wait: WorkloadWait): Vi
     message: joinSentences(
       `${description} waits for datacenter ${wait.remote}.`,
       `The round trip from datacenter ${wait.client} takes ${formatDuration(wait.millis)}.`,
-      `On ${nodesText}, ${setting} is only ${formatDuration(first.millis)},`,
+      `On ${nodesText}, ${getNodeSettingName(first.node, setting)} is only ${formatDuration(first.millis)},`,
       alwaysTimesOut ? `so ${attempts} will always time out.` : `so a short delay will make ${attempts} time out.`,
       'Raise the timeout to several times the round trip.',
     ),

@@ -52,16 +52,22 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         datacenter.config?.state === undefined &&
         (datacenter.config?.role ?? 'operational') === 'operational',
     )
-    const [first, ...others] = operational
-    if (!first) return
+    if (operational.length < 2) return
     const keyspaceFactors = cluster.keyspaces.flatMap(keyspace => getReplicationFactors(keyspace) ?? [])
-    for (const other of others) {
-      const hasSameRf = keyspaceFactors.some(factors => {
-        const rf = factors.get(first.name)?.total ?? 0
-        return rf > 0 && factors.get(other.name)?.total === rf
+    const hasSameRf = (a: Datacenter, b: Datacenter) =>
+      keyspaceFactors.some(factors => {
+        const rf = factors.get(a.name)?.total ?? 0
+        return rf > 0 && factors.get(b.name)?.total === rf
       })
-      const ratio = Math.max(first.nodes.length, other.nodes.length) / Math.min(first.nodes.length, other.nodes.length)
-      if (!hasSameRf || (first.racks.length === other.racks.length && ratio <= 2)) continue
+    const reportedAgainst = new Map<Datacenter, Datacenter>()
+    for (const [i, other] of operational.entries()) {
+      const first = operational.slice(0, i).find(earlier => {
+        // A datacenter that differs from several similar ones is reported only once.
+        const reference = reportedAgainst.get(earlier)
+        return isAsymmetric(earlier, other) && hasSameRf(earlier, other) && !(reference && hasSameRf(reference, other))
+      })
+      if (!first) continue
+      reportedAgainst.set(other, first)
       yield {
         span: other.span,
         message: joinSentences(
@@ -76,6 +82,11 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     }
   },
 })
+
+function isAsymmetric(a: Datacenter, b: Datacenter): boolean {
+  const ratio = Math.max(a.nodes.length, b.nodes.length) / Math.min(a.nodes.length, b.nodes.length)
+  return a.racks.length !== b.racks.length || ratio > 2
+}
 
 function describeTopology(datacenter: Datacenter): string {
   return `${pluralize(datacenter.nodes.length, 'node')} in ${pluralize(datacenter.racks.length, 'rack')}`

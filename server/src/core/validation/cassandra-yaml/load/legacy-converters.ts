@@ -102,6 +102,15 @@ export function findLegacyConverterUnit({ renamed, property }: ResolvedSettingSc
   }
 }
 
+/** Returns the largest number under an old name that fits the type of the new setting. Undefined without a unit. */
+export function findLegacyMaximum(resolved: ResolvedSettingSchema): bigint | undefined {
+  const unit = findLegacyConverterUnit(resolved)
+  const type = findQuantityType(resolved.property.type)
+  if (!unit || !type) return undefined
+  const ratio = Math.round(unit.amount / toBaseAmount(1n, type.minUnit, type.kind))
+  return ratio < 1 ? undefined : (type.bound - 1n) / BigInt(ratio)
+}
+
 /**
  * Returns the unit of an old name, from its converter in 4.1 or later. Before 4.1, only the name indicates the unit.
  */

@@ -130,7 +130,7 @@ const reserveSettings = [
   'internode_application_send_queue_reserve_global_capacity',
 ]
 /** The largest heap size that cassandra-env.sh computes. */
-const maxComputedHeapBytes = 8192 * 1048576
+const getMaxComputedHeapBytes = ({ series }: StartupConfig): number => (isSince(series, '5.0') ? 31744 : 8192) * 1048576
 
 function* validateMessageSizes(config: StartupConfig): Iterable<StartupError> {
   const internode = getKnownAmount(config, 'internode_max_message_size')
@@ -157,7 +157,7 @@ const inFlightLimits = [
 function getInFlightLimit(config: StartupConfig, { name, heapDivisor }: (typeof inFlightLimits)[number]): number {
   const limit = getStartupSettingAmount(config, name)
   if (limit.kind === 'absent')
-    return Math.floor((config.environment.maxHeapBytes ?? maxComputedHeapBytes) / heapDivisor)
+    return Math.floor((config.environment.maxHeapBytes ?? getMaxComputedHeapBytes(config)) / heapDivisor)
   return knownValue(limit) ?? Infinity
 }
 
