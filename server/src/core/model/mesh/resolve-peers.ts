@@ -20,6 +20,7 @@ import {
 import { knownValue } from '../../source/fact.ts'
 import { parseKeyPlaceholder } from '../../source/placeholder.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
+import { countCommonFolders } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
 import { getHostFolder } from '../node/node-draft.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
@@ -112,7 +113,7 @@ function findNearestInterface(
 ): MeshInterfaceDraft | undefined {
   if (candidates.length <= 1) return candidates[0]
   const ranked = candidates
-    .map(candidate => ({ candidate, common: countSharedFolders(iface, candidate) }))
+    .map(candidate => ({ candidate, common: countCommonFolders(iface.file.file.path, candidate.file.file.path) }))
     .sort((a, b) => b.common - a.common)
   return ranked[0]!.common > ranked[1]!.common || areCopies(ranked.map(({ candidate }) => candidate))
     ? ranked[0]!.candidate
@@ -125,14 +126,6 @@ function areCopies(interfaces: readonly MeshInterfaceDraft[]): boolean {
     new Set(interfaces.map(iface => iface.addresses.map(assigned => formatIpAddress(assigned.address)).join())).size ===
     1
   )
-}
-
-function countSharedFolders(a: MeshInterface, b: MeshInterface): number {
-  const [segmentsA, segmentsB] = [a.file.file.path.split('/'), b.file.file.path.split('/')]
-  let common = 0
-  while (common < segmentsA.length - 1 && common < segmentsB.length - 1 && segmentsA[common] === segmentsB[common])
-    common++
-  return common
 }
 
 // Heuristics for interfaces whose private key is not in the files
@@ -312,12 +305,13 @@ function couldBePeers(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
   const [hostA, hostB] = [getInventoryHost(a), getInventoryHost(b)]
   if (hostA && hostB && !(a.node && b.node && areInSameCluster(a.node, b.node)))
     return hostA.inventory === hostB.inventory && hostA.name !== hostB.name
-  if (a.node && b.node) return areInSameCluster(a.node, b.node) || countSharedFolders(a, b) > 0
+  const sharesFolder = countCommonFolders(a.file.file.path, b.file.file.path) > 0
+  if (a.node && b.node) return areInSameCluster(a.node, b.node) || sharesFolder
   const sharesNetwork = a.addresses.some(assigned =>
     b.addresses.some(other => isShareableSubnet(assigned.network) && isSamePrefix(assigned.network, other.network)),
   )
   return (
-    (countSharedFolders(a, b) > 0 && (sharesNetwork || a.interfaceName === b.interfaceName)) ||
+    (sharesFolder && (sharesNetwork || a.interfaceName === b.interfaceName)) ||
     (sharesNetwork && haveParallelPaths(a, b)) ||
     (areInTopLevelHostFolders(a, b) && allowsAddressOf(a, b) && allowsAddressOf(b, a))
   )
