@@ -57,7 +57,6 @@ export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: 
     .filter(file => !file.template)
     .map(file => {
       const node = owners.get(file)
-      const inventoryAddress = normalizeIpAddress(getInventoryHost({ file })?.address ?? '')
       const header = file.interface.headers[0] ?? file.peers[0]?.header ?? createSpan(file.file, 0, 0)
       return {
         file,
@@ -67,14 +66,20 @@ export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: 
         publicKey: findPublicKey(file),
         addresses: getInterfaceAddresses(file),
         peers: [],
-        underlayAddresses: new Set([
-          ...(node?.knownAddresses ?? (inventoryAddress ? [inventoryAddress] : [])),
-          ...listAddressesMentionedInHooks(file),
-        ]),
+        underlayAddresses: new Set(listOwnAddresses({ file, node })),
         span: header,
       }
     })
     .sort((a, b) => compareStrings(a.file.file.path, b.file.file.path))
+}
+
+/** Lists the addresses that a host's own configuration gives it, regardless of the endpoints that its peers use. */
+export function listOwnAddresses({ file, node }: Pick<MeshInterface, 'file' | 'node'>): readonly string[] {
+  const inventoryAddress = normalizeIpAddress(getInventoryHost({ file })?.address ?? '')
+  return [
+    ...(node?.knownAddresses ?? (inventoryAddress ? [inventoryAddress] : [])),
+    ...listAddressesMentionedInHooks(file),
+  ]
 }
 
 /** Returns the addresses of an interface: those in Address, and those that hooks add with ip(8). Memoized by file. */

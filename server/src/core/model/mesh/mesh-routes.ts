@@ -30,8 +30,8 @@ export function findPeerForAddress(iface: MeshInterface, address: IpAddress): Me
 const routingDaemonPattern = /\b(?:bird[6c]?|frr|vtysh|bgpd|ospfd|babeld|quagga|zebra|olsrd|batctl|nebula)\b/i
 
 /** Checks whether wg-quick adds routes for AllowedIPs to the main routing table. */
-export function routesAllowedIps(iface: MeshInterface): boolean {
-  const table = knownValue(iface.file.interface.table)
+export function routesAllowedIps({ file }: Pick<MeshInterface, 'file'>): boolean {
+  const table = knownValue(file.interface.table)
   return table === undefined || table === 'auto' || table === 'main' || table === '254'
 }
 

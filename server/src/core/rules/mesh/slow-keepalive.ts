@@ -17,7 +17,7 @@ export default defineRule({
   versions: 'all',
   title: 'missing or slow WireGuard keepalive',
   description: joinSentences(
-    'Reports a PersistentKeepalive above 25 seconds, if the other side of the tunnel has no Endpoint.',
+    'Reports a PersistentKeepalive of 30 seconds or more, if the other side of the tunnel has no Endpoint.',
     'The other side then depends on these keepalives to reach this host.',
     'Also reports a missing keepalive between two Cassandra nodes.',
   ),
@@ -100,7 +100,7 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
   const { remote, iface, reverse } = peer
   const interval = knownValue(peer.section.keepalive)
   const setting = findKeepaliveSetting(peer)
-  if (!remote || !setting || interval === undefined || interval <= 25 || reverse?.section.endpoint.kind !== 'absent')
+  if (!remote || !setting || interval === undefined || interval < 30 || reverse?.section.endpoint.kind !== 'absent')
     return undefined
   const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote)]
   return {

@@ -18,7 +18,7 @@ export default defineRule({
   versions: 'all',
   title: 'same route on two WireGuard interfaces of a host',
   description: joinSentences(
-    'Reports a Cassandra node where two WireGuard interfaces need a route for the same prefix.',
+    'Reports a Cassandra node where two WireGuard interfaces need a route for the same prefix in one routing table.',
     'The prefix can come from Address or from AllowedIPs.',
   ),
   rationale: joinSentences(
@@ -97,6 +97,7 @@ interface Route {
   readonly iface: MeshInterface
   readonly prefix: IpPrefix
   readonly span: Span
+  readonly table: string
   /**
    * Whether `ip route add` creates the route, which fails if it already exists. The route of an interface address is
    * added without an error.
@@ -105,46 +106,59 @@ interface Route {
 }
 
 function* checkHost(host: MeshHost): Generator<Violation> {
-  const routes = new Map<string | number, Route>()
+  const routes = new Map<string, Route>()
   for (const iface of host.interfaces)
     for (const route of listRoutes(iface)) {
-      const key = getIpPrefixMapKey(route.prefix)
+      const key = `${route.table} ${formatIpPrefix(route.prefix)}`
       const existing = routes.get(key)
       if (!existing) routes.set(key, route)
       if (!existing || existing.iface === iface || areAlternatives(existing.iface, iface)) continue
-      const failsToStart = existing.isExplicit || route.isExplicit
-      // Report the route that `ip route add` creates, because it fails if it comes second.
-      const [offender, other] = route.isExplicit || !existing.isExplicit ? [route, existing] : [existing, route]
-      const prefix = formatIpPrefix(route.prefix)
-      yield {
-        span: offender.span,
-        message: joinSentences(
-          msg`On host ${host}, this interface and interface ${other.iface.interfaceName} both route ${prefix}.`,
-          failsToStart
-            ? 'If this interface starts second, it will fail with "File exists", and wg-quick will remove it.'
-            : 'All packets for this prefix will go to only one of the two interfaces.',
-          'Give each interface its own networks.',
-        ),
-        related: [{ span: other.span, message: msg`the same route on interface ${other.iface.interfaceName}` }],
-        entities: [ipPrefixEntity(offender.iface.file, prefix)],
-        relatedEntities: [hostEntity(offender.iface)],
-      }
+      const violation = checkRoutePair(host, existing, route)
+      if (violation) yield violation
     }
 }
 
+function checkRoutePair(host: MeshHost, existing: Route, route: Route): Violation | undefined {
+  // In IPv6, the route of an address has a lower metric than an explicit route, so both can exist.
+  const failsToStart =
+    route.prefix.family === 6 ? existing.isExplicit && route.isExplicit : existing.isExplicit || route.isExplicit
+  // With a separate table, policy routing decides which interface gets the packets.
+  if (!failsToStart && ![existing.iface, route.iface].every(routesAllowedIps)) return undefined
+  // Report the route that `ip route add` creates, because it fails if it comes second.
+  const [offender, other] = route.isExplicit || !existing.isExplicit ? [route, existing] : [existing, route]
+  const prefix = formatIpPrefix(route.prefix)
+  const destination = route.table === 'main' ? prefix : `${prefix} in table ${route.table}`
+  return {
+    span: offender.span,
+    message: joinSentences(
+      msg`On host ${host}, this interface and interface ${other.iface.interfaceName} both route ${destination}.`,
+      failsToStart
+        ? 'If this interface starts second, it will fail with "File exists", and wg-quick will remove it.'
+        : 'All packets for this prefix will go to only one of the two interfaces.',
+      'Give each interface its own networks.',
+    ),
+    related: [{ span: other.span, message: msg`the same route on interface ${other.iface.interfaceName}` }],
+    entities: [ipPrefixEntity(offender.iface.file, prefix)],
+    relatedEntities: [hostEntity(offender.iface)],
+  }
+}
+
 function* listRoutes(iface: MeshInterface): Generator<Route> {
-  if (knownValue(iface.file.interface.table) === 'off' || !routesAllowedIps(iface)) return
+  const setting = knownValue(iface.file.interface.table) ?? 'auto'
+  if (setting === 'off' || iface.file.interface.table.kind === 'unknown') return
+  const table = routesAllowedIps(iface) ? 'main' : setting
   const networks = iface.addresses.filter(({ network, entry }) => entry && isShareableSubnet(network))
-  for (const { network, span } of networks) yield { iface, prefix: network, span, isExplicit: false }
+  for (const { network, span } of networks) yield { iface, prefix: network, span, table: 'main', isExplicit: false }
   const seen = new Set<string | number>()
   for (const peer of iface.peers)
     for (const { prefix, entry } of peer.prefixes) {
       const key = getIpPrefixMapKey(prefix)
-      // A default route goes into a separate routing table.
-      if (prefix.length === 0 || seen.has(key) || networks.some(({ network }) => prefixContains(network, prefix)))
-        continue
+      // Only with `Table = auto` does wg-quick skip a covered prefix and give a default route a table of its own.
+      const isSkipped =
+        setting === 'auto' && (prefix.length === 0 || networks.some(({ network }) => prefixContains(network, prefix)))
+      if (isSkipped || seen.has(key)) continue
       seen.add(key)
-      yield { iface, prefix, span: entry.span, isExplicit: true }
+      yield { iface, prefix, span: entry.span, table, isExplicit: true }
     }
 }
 

@@ -3,8 +3,12 @@
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { getInventoryHost, listOwnAddresses } from '../../model/mesh/mesh-interfaces.ts'
 import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-queries.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { isRendered } from '../../source/rendered-file.ts'
+import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { supersededByUnmatchedPeer } from '../shared-supersessions.ts'
@@ -19,8 +23,11 @@ export default defineRule({
   description: joinSentences(
     "Reports an Endpoint port that differs from the peer's ListenPort.",
     'Also reports an Endpoint for a peer that has no fixed ListenPort.',
-    'A router may forward traffic to a different port, so the Endpoint address must appear to belong to the peer.',
-    'Foretell assumes this if the configuration gives the peer that address, or two other hosts use it for the peer.',
+    'A router may forward traffic to a different port, so Foretell needs a sign that the port is a mistake.',
+    'One sign is that the configuration or the Ansible inventory gives the peer that address.',
+    'Another is that at least as many hosts use the ListenPort at that address.',
+    'A port that three or more hosts agree on is also reported if it is the usual port of the mesh,',
+    'or if the peer has no fixed ListenPort.',
   ),
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',
@@ -121,7 +128,7 @@ PersistentKeepalive = 25
       for (const peer of iface.peers) {
         const port = peer.remote && findListenPort(peer.remote)
         if (port === undefined || !peer.endpoint || peer.endpoint.portKind === 'any') continue
-        if (port !== peer.endpoint.port && isDirectEndpoint(mesh, peer)) yield createViolation(peer, port)
+        if (port !== peer.endpoint.port && isLikelyMistake(mesh, peer, port)) yield createViolation(peer, port)
       }
   },
 })
@@ -131,15 +138,24 @@ PersistentKeepalive = 25
  */
 function findListenPort({ file }: MeshInterface): number | undefined {
   const { listenPort, hooks } = file.interface
-  if (listenPort.kind === 'unknown' || file.linesMayBeElsewhere) return undefined
+  if (listenPort.kind === 'unknown' || (file.linesMayBeElsewhere && !hasUnconditionalPort(file))) return undefined
   if (hooks.some(({ fullCommand }) => /\blisten-port\b/.test(fullCommand))) return undefined
   return listenPort.kind === 'known' ? listenPort.value : 0
+}
+
+/** Checks whether a rendered file has unresolved conditions, and its only ListenPort is outside them. */
+function hasUnconditionalPort({ interface: { settings } }: MeshInterface['file']): boolean {
+  const [setting, ...others] = settings.filter(({ key }) => key === 'ListenPort')
+  if (!setting || others.length > 0) return false
+  const { file, start } = setting.lineSpan
+  return isRendered(file) && file.text.includes('{%') && !isInUnresolvedBranch(file)(start)
 }
 
 function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPeer, port: number): Violation {
   const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote!)]
   const { portText, portSpan } = endpoint!
-  const isRemotePassive = reverse?.section.endpoint.kind === 'absent' && matchedBy === 'key'
+  const isRemotePassive =
+    reverse?.section.endpoint.kind === 'absent' && matchedBy === 'key' && !remote!.file.linesMayBeElsewhere
   return {
     span: portSpan,
     effect: isRemotePassive ? 'never-works' : 'breaks-later',
@@ -151,7 +167,9 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
       isRemotePassive
         ? msg`The tunnel will never come up, because ${remoteName} has no Endpoint for ${localName}.`
         : msg`The tunnel will stay down until ${remoteName} connects from its side.`,
-      port === 0 ? msg`Set \`ListenPort = ${portText}\` on ${remoteName}.` : msg`Change the port to ${code(port)}.`,
+      port === 0
+        ? msg`Set \`ListenPort = ${portText}\` on ${remoteName}.`
+        : msg`Change the port to ${code(port)}, unless port ${portText} is forwarded to it.`,
     ),
     related: [
       {
@@ -167,13 +185,40 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
   }
 }
 
-/**
- * Checks that the endpoint address belongs to the remote host itself: a file or hook of that host has the address,
- * foretell.yaml declares it, or two other [Peer] sections use it for the same key. Otherwise the port may be forwarded.
- */
-function isDirectEndpoint(mesh: Mesh, peer: MeshPeer): boolean {
-  const host = findEndpointHost(peer)!
-  const peersUsingHost = indexPeersByEndpointHost(mesh).get(peer.remote!)?.get(host) ?? []
-  if (peersUsingHost.filter(other => other !== peer).length >= 2) return true
-  return peersUsingHost.length < 2 && peer.remote!.underlayAddresses.has(host)
+/** Checks whether a port other than the listen port is more likely wrong than forwarded. */
+function isLikelyMistake(mesh: Mesh, peer: MeshPeer, listenPort: number): boolean {
+  const [remote, host, { port }] = [peer.remote!, findEndpointHost(peer)!, peer.endpoint!]
+  if (mayRedirectPort(remote, port)) return false
+  const peersByRemote = indexPeersByEndpointHost(mesh)
+  const peersUsingHost = peersByRemote.get(remote)!.get(host)!
+  const agreeing = countPeersUsingPort(peersUsingHost, port)
+  if (countPeersUsingPort(peersUsingHost, listenPort) >= agreeing) return true
+  // No router can forward to a random port.
+  if (listenPort === 0 && agreeing >= 3) return true
+  if (!isOwnAddress(remote, host) && !(agreeing >= 3 && isUsualPort(peer.iface, port))) return false
+  // An address that leads to several hosts is a router's.
+  return ![...peersByRemote].some(([other, peersByHost]) => other.host !== remote.host && peersByHost.has(host))
+}
+
+function countPeersUsingPort(peers: readonly MeshPeer[], port: number): number {
+  return peers.filter(({ endpoint }) => endpoint?.port === port).length
+}
+
+function mayRedirectPort({ file }: MeshInterface, port: number): boolean {
+  return file.interface.hooks.some(
+    ({ fullCommand }) => /\b(?:redirect|dnat)\b/i.test(fullCommand) && fullCommand.split(/\D/).includes(String(port)),
+  )
+}
+
+function isOwnAddress(iface: MeshInterface, host: string): boolean {
+  const inventoryHost = getInventoryHost(iface)
+  const names = [inventoryHost?.name, inventoryHost?.address]
+  return names.some(name => name?.toLowerCase() === host) || listOwnAddresses(iface).includes(host)
+}
+
+/** Checks whether an interface listens on a port itself, or uses it for most of its peers. */
+function isUsualPort({ file, peers }: MeshInterface, port: number): boolean {
+  return (
+    knownValue(file.interface.listenPort) === port || countPeersUsingPort(peers, port) > Math.max(1, peers.length / 2)
+  )
 }

@@ -3,7 +3,7 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { ipPrefixEntity } from '../../model/entity.ts'
-import { knownValue } from '../../source/fact.ts'
+import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { defineRule } from '../rule.ts'
 
 const ipv4Halves = ['0.0.0.0/1', '128.0.0.0/1']
@@ -19,7 +19,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a default route in AllowedIPs on a Cassandra node.',
     'A default route is 0.0.0.0/0, ::/0, or a pair of /1 prefixes such as 0.0.0.0/1 and 128.0.0.0/1.',
-    'Files with `Table = off` are not reported.',
+    'Files with `Table = off` or a separate routing table are not reported.',
   ),
   rationale: joinSentences(
     'With 0.0.0.0/0, wg-quick sends all IPv4 traffic into the tunnel, unless a more specific route exists.',
@@ -56,11 +56,12 @@ PersistentKeepalive = 25
   *check({ parsed, belongsToNode }) {
     if (parsed.kind !== 'wireguard' || !belongsToNode) return
     const routes = new Set(parsed.managed?.routes.map(({ value }) => formatIpPrefix(value)))
+    const usesMainTable = parsed.interface.table.kind !== 'unknown' && routesAllowedIps({ file: parsed })
     const prefixes = parsed.peers
       .flatMap(peer =>
         peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
       )
-      .filter(({ text }) => knownValue(parsed.interface.table) !== 'off' || routes.has(text))
+      .filter(({ text }) => usesMainTable || routes.has(text))
     for (const { text, span } of prefixes)
       if (text === '0.0.0.0/0' || text === '::/0')
         yield {
