@@ -75,15 +75,18 @@ async function previewStepEdits(server: LanguageServerController, plan: SavedPla
 }
 
 /**
- * Makes the editor preview an edit. It does so if any part needs confirmation, and leaves those parts unselected. An
- * empty insertion takes that role, so that the user does not have to select the same edit for every node.
+ * Makes the editor preview an edit. It does so if any part needs confirmation, and leaves those parts unselected. The
+ * deletion of a file that does not exist takes that role, because the preview has no row for it. The real edits stay
+ * selected, so that the user does not have to select the same edit for every node.
  */
 function requirePreview(edit: vscode.WorkspaceEdit, label: string, { documentChanges = [] }: LspWorkspaceEdit): void {
-  const metadata = { label, needsConfirmation: true }
-  const edited = documentChanges.findLast(change => 'textDocument' in change)
-  const deleted = documentChanges.findLast(change => 'kind' in change && change.kind === 'delete')
-  if (edited) edit.insert(vscode.Uri.parse(edited.textDocument.uri), new vscode.Position(0, 0), '', metadata)
-  else if (deleted) edit.deleteFile(vscode.Uri.parse(deleted.uri), { ignoreIfNotExists: true }, metadata)
+  const [uri] = documentChanges.flatMap(change => {
+    if ('textDocument' in change) return change.textDocument.uri
+    return 'uri' in change ? change.uri : []
+  })
+  if (uri === undefined) return
+  const missingFile = vscode.Uri.parse(`${uri}.foretell-preview`)
+  edit.deleteFile(missingFile, { ignoreIfNotExists: true }, { label, needsConfirmation: true })
 }
 
 function renderPlanHtml(webview: vscode.Webview, extensionUri: vscode.Uri): string {

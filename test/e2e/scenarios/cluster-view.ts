@@ -138,6 +138,7 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     await plan.getByRole('button', { name: 'Preview Edits' }).click()
     await page.locator('.bulk-edit-panel .monaco-list-row', { hasText: migration }).first().waitFor()
     await picture('preview')
+    assert.equal(await page.locator('.bulk-edit-panel .edit-checkbox:not(:checked)').count(), 0)
     assert.equal(existsSync(join(folder, migration)), false)
     await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
     await page.locator('.tab', { hasText: 'Plan: change-factor' }).click()
