@@ -159,15 +159,21 @@ test('saved output is registered for highlighting, and a Spring file for rename'
   expect(lsp.published.get('incident')!.map(({ code }) => code)).toContain('live/nodes-down')
 })
 
-test('only the lenses of a file with keyspaces wait for a resolve request', async () => {
+test.each([
+  { name: 'other editors resolve only the lenses of a file with keyspaces', clientCommands: false },
+  { name: 'the extension gets every lens with its command', clientCommands: true },
+])('$name', async ({ clientCommands }) => {
   const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
   const capabilities = { textDocument: { codeLens: { resolveSupport: { properties: ['command'] } } } }
-  const lsp = await startLspSession({ 'cluster.yaml': resource, 'schema.cql': schema }, { capabilities })
+  const options = { capabilities, initializationOptions: { clientCommands } }
+  const lsp = await startLspSession({ 'cluster.yaml': resource, 'schema.cql': schema }, options)
   sessions.push(lsp)
-  const listTitles = async (path: string) => {
+  const listCommands = async (path: string) => {
     const lenses = await lsp.request<CodeLens[]>('textDocument/codeLens', { textDocument: { uri: lsp.uri(path) } })
-    return lenses.map(({ command }) => command?.title)
+    return lenses.map(({ command }) => command?.command)
   }
-  expect(await listTitles('cluster.yaml')).toEqual(['Simulate outage of one of these 3 nodes…'])
-  expect(new Set(await listTitles('schema.cql'))).toEqual(new Set([undefined]))
+  expect(await listCommands('cluster.yaml')).toEqual(['foretell.simulate'])
+  expect(await listCommands('schema.cql')).toEqual(
+    clientCommands ? ['foretell.showKeyspace', 'foretell.simulate'] : [undefined, undefined],
+  )
 })

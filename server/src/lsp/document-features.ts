@@ -46,9 +46,10 @@ function registerAnnotationHandlers(connection: Connection, runner: LspRequestRu
     return withDocument('code lens', params, [], ({ snapshot, path, toUri }) => {
       const found = getSettings()?.codeLenses ? getCodeLenses(snapshot, path) : []
       const items = found.map(lens => toCodeLens(lens, toUri, hasClientCommands()))
-      // Only the title of a keyspace is slow enough to defer. If a refresh overtakes a resolve request, VS Code keeps
-      // the disposed command of the old lens, and a click fails until the next refresh.
-      const isLazy = canResolve && found.some(({ command }) => command?.name === 'foretell.showKeyspace')
+      // Only the title of a keyspace is slow enough to defer, and never in VS Code. If a refresh overtakes a resolve
+      // request there, the new lens gets the old title and a disposed command, and keeps them until the next refresh.
+      const isLazy =
+        canResolve && !hasClientCommands() && found.some(({ command }) => command?.name === 'foretell.showKeyspace')
       return isLazy ? lenses.defer(items, ['command']) : items.map(item => ({ ...item }))
     })
   })

@@ -64,6 +64,9 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await page.locator('.monaco-hover', { hasText: 'LOCAL_QUORUM' }).first().waitFor()
     await picture('hover')
     await page.keyboard.press('Escape')
+    await page.locator('.codelens-decoration a', { hasText: 'Simulate failure…' }).first().click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
+    await page.keyboard.press('Escape')
   })
 
   await step('a rule is explained on a page with its own title', async () => {

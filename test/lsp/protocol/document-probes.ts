@@ -123,10 +123,6 @@ export const documentProbes: Probes = {
   },
   'source.fixAll': async lsp => (await requestActions(lsp, ['source.fixAll'])).length === 1,
   'textDocument/codeLens': async lsp => (await requestLenses(lsp)).length > 0,
-  'codeLens/resolve': async lsp => {
-    const [first] = await requestLenses(lsp)
-    return !first!.command && (await lsp.request<CodeLens>('codeLens/resolve', first!)).command !== undefined
-  },
   'textDocument/documentLink': async lsp =>
     (await lsp.request<DocumentLink[]>('textDocument/documentLink', selectAll(lsp, 'foretell.yaml'))).length > 0,
   'textDocument/formatting': async lsp => {

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import {
   CancellationTokenSource,
+  type CodeLens,
   type Diagnostic,
   type DocumentDiagnosticReport,
   type Location,
@@ -33,6 +34,14 @@ export const workspaceProbes: Probes = {
     const [first] = await requestSymbols(lsp)
     const resolved = await lsp.request<WorkspaceSymbol>('workspaceSymbol/resolve', first!)
     return !('range' in first!.location) && 'range' in resolved.location
+  },
+  'codeLens/resolve': () => {
+    const capabilities = { textDocument: { codeLens: { resolveSupport: { properties: ['command'] } } } }
+    return withClient({ capabilities, initializationOptions: {} }, async lsp => {
+      const textDocument = { uri: lsp.uri(pathByFormat.CQL) }
+      const [first] = await lsp.request<CodeLens[]>('textDocument/codeLens', { textDocument })
+      return !first!.command && (await lsp.request<CodeLens>('codeLens/resolve', first!)).command !== undefined
+    })
   },
   'workspace/codeLens/refresh': async lsp => wasRequested(lsp, 'workspace/codeLens/refresh'),
   'textDocument/publishDiagnostics': async lsp => {

@@ -50,8 +50,7 @@ function createKeyspaceLenses(keyspace: Keyspace, prefix: string): readonly Code
   if (cluster)
     lenses.push({
       span,
-      // The title is slow to compute for a large cluster, so editors that support it resolve the lens once it is
-      // visible.
+      // The title is slow to compute for a large cluster, so some editors resolve the lens once it is visible.
       get title() {
         return prefix + (summarizeKeyspaceTolerance(keyspace) ?? 'Show failure tolerance…')
       },

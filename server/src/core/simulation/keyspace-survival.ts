@@ -13,14 +13,19 @@ import {
   type ResilienceRow,
 } from '../analysis/cut-sets/resilience-rows.ts'
 import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
-import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
 import {
   type ConsistencyLevel,
   computeQuorum,
   getLiveReplicaConditions,
   isLocalLevel,
 } from '../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, getTotalRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
+import {
+  getDatacenterRf,
+  getReplicationKey,
+  getTotalRf,
+  type RingReplication,
+} from '../analysis/ring/cluster-topology.ts'
+import { memoizeWithKey } from '../cache/memoize.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { msg } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
@@ -110,7 +115,7 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
     datacenters: datacenters.map(({ name, rf, nodes, racks }) => ({ name, rf, nodes, racks })),
     levels:
       cluster && unknown.length === 0
-        ? evaluateByCutSets(requirements, context, cluster, { name: keyspace.name, replication })
+        ? evaluateByCutSets(requirements, context, cluster)
         : requirements.map(row => ({ ...row, ...evaluateByFactors(row, context) })),
     joining: cluster ? findJoiningNodes(cluster).datacenters : new Set(),
     unknown,
@@ -231,18 +236,24 @@ function evaluateByFactors(
   return { ...unknown, node, datacenter: tolerated < 0 || remote.some(breaksLevel) ? 'fails' : 'survives' }
 }
 
+/** The code lenses of a schema need these rows for every keyspace, and most keyspaces have the same replication. */
+const computeReadRows = memoizeWithKey(
+  (cluster: Cluster, replication: RingReplication, levels: readonly ConsistencyLevel[]) =>
+    computeResilienceRows(getClusterAnalysisInput(cluster).simulated, [{ name: '', replication }], {
+      operations: ['read'],
+      levels,
+    }),
+  (cluster, replication, levels) => [cluster, getReplicationKey(replication), levels.join()],
+)
+
 /** Adds the verdicts from minimal cut sets, which match the results of `foretell resilience`. */
 function evaluateByCutSets(
   requirements: readonly LevelRequirements[],
   { replication, datacenters }: SurvivalContext,
   cluster: Cluster,
-  keyspace: SimulatedKeyspace,
 ): readonly LevelSurvival[] {
   const levels = requirements.map(({ level }) => level)
-  const rows = computeResilienceRows(getClusterAnalysisInput(cluster).simulated, [keyspace], {
-    operations: ['read'],
-    levels,
-  })
+  const rows = computeReadRows(cluster, replication, levels)
   return requirements.map(row => {
     const matchingRows = rows.filter(
       ({ level, clientDatacenter }) =>
