@@ -4,6 +4,7 @@
  */
 import { expect } from 'vitest'
 import { reviewRevisions } from '../server/src/core/change-review/review-revisions.ts'
+import { runToCompletion } from '../server/src/core/control-flow/task.ts'
 import { expandOccurrences, type Finding } from '../server/src/core/findings/finding.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
 import { applyEdits } from '../server/src/core/source/text-edit.ts'
@@ -22,7 +23,9 @@ const defaultToday = '2026-06-01'
 export function analyzeFixture(fixture: Fixture): Pick<Snapshot, 'findings'> {
   if (!fixture.before) return buildSnapshot(fixture)
   const before = buildSnapshot({ ...fixture, files: fixture.before })
-  return { findings: reviewRevisions(before, buildSnapshot(fixture), fixture.today ?? defaultToday).added }
+  return {
+    findings: runToCompletion(reviewRevisions(before, buildSnapshot(fixture), fixture.today ?? defaultToday)).added,
+  }
 }
 
 /** Loads the files of a fixture into a new workspace and returns its snapshot. */

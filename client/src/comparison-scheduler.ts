@@ -35,7 +35,7 @@ export function createComparisonScheduler(host: ComparisonHost): ComparisonSched
   let mayHaveMoved = true
   let isQueued = false
   let timer: ReturnType<typeof setTimeout> | undefined
-  // A comparison blocks the server, so the longer it takes, the longer typing must have paused.
+  // A comparison competes with other requests, so the longer it takes, the longer typing must have paused.
   let pause = minPause
   // Requests run one at a time, so that a late response cannot restore a stopped comparison.
   let queue: Promise<unknown> = Promise.resolve()

@@ -55,6 +55,20 @@ test('compares unsaved edits', async () => {
   )
 })
 
+test('responds to other requests during a comparison, and includes an edit in the next one', async () => {
+  lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
+  await lsp.request(compareRequest, { base: 'main' })
+  await lsp.open(rackdcPath, 'dc=dc1\nrack=r9\n')
+  const compare = () => lsp.request<CompareResponse>(compareRequest, { base: 'main', again: true })
+  const comparison = compare()
+  const edit = lsp.edit(rackdcPath, baseFiles[rackdcPath]!)
+  const symbols = lsp.request('workspace/symbol', { query: 'db13' })
+  expect(await Promise.race([comparison.then(() => 'comparison'), symbols.then(() => 'symbols')])).toBe('symbols')
+  expect((await comparison).verdict).toBe('Node db13 will not start after this edit.')
+  await edit
+  expect((await compare()).verdict).toBe('No changes to cluster configuration.')
+})
+
 test('reports why the base cannot be read', async () => {
   lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
   const { problem } = await lsp.request<CompareResponse>(compareRequest, { base: 'nowhere' })

@@ -34,6 +34,9 @@ interface RevisionContents {
   readonly ignored: ReadonlyMap<string, SourceFile>
 }
 
+/** Git runs synchronously, so the language server can respond only between batches. */
+const configurationsPerBatch = 500
+
 function* loadRevision(name: string, folder: string): Task<Result<RevisionContents>> {
   const opened = openGitRevision(folder, name)
   if (!opened.ok) return opened
@@ -43,11 +46,14 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
   const paths = [...revision.objects.keys()].filter(
     path => isInFolder(path, folderInRepository) && shouldReadFile(path) && !isSkippedByWalk(path, findIgnoredPart),
   )
-  yield 'Reading the configuration files'
+  const configurations: FileResult[] = []
+  const configurationPaths = paths.filter(path => !isContentCandidate(path))
+  for (let start = 0; start < configurationPaths.length; start += configurationsPerBatch) {
+    yield 'Reading the configuration files'
+    configurations.push(...revision.read(configurationPaths.slice(start, start + configurationsPerBatch)))
+  }
   const texts = [
-    ...revision
-      .read(paths.filter(path => !isContentCandidate(path)))
-      .filter(result => result.ok || mayMatter(revision, result.error.path)),
+    ...configurations.filter(result => result.ok || mayMatter(revision, result.error.path)),
     ...revision.unavailable
       .filter(path => mayHaveConfiguration(revision, path))
       .map(path => err({ path, reason: unavailableReason })),

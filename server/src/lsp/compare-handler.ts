@@ -5,12 +5,13 @@
  * files.
  */
 
-import { memoize, memoizeByKey } from '../core/cache/memoize.ts'
+import { memoizeByKey, memoizeGenerator } from '../core/cache/memoize.ts'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { buildChangeLenses } from '../core/change-review/change-lenses.ts'
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
-import { buildChangeReport } from '../core/change-review/change-report.ts'
+import { buildChangeReportTask } from '../core/change-review/change-report.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
+import type { Task } from '../core/control-flow/task.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -105,15 +106,16 @@ async function readFolderCopy(
 }
 
 /** The editor asks again after each save and whenever its window gets the focus, usually for the same snapshots. */
-const getChangeReport = memoize((before: Snapshot) =>
-  memoizeByKey((after: Snapshot, today: string) => buildChangeReport(before, after, today)),
+const getChangeReport = memoizeByKey((before: Snapshot, today: string) =>
+  memoizeGenerator((after: Snapshot) => buildChangeReportTask(before, after, today)),
 )
 
-export function compareWithBaseRevision(session: LanguageServerSession): CompareResponse {
+/** Compares the files as they are when the task starts. Edits that arrive between its steps are not included. */
+export function* compareWithBaseRevision(session: LanguageServerSession): Task<CompareResponse> {
   const { host, base, main, options } = session
   if (!base) return emptyCompareResponse
   const snapshot = getCurrentSnapshot(session)
-  const report = getChangeReport(base.workspace.snapshot())(snapshot, host.today())
+  const report = yield* getChangeReport(base.workspace.snapshot(), host.today())(snapshot)
   const groups = groupChanges(report)
   // A span in the base's text of a file does not match the current lines.
   const isInCurrentText = ({ file }: Span) => snapshot.parsed.get(file.path)?.file.text === file.text

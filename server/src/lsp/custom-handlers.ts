@@ -152,14 +152,15 @@ function registerPlanHandler(connection: Connection, { withSession }: LspRequest
   )
 }
 
-function registerCompareHandler(connection: Connection, { withSession }: LspRequestRunner): void {
-  connection.onRequest(compareRequest, async (params: unknown): Promise<CompareResponse> => {
+function registerCompareHandler(connection: Connection, { withSession, withProgress }: LspRequestRunner): void {
+  connection.onRequest(compareRequest, async (params: unknown, token): Promise<CompareResponse> => {
     const problem = 'The comparison failed. See the Foretell log for details.'
     const loaded = await withSession<Promise<LoadedBase>>('reading a revision', Promise.resolve({ problem }), session =>
       loadBaseRevision(session, parseCompareParams(params)),
     )
     if (loaded.problem !== undefined) return { ...emptyCompareResponse, ...loaded }
-    return { ...withSession('comparison', { ...emptyCompareResponse, problem }, compareWithBaseRevision), ...loaded }
+    const request = { params, token, handler: compareWithBaseRevision }
+    return { ...(await withProgress('comparison', { ...emptyCompareResponse, problem }, request)), ...loaded }
   })
 }
 

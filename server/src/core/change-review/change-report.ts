@@ -7,6 +7,7 @@
 import type { RevisionChange } from '../changes/change.ts'
 import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
 import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
+import { runToCompletion, type Task } from '../control-flow/task.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { RecognizedProcedure } from '../plans/recognize-procedures.ts'
 import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
@@ -33,7 +34,17 @@ export interface ChangeReport {
 
 /** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
 export function buildChangeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
-  const review = reviewRevisions(before, after, today)
+  return runToCompletion(buildChangeReportTask(before, after, today))
+}
+
+/** Like `buildChangeReport`, but yields between steps. */
+export function* buildChangeReportTask(
+  before: Snapshot,
+  after: Snapshot,
+  today: string | undefined,
+): Task<ChangeReport> {
+  const review = yield* reviewRevisions(before, after, today)
+  yield 'accounting for the edited lines'
   const { comparison, changes, procedures, added, fixed } = review
   const { clusters } = comparison
   return {

@@ -7,6 +7,9 @@ import type { RevisionChange } from '../changes/change.ts'
 import { type ChangedCluster, compareModels, type MisorderedProcedure } from '../changes/comparison.ts'
 import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
+import { listResilienceChanges } from '../changes/resilience-changes.ts'
+import { listSettingChanges } from '../changes/setting-changes.ts'
+import type { Task } from '../control-flow/task.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, type RevisionComparison } from '../workspace/compare-revisions.ts'
@@ -21,10 +24,14 @@ export interface RevisionReview extends RevisionComparison {
 }
 
 /** `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
-export function reviewRevisions(base: Snapshot, after: Snapshot, today: string | undefined): RevisionReview {
+export function* reviewRevisions(base: Snapshot, after: Snapshot, today: string | undefined): Task<RevisionReview> {
   const before = copySavedOutput(after, base)
   const [alignedBefore, alignedAfter] = [copyUnreadableFiles(after, before), copyUnreadableFiles(before, after)]
-  const review = reviewAlignedRevisions(alignedBefore, alignedAfter, today)
+  for (const snapshot of new Set([before, after, alignedBefore, alignedAfter])) {
+    yield 'checking a revision'
+    yield* snapshot.check()
+  }
+  const review = yield* reviewAlignedRevisions(alignedBefore, alignedAfter, today)
   if (alignedBefore === before && alignedAfter === after) return review
   return {
     ...review,
@@ -33,14 +40,27 @@ export function reviewRevisions(base: Snapshot, after: Snapshot, today: string |
   }
 }
 
-function reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: string | undefined): RevisionReview {
+const nodesPerStep = 50
+
+/** Settings and failure tolerance are slow to compare and memoized, so they get their own steps before the rules. */
+function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: string | undefined): Task<RevisionReview> {
   const comparison = compareModels(before, after)
+  for (const [index, pair] of comparison.clusters.flatMap(({ nodes }) => nodes).entries()) {
+    if (index % nodesPerStep === 0) yield 'comparing settings'
+    listSettingChanges(pair)
+  }
+  yield 'recognizing procedures'
   const procedures = comparison.clusters.map(cluster => recognizeProcedures(before, after, cluster))
   const clusters = comparison.clusters.map((cluster, index) => {
     const misordered = procedures[index]!.filter(({ isOutOfOrder }) => isOutOfOrder)
     if (misordered.length === 0) return cluster
     return { ...cluster, misorderedProcedures: misordered.map(procedure => locateProcedure(procedure, cluster)) }
   })
+  for (const cluster of clusters) {
+    yield `comparing the failure tolerance of ${cluster.after.name}`
+    listResilienceChanges(cluster)
+  }
+  yield 'checking the changes'
   return {
     ...compareRevisions(before, after, today, { ...comparison, clusters }),
     changes: listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison)),

@@ -82,6 +82,8 @@ export interface Snapshot {
   readonly failedRules: readonly string[]
   /** Rules whose fixes have thrown so far. Fixes are computed on demand. */
   readonly failedFixes: readonly string[]
+  /** Computes the findings in steps. Otherwise they are computed all at once when they are first read. */
+  check(): Task<void>
   /** Returns the checked snapshot that the edits would produce. This snapshot and the workspace are not changed. */
   withEdits(edits: readonly TextEdit[]): Task<Snapshot>
   /** Returns the snapshot in which the files at these paths have these texts. An undefined text deletes the file. */

@@ -84,7 +84,7 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
     subjects: new GenerationalCache(),
   }
   let options = initialOptions
-  let current: CheckableSnapshot | undefined
+  let current: Snapshot | undefined
   const editTracker = createEditTracker()
   const snapshot = () => {
     current ??= takeSnapshot(listFiles(), options, caches, editTracker.createPassRecorder())
@@ -160,11 +160,6 @@ function createEditTracker() {
   }
 }
 
-/** A snapshot whose findings can be computed as a task before they are read. */
-interface CheckableSnapshot extends Snapshot {
-  check(): Task<void>
-}
-
 interface WorkspaceCaches {
   readonly parse: (file: SourceFile) => ParsedFile
   readonly model: ModelCaches
@@ -190,7 +185,7 @@ function takeSnapshot(
   options: WorkspaceOptions,
   caches: WorkspaceCaches,
   onChecked: (pass: FullCheckResult) => void,
-): CheckableSnapshot {
+): Snapshot {
   const sorted = [...files].sort((a, b) => compareStrings(a.path, b.path))
   const parsed = sorted.map(caches.parse)
   const config = options.configFile && parseForetellYaml(options.configFile)
@@ -277,7 +272,7 @@ function takeForkedSnapshot(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
   caches: WorkspaceCaches,
-): CheckableSnapshot {
+): Snapshot {
   const existing = new Set(before)
   const changed = new Set(files.flatMap(file => (existing.has(file) ? [] : file.path)))
   const fork = { ...caches, model: forkModelCaches(caches.model, changed), subjects: caches.subjects.fork() }
