@@ -138,7 +138,8 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     await plan.getByRole('button', { name: 'Preview Edits' }).click()
     await page.locator('.bulk-edit-panel .monaco-list-row', { hasText: migration }).first().waitFor()
     await picture('preview')
-    assert.equal(await page.locator('.bulk-edit-panel .edit-checkbox:not(:checked)').count(), 0)
+    // One row for the file and one for its text. The part that makes the editor open the preview has none.
+    assert.equal(await page.locator('.bulk-edit-panel .edit-checkbox').count(), 2)
     assert.equal(existsSync(join(folder, migration)), false)
     await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
     await page.locator('.tab', { hasText: 'Plan: change-factor' }).click()
