@@ -28,7 +28,8 @@ export default defineRule({
     'For a keyspace whose consistency levels are unknown, the rule assumes LOCAL_QUORUM.',
   ),
   remedy: joinSentences(
-    'Start or replace the down node before you restart another node.',
+    'Start the down node before you restart another node.',
+    'If it has been down for longer than gc_grace_seconds, replace it instead, or deleted data can come back.',
     'Run `foretell simulate` for the details.',
     'If the saved output is out of date, save it again.',
   ),
@@ -119,7 +120,8 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
         critical.length > 0 &&
           `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} would then be at risk.`,
         !isKnown && 'Restarting another node may make data unavailable.',
-        !isReplacement && msg`Start or replace the down ${down.length === 1 ? 'node' : 'nodes'}.`,
+        !isReplacement &&
+          `Start ${down.length === 1 ? 'the' : 'each'} down node, or replace it if it has been down for longer than gc_grace_seconds.`,
       ),
       entities: [first.declared!],
       relatedEntities: down.map(node => node.declared!),
