@@ -33,7 +33,7 @@ export default defineRule({
   rationale: joinSentences(
     'An upgraded node starts with the old files and the old schema.',
     'The node will not start if the new version rejects a setting, a JVM option or the compaction class of a table.',
-    'Other rejected CQL statements fail when you run them on the new version.',
+    'If the new version rejects anything else in a CQL statement, that statement fails when you run it.',
   ),
   remedy: joinSentences(
     'Change the reported setting, statement or JVM option.',

@@ -28,8 +28,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'To fix the clamp instead, round that MTU down to a multiple of 16.',
-    'Then subtract 40, or 60 with IPv6 inside the tunnel, and use the result for `--set-mss`.',
+    'To fix the clamp instead, calculate the same MTU value and round it down to a multiple of 16.',
+    'Then subtract 40 for IPv4 inside the tunnel, or 60 for IPv6. Use the result for `--set-mss`.',
     'For example, MTU 1420 rounds down to 1408, so the MSS for IPv4 is 1368.',
   ),
   sources: [

@@ -16,7 +16,8 @@ export default defineRule({
   title: 'WireGuard MTU below 1280 with an IPv6 address',
   description: joinSentences(
     'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280.',
-    'If the file sets no MTU, Foretell calculates it as wg-quick would, from the network MTU in foretell.yaml.',
+    'If the WireGuard file sets no MTU, Foretell checks the MTU that wg-quick would choose.',
+    'Foretell calculates this value from the network MTU in foretell.yaml.',
     'netplan tunnels are not reported.',
   ),
   rationale: joinSentences(

@@ -31,7 +31,10 @@ export default defineRule({
     'It can reach a seed in the tunnel network only if a peer has the seed address in AllowedIPs.',
     'A node that cannot reach any seed may fail to start.',
   ),
-  remedy: 'Add the seed address to the AllowedIPs of the peer that leads to the seed, or remove it from the seed list.',
+  remedy: joinSentences(
+    'Add the seed address to the AllowedIPs of the peer that leads to the seed.',
+    'Alternatively, remove the address from the seed list.',
+  ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address outside all AllowedIPs'],
   supersededBy: [supersededByLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
@@ -74,7 +77,8 @@ seed_provider:
           message: joinSentences(
             msg`Node ${node} cannot reach seed ${formatIpAddress(address)},`,
             'because no WireGuard peer has that address in AllowedIPs.',
-            'Add the address to the AllowedIPs of the peer that leads to the seed, or remove it from the seed list.',
+            'Add the address to the AllowedIPs of the peer that leads to the seed,',
+            'or remove the address from the seed list.',
           ),
           related: [{ span: interfaces[0]!.span, message: `the WireGuard interface of node ${node.name}` }],
           entities: [nodeSettingEntity(node, 'seeds')],

@@ -35,7 +35,7 @@ export default defineRule({
   ),
   remedy:
     'Use an option and value that your version accepts, or remove the option. If you remove read_repair_chance or ' +
-    'dclocal_read_repair_chance, run repair regularly, because no option replaces them.',
+    'dclocal_read_repair_chance, run repair regularly. These two options have no replacement.',
   errorMessages: [
     "Unknown property '…'",
     'Unknown compression options …',

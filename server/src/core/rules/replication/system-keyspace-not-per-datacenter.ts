@@ -51,7 +51,7 @@ export default defineRule({
     'Reports that keyspace `system_auth` has too few replicas for logins.',
     'There are too few replicas if one node failure can block logins, or if logins depend on another datacenter.',
     'If none of your files changes the replication of `system_auth`, the rule checks the default replication.',
-    'The default replication can be reported even if authentication is disabled.',
+    'In that case, the rule can report the keyspace even if authentication is disabled.',
   ),
   rationale: joinSentences(
     'With authentication enabled, every login reads its role from `system_auth`.',
@@ -65,7 +65,7 @@ export default defineRule({
     'Use ALTER KEYSPACE to change `system_auth` to NetworkTopologyStrategy with RF 3 in every datacenter.',
     'If a datacenter has fewer than three nodes, add nodes first, or logins there can fail.',
     'After the change, run a full repair of the keyspace.',
-    'Do the same for `system_distributed` and `system_traces`.',
+    'Change and repair `system_distributed` and `system_traces` in the same way.',
   ),
   errorMessages: [
     'Unable to perform authentication: …',

@@ -20,7 +20,7 @@ export default defineRule({
   title: 'datacenter with replication factor 0',
   description: joinSentences(
     'Reports a datacenter with replication factor 0 in a replication map.',
-    'Skips maps that have the replication_factor option, because RF 0 is how such a map excludes a datacenter.',
+    'Skips maps that have the replication_factor option. In those maps, RF 0 is the way to exclude a datacenter.',
   ),
   rationale: joinSentences(
     'Cassandra 3.x keeps a datacenter with RF 0 in the replication map.',

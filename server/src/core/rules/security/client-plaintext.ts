@@ -26,8 +26,8 @@ export default defineRule({
   rationale: joinSentences(
     'Without TLS, anyone on the network path can read queries, data and passwords.',
     'A tunnel between the nodes protects clients only if they connect to an address inside that tunnel.',
-    'If native_transport_port_ssl differs from native_transport_port, only that port uses TLS.',
-    'The regular client port stays open and unencrypted.',
+    'If native_transport_port_ssl differs from native_transport_port, only native_transport_port_ssl uses TLS.',
+    'The regular client port then stays open and unencrypted.',
   ),
   remedy: joinSentences(
     'In client_encryption_options, configure a keystore and set `enabled: true` and `optional: true`.',

@@ -113,7 +113,8 @@ server_encryption_options:
 const effectAndRemedy = joinSentences(
   'The nodes will mark each other as down.',
   'Use the same internode_encryption on all nodes.',
-  'On a running cluster (4.0 or later), give every node a keystore first, and use `optional: true` during the change.',
+  'On a running cluster (4.0 or later), give every node a keystore first.',
+  'Then use `optional: true` in server_encryption_options during the change.',
 )
 
 const withFirst = (first: Node, nodes: readonly Node[]): readonly Node[] => [

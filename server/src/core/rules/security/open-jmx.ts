@@ -67,7 +67,8 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
         message: joinSentences(
           describeOpenJmx(node, /^\d+$/.test(remotePort.value) ? remotePort.value : undefined),
           isSetByEnvScript
-            ? 'Set `authenticate=true` here and configure a password file, or set `LOCAL_JMX=yes` in cassandra-env.sh.'
+            ? 'Set `authenticate=true` in this JVM option, and configure a password file. ' +
+                'If you do not need remote JMX, set `LOCAL_JMX=yes` in cassandra-env.sh instead.'
             : 'Set `authenticate=true` in this JVM option, and configure a password file.',
         ),
         related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],

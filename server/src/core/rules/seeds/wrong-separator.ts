@@ -26,7 +26,8 @@ export default defineRule({
     'Reports a seed list, or a template for one, that separates seeds with spaces or semicolons instead of commas.',
   rationale: joinSentences(
     'Cassandra splits the seed list only at commas.',
-    'It looks up the text between two commas as one host name and skips it if the lookup fails.',
+    'Cassandra looks up each part as one host name, even if the part contains several addresses.',
+    'If the lookup fails, Cassandra skips that part.',
     'If no seed is left, the node will not start.',
     'The container variable CASSANDRA_SEEDS needs commas too.',
     'The official image, the Bitnami image and the Google sample image do not convert other separators to commas.',

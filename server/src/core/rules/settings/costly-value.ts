@@ -16,7 +16,7 @@ export default defineRule({
     'Reports values that make a node slow or waste its resources.',
     'The rule reports concurrent_reads or concurrent_writes below 8, and native_transport_max_threads below 16.',
     'It also reports `snapshot_before_compaction: true` and an enabled row cache.',
-    'Disabled authentication and permission caches are reported only if the node would use them.',
+    'A disabled cache for authentication or permissions is reported only if the node would otherwise use that cache.',
   ),
   rationale: joinSentences(
     'These values usually come from a test setup or a debugging session.',

@@ -23,7 +23,8 @@ export default defineRule({
   description: 'Reports a key that appears more than once in the same mapping of cassandra.yaml.',
   rationale: joinSentences(
     'By default, Cassandra silently uses the last value, so editing an earlier line has no effect.',
-    'With the JVM option `-Dcassandra.allow_duplicate_config_keys=false`, Cassandra will not start.',
+    'If the JVM option `-Dcassandra.allow_duplicate_config_keys=false` is set, Cassandra will not start with a',
+    'duplicate key.',
   ),
   remedy: 'Remove the earlier lines, and check that the last line has the value that you want.',
   sources: [

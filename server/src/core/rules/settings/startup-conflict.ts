@@ -16,7 +16,7 @@ export default defineRule({
   title: 'conflicting settings',
   description: joinSentences(
     'Reports a combination of settings in cassandra.yaml that Cassandra rejects at startup.',
-    'Also reports a few values that Cassandra rejects on their own, such as `listen_address: 0.0.0.0`.',
+    'Also reports a few single values that Cassandra rejects, such as `listen_address: 0.0.0.0`.',
   ),
   rationale: 'Cassandra checks at startup that its settings work together, and will not start if they conflict.',
   remedy: 'Add the setting that the message asks for, or change or remove one of the conflicting settings.',

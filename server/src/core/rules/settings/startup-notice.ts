@@ -30,12 +30,13 @@ export default defineRule({
   rationale: joinSentences(
     'The node starts, so the problem is easy to miss. At most, Cassandra logs one line about it.',
     'Cassandra may use a higher value than you set, or ignore the setting.',
-    'Other values take effect, but they are deprecated, put load on the node or turn off a protection.',
+    'In other cases, Cassandra uses your value, but the value is deprecated, puts load on the node or turns off a',
+    'protection.',
   ),
   remedy: joinSentences(
     'If Cassandra adjusts or ignores the value, remove the line, or change it to the value that Cassandra actually',
     'uses.',
-    'In the other cases, keep the value only if you need it.',
+    'If Cassandra uses your value unchanged, keep the value only if you need it.',
   ),
   errorMessages: [
     'found …::… less than lowest acceptable value …, continuing with …',

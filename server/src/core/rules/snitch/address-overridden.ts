@@ -21,7 +21,7 @@ export default defineRule({
   remedy: joinSentences(
     'In a WireGuard mesh, use GossipingPropertyFileSnitch and broadcast the mesh address of the node.',
     'A node with data will not start if its datacenter or rack changes.',
-    'Before you change its snitch, put its current datacenter and rack in cassandra-rackdc.properties.',
+    'So before you change the snitch, put the current datacenter and rack of the node in cassandra-rackdc.properties.',
   ),
   errorMessages: ['EC2Snitch using publicIP as identifier: …'],
   sources: ['Cassandra: Ec2MultiRegionSnitch'],

@@ -19,7 +19,7 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Only the value `true` enables prefer_local. Cassandra reads `yes` and `1` as `false`.',
-    'It also reads `true` as `false` if a space follows the value.',
+    'Even `true` is read as `false` if there is a space after it.',
     'The snitch silently ignores keys that it does not know.',
   ),
   remedy: joinSentences(
