@@ -24,7 +24,8 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
       'Which connections between nodes are encrypted. ' +
       'The values are `all`, `dc` (between datacenters), `rack` (between racks) and `none`. ' +
       'Use `all` if tunnels or links are shared with others. ' +
-      'Do not enable TLS in one step on a running cluster, because restarted nodes will not reach the other nodes.',
+      'On a running cluster, enable TLS in several steps. ' +
+      'If you enable it in one step, restarted nodes will not reach the other nodes.',
     enabled:
       'Whether clients may connect with TLS. It has no effect between nodes, where internode_encryption applies.',
     optional:

@@ -194,8 +194,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The class that authenticates clients, by password or by certificate.',
     '`AllowAllAuthenticator` lets anyone connect without logging in.',
     'Require logins before you make a node reachable from outside your network.',
-    'First replicate keyspace `system_auth` to every datacenter and run a full repair of that keyspace.',
-    'Then configure credentials in all clients, and only then switch to `PasswordAuthenticator`.',
+    'To do so, first replicate keyspace `system_auth` to every datacenter and run a full repair of that keyspace.',
+    'Next, configure credentials in all clients. Only after that, switch to `PasswordAuthenticator`.',
   ],
   authorizer: [
     'The class that checks the permissions of roles.',
@@ -457,7 +457,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   server_encryption_options: [
     'The TLS settings for connections between nodes.',
     'Use `internode_encryption: all`. Even traffic inside a tunnel needs TLS if other systems may share the tunnel.',
-    'Do not enable TLS in one step on a running cluster, because restarted nodes will not reach the other nodes.',
+    'On a running cluster, enable TLS in several steps.',
+    'If you enable it in one step, restarted nodes will not reach the other nodes.',
     'Since 4.0, storage_port carries both encrypted and unencrypted connections.',
   ],
   client_encryption_options: [
@@ -469,9 +470,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   crypto_provider: ['The Java cryptography provider that Cassandra uses.'],
   auto_bootstrap: [
     'Whether a new node streams its data from other nodes before it serves requests.',
-    'Leave it unset.',
-    'Use `false` only for the nodes of a new datacenter.',
-    'After they have joined, add the datacenter to the replication settings of your keyspaces.',
+    'Leave it unset, except on the nodes of a new datacenter. Use `false` only on those nodes.',
+    'After those nodes have joined, add the datacenter to the replication settings of your keyspaces.',
     'Then run `nodetool rebuild` on each new node before you send clients there.',
   ],
   auto_snapshot: [
@@ -584,7 +584,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often the dynamic snitch resets its latency scores, so that a slow replica gets another chance.',
   ],
   dynamic_snitch_badness_threshold: [
-    'How much slower than the fastest replica the nearest replica may be before reads prefer a faster one.',
+    'Controls when reads prefer a faster replica to the nearest replica.',
+    'Reads switch if the nearest replica is slower than the fastest replica by more than this value.',
     'The value is a fraction of the latency score of the fastest replica.',
   ],
   user_defined_functions_enabled: [
@@ -828,7 +829,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   group_by_enabled: ['Whether queries may use `GROUP BY`.'],
   hint_window_persistent_enabled: [
-    'Whether max_hint_window starts when the oldest undelivered hint for a node was stored.',
+    'Whether max_hint_window is measured from the oldest undelivered hint for a node.',
     'With `true`, the window does not start again when that node restarts.',
     'If the oldest undelivered hint is older than max_hint_window, no new hints are stored for that node.',
     'Even a hint from an earlier outage has this effect.',
@@ -914,7 +915,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   streaming_state_size: ['The memory for the stream statistics in table `system_views.streaming`.'],
   streaming_stats_enabled: ['Whether the node collects stream statistics for table `system_views.streaming`.'],
   tombstone_read_purgeable_metric_granularity: [
-    'Selects the tombstones for a metric that counts purgeable tombstones during reads. ' +
+    'Which kinds of tombstones are counted in the metric for purgeable tombstones that reads find. ' +
       '`row` counts partition, range and row tombstones. `cell` also counts cell tombstones.',
   ],
   traverse_auth_from_root: [
@@ -939,7 +940,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Controls when Cassandra deletes the Paxos state of lightweight transactions.',
     '`legacy` uses a TTL, `gc_grace` waits for gc_grace_seconds, and `repaired` waits for a Paxos repair.',
     'Change this setting only after paxos_variant is `v2`. Use `repaired` only if Paxos repairs run regularly.',
-    'It is unsafe to change back to `legacy`. Use `gc_grace` instead.',
+    'It is unsafe to change back to `legacy`. If you need to stop using `repaired`, change to `gc_grace`.',
   ],
 }
 

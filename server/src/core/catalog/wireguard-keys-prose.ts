@@ -48,7 +48,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
-      'The addresses are not checked by ip(8) until the interface comes up, so a mistake shows only then.',
+      'You see a mistake only when the interface starts, because that is when the addresses are checked by ip(8).',
     example: '10.20.1.11/24',
     repeatable: true,
   },
@@ -134,7 +134,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     description:
       'The public key that identifies the peer. It is derived from the PrivateKey of the peer. ' +
       'Two [Peer] sections with the same key count as one peer. ' +
-      'Only the AllowedIPs of the later section apply, even if that section has none.',
+      'Only the AllowedIPs of the later section apply. If that section has no AllowedIPs, the peer has none.',
     example: 'the output of `wg pubkey`',
   },
   {

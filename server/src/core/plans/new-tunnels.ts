@@ -143,7 +143,8 @@ export function buildTunnelCommands(
       command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
       verify: joinSentences(
         'The command prints the public key.',
-        "In the edited files, replace each host's public key placeholder with the printed key. Then deploy the files.",
+        'In the edited files, replace the public key placeholder of each host with the key printed on that host.',
+        'Then deploy the files.',
         iface.file.interface.privateKey.kind !== 'absent' &&
           `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),

@@ -139,14 +139,14 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
     racks.map(({ name, nodes }) => [name as string, nodes.filter(node => node.name !== added).length]),
   )
   const newSize = (sizes.get(rack) ?? 0) + 1
-  const otherSizes = [...sizes].flatMap(([name, size]) => (name === rack ? [] : [size]))
-  const isBalanced = otherSizes.every(size => Math.abs(size - newSize) <= 1) && sizes.has(rack)
+  const otherRacks = [...sizes].filter(([name]) => name !== rack)
+  const isBalanced = otherRacks.every(([, size]) => Math.abs(size - newSize) <= 1) && sizes.has(rack)
   return {
     description: joinSentences(
       `The racks of datacenter ${datacenter} should stay balanced.`,
       !sizes.has(rack) && `Rack ${rack} does not exist yet.`,
       msg`Rack ${rack} will have ${newSize} [node|nodes].`,
-      otherSizes.length > 0 && `Nodes in each of the other racks: ${otherSizes.join(', ')}.`,
+      ...otherRacks.map(([name, size]) => msg`Rack ${name} has ${size} [node|nodes].`),
     ),
     isMet: isBalanced,
   }

@@ -27,8 +27,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Move the comment to its own line.',
-    'That can change the datacenter or rack name.',
-    'A node that already has data will not start with a changed name.',
+    'Moving the comment can change the datacenter or rack name.',
+    'If the name changes and the node already has data, the node will not start.',
   ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `
@@ -62,7 +62,8 @@ rack=r3
           `The ${label} is "${truncate(entry.value.trimEnd())}",`,
           `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
           'Move the comment to its own line.',
-          setsLocation && 'That changes the name. A node that already has data will not start with a changed name.',
+          setsLocation &&
+            'Moving the comment changes the name. A node that already has data will not start with a changed name.',
         ),
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),

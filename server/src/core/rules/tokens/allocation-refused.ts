@@ -38,7 +38,7 @@ export default defineRule({
     'Check the replication factors of all keyspaces in the datacenter.',
     'If no replication factor is higher than the number of racks, set',
     'allocate_tokens_for_local_replication_factor to the number of racks.',
-    'Otherwise, add racks until their number reaches the value of this setting.',
+    'Otherwise, add racks until the number of racks reaches allocate_tokens_for_local_replication_factor.',
   ),
   errorMessages: [
     'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',

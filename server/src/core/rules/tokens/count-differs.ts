@@ -51,7 +51,7 @@ num_tokens: 64
               : msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
             'Use the same num_tokens on all nodes of the datacenter.',
             'A node that has joined cannot change num_tokens.',
-            'Add a new node instead, and then decommission the old node.',
+            'If the node has joined, add a new node with the right value, and then decommission the old node.',
           ),
           related: reference.span
             ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]

@@ -25,7 +25,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'In a new datacenter, use token allocation and give each node 4 or 16 tokens.',
-    'If your datacenter already has data, you cannot change its num_tokens. Add a new datacenter and migrate to it.',
+    'If your datacenter already has data, you cannot change its num_tokens.',
+    'In that case, add a new datacenter and migrate to it.',
   ),
   sources: [
     'cassandra.yaml: num_tokens',

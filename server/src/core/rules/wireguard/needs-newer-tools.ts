@@ -29,7 +29,7 @@ export default defineRule({
     'If AllowedIPs uses `+` or `-`, list only the prefixes that the peer should have, without a sign.',
     'If a hook contains a quoted `#`, move the command into a script.',
     'If PreUp sets the private key, use PostUp instead.',
-    'If all hosts have a version that supports the line, you can keep the line.',
+    'If all hosts have a version of wireguard-tools that supports the line, you can keep the line.',
     'In that case, set `wireguardTools` in foretell.yaml to the oldest version on your hosts.',
   ),
   errorMessages: ['Unable to parse IP address: …', 'unexpected EOF while looking for matching …'],

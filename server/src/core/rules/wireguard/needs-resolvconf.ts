@@ -18,7 +18,7 @@ export default defineRule({
     'If resolvconf is not installed, wg-quick fails and removes the interface, so the node stays out of the mesh.',
     'If resolvconf is installed, all DNS queries of the host go to the server in this setting.',
   ),
-  remedy: 'Delete the DNS line. If the node needs this DNS server, keep the line and install resolvconf instead.',
+  remedy: 'If the node needs this DNS server, keep the DNS line and install resolvconf. Otherwise, delete the line.',
   errorMessages: ['resolvconf: command not found'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
