@@ -25,10 +25,10 @@ export default defineRule({
     'Remove the special characters.',
     'In a name, use only letters, digits, spaces, dots, hyphens and underscores.',
     'With the official image, you can keep ` #` or `: ` in the cluster name by adding single quotes inside the value.',
-    'In a Compose file, write `"\'Shop #2\'"`.',
+    'For example, in a Compose file, write `"\'Shop #2\'"`.',
     'These inner quotes do not protect `&`, `/` or `\\`.',
     'Do not add inner quotes to CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK.',
-    'In these variables, the quotes become part of the value.',
+    'In these three variables, the quotes would become part of the value.',
   ),
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",

@@ -16,7 +16,7 @@ export default defineRule({
   description: joinSentences(
     'Reports an environment variable that is misspelled, has a space before `=`, or belongs to another Cassandra',
     'image.',
-    'Also reports a variable whose value the image will not write to a mounted configuration file.',
+    'Also reports a variable that has no effect because the image will not write it to a mounted configuration file.',
   ),
   rationale: joinSentences(
     'The official image and the Bitnami image use different variable names, such as CASSANDRA_DC and',
@@ -24,7 +24,7 @@ export default defineRule({
     'An image ignores variables that it does not know.',
     'The Bitnami image does not edit a mounted cassandra.yaml or cassandra-rackdc.properties.',
     'The official image edits only lines that already exist in the file.',
-    'It misses a line with spaces around `=`, such as `dc = name`.',
+    'It does not edit a line that has spaces around `=`, such as `dc = name`.',
   ),
   remedy: joinSentences(
     'Use the variable name that this image reads, or set the value in the mounted file.',

@@ -71,9 +71,9 @@ export default defineRule({
   versions: 'all',
   title: 'setting that differs from the rest of its datacenter',
   description:
-    'Reports a node whose setting differs from the value that at least two thirds of the nodes in its datacenter ' +
-    'share. Compares performance settings, heap size, garbage collector, JVM flags and the wireguard-tools ' +
-    'version.',
+    'Reports a node whose setting differs from the usual value in its datacenter. A value is usual if at least two ' +
+    'thirds of the nodes in that datacenter have it. Compares performance settings, heap size, garbage collector, ' +
+    'JVM flags and the wireguard-tools version.',
   rationale: joinSentences(
     'The nodes of a datacenter carry the same load.',
     'A node with different timeouts, throttles, caches or heap size behaves differently under that load.',

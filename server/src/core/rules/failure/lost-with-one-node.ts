@@ -31,10 +31,10 @@ export default defineRule({
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'If a consistency level needs every replica, a request fails while one of its replicas is down.',
+    'If a consistency level needs every replica, a request fails while any replica of the requested data is down.',
     'Even a restart of one node then causes errors.',
-    'ALL always needs every replica.',
-    'The same is true for a quorum with RF 1 or 2, for TWO with RF 2, and for THREE with RF 3.',
+    'The consistency level ALL always needs every replica.',
+    'A quorum needs every replica with RF 1 or 2. So does TWO with RF 2, and THREE with RF 3.',
   ),
   remedy: joinSentences(
     'For a quorum or TWO, use RF 3 and at least 3 nodes.',

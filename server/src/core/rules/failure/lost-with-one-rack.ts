@@ -37,9 +37,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use as many racks as the replication factor, each with the same number of nodes.',
-    'This helps only with NetworkTopologyStrategy, because SimpleStrategy ignores racks.',
+    'Racks help only with NetworkTopologyStrategy, because SimpleStrategy ignores racks.',
     'Do not change the rack of a node that has data.',
-    'Alternatively, use a consistency level that needs fewer replicas.',
+    'If you cannot change the racks, use a consistency level that needs fewer replicas.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: ConsistencyLevel.blockFor'],

@@ -31,7 +31,7 @@ export default defineRule({
     'Alternatively, raise max_hint_window in advance.',
     'A longer window needs more disk space on the coordinators.',
     'If a node was down for longer than gc_grace_seconds, a repair can bring deleted rows back.',
-    'Replace that node with an empty one instead.',
+    'Do not repair that node. Replace it with an empty node.',
   ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',

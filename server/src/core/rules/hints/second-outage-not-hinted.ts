@@ -77,7 +77,7 @@ longestOutage: 2h
         `After an outage of ${formatDuration(outage.value)},`,
         'some hints will still be undelivered when max_hint_window ends.',
         'Cassandra stores no new hints until the old ones are delivered.',
-        'Counted from the start of the first outage, this gap',
+        'Counted from the start of the first outage, this gap without new hints',
         `begins after ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
         `and ends after ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })}.`,
         'If the datacenter goes down again during the gap, run a repair afterward.',

@@ -31,7 +31,7 @@ export default defineRule({
   remedy: joinSentences(
     "Set listen_address to an address that the other nodes can reach, such as the node's WireGuard address.",
     'If you set broadcast_address, the other nodes must be able to reach that address.',
-    'For clients, set rpc_address to an address that they can reach.',
+    'Set rpc_address to an address that clients can reach.',
     'If you set rpc_address to 0.0.0.0, also set broadcast_rpc_address to an address that clients can reach.',
   ),
   errorMessages: ['Unable to gossip with any peers'],

@@ -21,7 +21,8 @@ export default defineRule({
   description: joinSentences(
     "Reports a heap that takes more than half of the node's memory.",
     'The memory size comes from the container limit, or from `memory` in foretell.yaml.',
-    'Also reports a container without a heap size, if the calculated heap can reach its memory limit.',
+    'If no heap size is set, Cassandra calculates one.',
+    'The rule also reports a container in which that calculated heap can reach the memory limit.',
   ),
   rationale: joinSentences(
     'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',

@@ -24,9 +24,9 @@ export default defineRule({
     'The running values come from output that you saved, for example from nodetool.',
   ),
   rationale: joinSentences(
-    'A node saves these values when it joins, and usually will not start if they change.',
+    'A node saves its identity when it joins. It usually will not start if one of these values changes.',
     'Depending on the value, the version and the startup options, it may start anyway.',
-    'It then ignores the new value, starts without its data, or changes its location without moving data.',
+    'In that case, it ignores the new value, starts without its data, or changes its location without moving data.',
     'The running node is not affected, so the mistake shows only at the next restart, which may be months later.',
   ),
   remedy: joinSentences(

@@ -34,8 +34,9 @@ export default defineRule({
     'If the running value is right, put it in the file.',
     'If the file is right, restart the interface. The restart briefly interrupts its tunnels.',
     'If the file contains `PrivateKey`, you can run `wg syncconf wg0 <(wg-quick strip wg0)` instead.',
-    'Without that line, the command removes the private key from the interface, and all tunnels fail.',
-    '`wg syncconf` adds no routes, and older versions do not remove a preshared key or keepalive.',
+    'Do not run this command if the file has no `PrivateKey`.',
+    'It would remove the private key from the interface, and all tunnels would fail.',
+    '`wg syncconf` adds no routes. Older versions of the command do not remove a preshared key or keepalive.',
   ),
   sources: ['wireguard-tools: src/man/wg-quick.8, strip', 'Measured with three hosts: allowed IPs moved with wg set'],
   invalid: `

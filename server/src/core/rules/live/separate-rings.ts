@@ -13,8 +13,8 @@ export default defineRule({
   description: joinSentences(
     'Reports nodes that belong to one cluster in your files, but whose saved outputs show separate rings.',
     'Two rings are separate if they have no node in common.',
-    'Without configuration files, the rule reports only a node that is alone in its ring.',
-    'Another ring must also have the same datacenter and subnet.',
+    'Without configuration files, the rule reports a node only if two conditions are met.',
+    'The node is alone in its ring, and another ring has the same datacenter and subnet.',
   ),
   rationale: joinSentences(
     'A node that is its own seed and reaches no other seed starts a new cluster without any error.',
@@ -22,7 +22,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'If the separate node has accepted writes, do not connect it yet.',
-    'It would own token ranges without having their data.',
+    'It would become responsible for token ranges whose data it does not have.',
     'First back up its data, and then delete the data from that node.',
     'Next, give all nodes the same seeds, and check that they reach each other on the storage port.',
     'Let the separate node join as a new node that is not a seed.',

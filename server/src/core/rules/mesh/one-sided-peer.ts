@@ -22,7 +22,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer that is listed on only one side',
-  description: 'Reports a host that lists another host as a peer, but is missing from the peers of that host.',
+  description: 'Reports two hosts where the first lists the second as a peer, but the second does not list the first.',
   rationale: joinSentences(
     'A host ignores handshakes from public keys that its own file does not list.',
     'On the host that sends the handshakes, `wg show` reports bytes sent and none received.',

@@ -24,7 +24,7 @@ export default defineRule({
   rationale: joinSentences(
     'NAT routers forget an idle connection.',
     'A Linux router forgets it after 30 s, or after 120 s if the connection was established.',
-    'The side without an Endpoint must then wait until the other side sends a packet.',
+    'After the router forgets the connection, the side without an Endpoint must wait for a packet from the other side.',
     'A keepalive prevents the router from forgetting the connection.',
     'A keepalive also lets a restarted Cassandra node reconnect immediately.',
     'Without a keepalive, reconnecting can take up to 16 s.',

@@ -24,10 +24,11 @@ export default defineRule({
     "Reports an Endpoint port that differs from the peer's ListenPort.",
     'Also reports an Endpoint for a peer that has no fixed ListenPort.',
     'A router may forward traffic to a different port, so Foretell needs a sign that the port is a mistake.',
-    'One sign is that the configuration or the Ansible inventory gives the peer that address.',
-    'Another is that at least as many hosts use the ListenPort at that address.',
-    'A port that three or more hosts agree on is also reported if it is the usual port of the mesh,',
-    'or if the peer has no fixed ListenPort.',
+    'One sign is that the Endpoint address belongs to the peer itself, according to the configuration or the Ansible',
+    'inventory.',
+    'Another sign is that, at this address, at least as many hosts use the ListenPort as use the other port.',
+    'If three or more hosts use the same other port, it is also reported in two more cases:',
+    'it is the usual port of the mesh, or the peer has no fixed ListenPort.',
   ),
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',
@@ -169,7 +170,7 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
         : msg`The tunnel will stay down until ${remoteName} connects from its side.`,
       port === 0
         ? msg`Set \`ListenPort = ${portText}\` on ${remoteName}.`
-        : msg`Change the port to ${code(port)}, unless port ${portText} is forwarded to it.`,
+        : msg`Change the port to ${code(port)}, unless port ${portText} is forwarded to port ${String(port)}.`,
     ),
     related: [
       {

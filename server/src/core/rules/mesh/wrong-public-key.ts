@@ -25,7 +25,8 @@ export default defineRule({
   remedy: joinSentences(
     'Set PublicKey to the public key of the other host.',
     "The command `wg pubkey` computes the public key from that host's PrivateKey.",
-    'If a private key was pasted here, it is no longer secret. Generate a new key for its host.',
+    'If a private key was pasted into PublicKey, that key is no longer secret.',
+    'In that case, generate a new private key for the host that uses it.',
   ),
   errorMessages: ['Received packet with invalid mac1'],
   sources: [
