@@ -21,12 +21,12 @@ export default defineRule({
   title: 'unnecessary bootstrap in a new datacenter',
   description:
     'Reports nodes that will bootstrap in a new datacenter in which no keyspace has replicas yet. Reports nothing ' +
-    'if a keyspace uses SimpleStrategy, because the new nodes then need its data. This includes the default ' +
-    '`system_auth` if authentication is enabled.',
+    'if a keyspace uses SimpleStrategy, because the new nodes then need the data of that keyspace. If ' +
+    'authentication is enabled, this exception also applies to `system_auth`, which uses SimpleStrategy by default.',
   rationale:
     'With NetworkTopologyStrategy, a bootstrapping node streams data only for keyspaces that have replicas in its ' +
-    'datacenter. A new datacenter has no replicas yet, so there is nothing to stream. The new nodes must still ' +
-    'bootstrap one at a time.',
+    'datacenter. A new datacenter has no replicas yet, so there is nothing to stream. Even with nothing to stream, ' +
+    'only one node can bootstrap at a time.',
   remedy:
     'If a keyspace uses SimpleStrategy, change it to NetworkTopologyStrategy first. Set `auto_bootstrap: false` ' +
     'on the new nodes. After they have joined, add the datacenter to the replication of each keyspace. Run ' +

@@ -18,8 +18,9 @@ export default defineRule({
   title: 'new statement that deletes existing data',
   description:
     'Reports a new statement that drops a keyspace, table, materialized view or column, or that truncates a ' +
-    'table. The finding is a warning for a view, a cleanup script or a single development node. Otherwise, it is ' +
-    'an error. The rule ignores rollback scripts, and objects that are created in the same edit.',
+    'table. The finding is a warning if the statement drops a view, is in a cleanup script, or runs on a single ' +
+    'development node. Otherwise, it is an error. The rule ignores rollback scripts. It also ignores objects that ' +
+    'are created in the same edit.',
   rationale: joinSentences(
     'These statements take effect on all replicas in all datacenters at once, and no statement undoes them.',
     'With `auto_snapshot: true`, each node keeps a snapshot of a dropped or truncated table.',

@@ -29,9 +29,9 @@ export default defineRule({
     'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
   remedy:
     'First move the clients to another datacenter. Run `nodetool repair --full`, so that the remaining ' +
-    'datacenters have the latest writes. Then alter the keyspace. If you are removing the whole datacenter, run ' +
-    '`nodetool decommission` on one node at a time as the last step. Do not run that command if a Kubernetes ' +
-    'operator manages the nodes.',
+    'datacenters have the latest writes. Then alter the keyspace. If you are removing the whole datacenter, the ' +
+    'last step is to decommission its nodes. If a Kubernetes operator manages the nodes, do not decommission them ' +
+    'yourself. Otherwise, run `nodetool decommission` on one node at a time.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
   supersededBy: [{ rule: 'change/keyspace-moved', sharing: 'keyspace' }],

@@ -20,8 +20,9 @@ export default defineRule({
     'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
     'hints_directory.',
   rationale:
-    'Cassandra does not move files to a new directory. Without its data, a node acts like a new node. If another ' +
-    'running node already knows its address, the node will not start. Otherwise, the node can start with no data. ' +
+    'Cassandra does not move files to a new directory. Without its data, a node acts like a new node. It will not ' +
+    'start if another running node already knows its address. If no running node knows the address, the node can ' +
+    'start with no data. ' +
     'Without its commit log, a node loses its unflushed writes, unless it was shut down cleanly. Hints in the old ' +
     'directory are never delivered.',
   remedy:

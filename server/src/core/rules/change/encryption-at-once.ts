@@ -38,8 +38,9 @@ export default defineRule({
   remedy:
     'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +
     '`internode_encryption: none`. Second, set `internode_encryption: all` and `optional: true`. Third, set ' +
-    '`optional: false`. For `dc` or `rack`, set that mode in the second step and skip the third. Reverse the order ' +
-    'to turn encryption off. In 3.11, plan a shutdown of the whole cluster.',
+    '`optional: false`. If you want `internode_encryption: dc` or `rack`, use that value instead of `all` in the ' +
+    'second step, and skip the third step. To turn encryption off, undo the steps in reverse order. In 3.11, plan a ' +
+    'shutdown of the whole cluster.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: OutboundConnectionSettings',

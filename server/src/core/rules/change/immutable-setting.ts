@@ -23,8 +23,9 @@ export default defineRule({
     'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +
     'After the change, the node will not start, or will start without its data.',
   rationale:
-    'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins. It checks ' +
-    'them at every start, and will not start if the configuration differs. There are two exceptions. In Cassandra ' +
+    'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins. At every ' +
+    'start, the node compares the saved values with its configuration. If they differ, the node will not start. ' +
+    'There are two exceptions. In Cassandra ' +
     '5.0, a node with a different partitioner skips all its SSTables and acts as a new, empty node. In 6.0, a ' +
     'node ignores a new datacenter, rack or number of tokens.',
   remedy: joinSentences(

@@ -28,7 +28,7 @@ export default defineRule({
     'You cannot change the data volume claim or an immutable field, such as the cluster or datacenter name.',
     'In K8ssandra, you also cannot change num_tokens, and one edit cannot both add and remove datacenters.',
     `With the annotation ${code(bypassAnnotation)}, the finding is a warning.`,
-    'That annotation does not turn off the checks of K8ssandra itself, such as the check of num_tokens.',
+    'Even with that annotation, K8ssandra still runs its own checks, for example on num_tokens.',
   ),
   rationale: joinSentences(
     'The operator rejects the whole update, so no node joins, leaves or restarts.',

@@ -24,8 +24,8 @@ export default defineRule({
   versions: 'all',
   title: 'lowered replication factor',
   description:
-    'Reports a keyspace whose replication factor is lowered but stays above zero. If every node stays a replica, ' +
-    'the finding is informational. An example is RF 5 lowered to RF 3 on three nodes.',
+    'Reports a keyspace whose replication factor is lowered but stays above zero. The finding is informational if ' +
+    'every node stays a replica, for example when you lower RF 5 to RF 3 on three nodes.',
   rationale:
     'Some writes may exist only on the replicas that you remove. Reads can then miss those writes, and a cleanup ' +
     'can delete them permanently. The keyspace may also tolerate fewer node failures.',

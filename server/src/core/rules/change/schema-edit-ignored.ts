@@ -21,8 +21,8 @@ export default defineRule({
   description:
     'Reports a schema edit that an existing cluster will never apply. One case is a changed `CREATE … IF NOT ' +
     'EXISTS` for an existing object. Another is a change to an existing numbered migration script. A third is a ' +
-    'changed primary key, clustering order or column type in a CREATE statement. The rule accepts a changed ' +
-    'CREATE statement if you also add an ALTER statement that makes the same change.',
+    'changed primary key, clustering order or column type in a CREATE statement. If you also add an ALTER statement ' +
+    'that makes the same change, the rule does not report the changed CREATE statement.',
   rationale: joinSentences(
     'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',
     'once, and many stop with an error if its checksum changes. New clusters get the edited schema while existing',

@@ -23,8 +23,8 @@ export default defineRule({
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
   remedy:
     'Stop all nodes for this change. In Cassandra 4.0 and later, you can instead migrate to a new datacenter that ' +
-    'uses the new port. With either method, in 4.0 and later, write each seed that uses the new port as ' +
-    '`address:port`.',
+    'uses the new port. In 4.0 and later, both methods also need a change to the seed lists. If a seed uses the new ' +
+    'port, write that seed as `address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
   invalid: `

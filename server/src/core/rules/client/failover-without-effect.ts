@@ -32,8 +32,8 @@ export default defineRule({
     'The driver fails over only if `max-nodes-per-remote-dc` is above 0. At LOCAL_ONE and LOCAL_QUORUM, you must also',
     'enable `allow-for-local-consistency-levels`.',
     'The driver may pick a datacenter that has no replicas, unless you choose one with `preferred-remote-dcs`.',
-    'An execution profile uses the failover settings of the default profile, unless its',
-    '`basic.load-balancing-policy` settings differ.',
+    'If an execution profile has the same `basic.load-balancing-policy` settings as the default profile, it also uses',
+    'the failover settings of the default profile.',
   ),
   remedy: joinSentences(
     'Decide whether the application can tolerate stale reads after a failover.',

@@ -31,7 +31,8 @@ export default defineRule({
   rationale: joinSentences(
     'A request that waits for replicas in another datacenter takes at least one round trip, and a lightweight',
     'transaction takes several.',
-    'A read takes as long as a write, or up to three times as long if the replicas disagree and are repaired.',
+    'A read normally takes as long as a write.',
+    'If the replicas disagree and a read repair runs, the read can take up to three times as long.',
     'The driver stops waiting after `basic.request.timeout`.',
     'Cassandra may still apply a write that timed out.',
   ),

@@ -20,8 +20,9 @@ export default defineRule({
   title: 'contact point on the wrong port or address',
   description: joinSentences(
     'Reports a contact point whose port is not the `native_transport_port` of its node.',
-    'Also reports a contact point without a port in application.conf, and one that is the `listen_address` of a node',
-    'with a different `rpc_address`.',
+    'In application.conf, the rule also reports a contact point that has no port.',
+    'If the `listen_address` and `rpc_address` of a node differ, the rule reports a contact point that uses the',
+    '`listen_address`.',
   ),
   rationale: joinSentences(
     'Clients connect to `native_transport_port`, which is 9042 by default.',

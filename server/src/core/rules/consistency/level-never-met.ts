@@ -51,8 +51,8 @@ export default defineRule({
   remedy: joinSentences(
     'If the datacenter of the clients has too few replicas, add replicas there.',
     'If the replication factor is higher than the number of nodes, add nodes or lower the replication factor.',
-    'In both cases, you can use another consistency level instead.',
     'If you add replicas, reads can miss data until the new replicas have been rebuilt or repaired.',
+    'Instead of changing the replicas or nodes, you can use another consistency level.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: [

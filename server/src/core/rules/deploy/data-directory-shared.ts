@@ -17,7 +17,7 @@ export default defineRule({
   title: 'containers that share a data directory',
   description: joinSentences(
     'Reports Compose containers that keep their data in the same volume directory or host directory.',
-    'Services with a profile or in a swarm are not reported, because they may run on different hosts.',
+    'The rule skips services that have a Compose profile or run in a swarm, because they may run on different hosts.',
   ),
   rationale: joinSentences(
     'A node keeps its host ID and tokens in the system keyspace of its data directory.',

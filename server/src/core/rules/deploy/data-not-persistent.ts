@@ -28,7 +28,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a container whose data directory or commit log is not on a persistent volume.',
     'A single node, or a Compose project on one machine, is probably a test setup.',
-    'There, the rule skips containers that have no persistent volume at all.',
+    'In a test setup, the rule skips containers that have no persistent volume at all.',
   ),
   rationale: joinSentences(
     'Files outside a persistent volume are deleted with the container.',

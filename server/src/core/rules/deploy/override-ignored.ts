@@ -11,8 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter override that the Kubernetes operator ignores',
   description: joinSentences(
-    'Reports a datacenter in a K8ssandraCluster that sets a cluster-level setting to `false`, `0` or an empty',
-    'string.',
+    'Reports a datacenter that tries to override a cluster-level setting of a K8ssandraCluster with `false`, `0` or',
+    'an empty string.',
   ),
   rationale: joinSentences(
     'k8ssandra-operator merges the cluster-level settings with those of each datacenter.',

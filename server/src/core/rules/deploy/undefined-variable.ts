@@ -18,9 +18,9 @@ export default defineRule({
     'Only variables that a Cassandra or WireGuard file needs are checked.',
     'The rule skips variables that have a default.',
     'It also skips variables that may come from a vault, a fact, a dynamic inventory or a missing role.',
-    'A variable that no host defines may come from `--extra-vars`.',
-    'The rule skips such a variable if a script, Makefile or README passes it, or if a task checks that it is',
-    'defined.',
+    'If no host defines a variable, its value may come from `--extra-vars`.',
+    'The rule skips that variable if a script, Makefile or README passes it, or if a task checks that it',
+    'is defined.',
   ),
   rationale: joinSentences(
     'Ansible stops the play on each host that needs the variable, so those hosts keep their old configuration or get none.',
