@@ -1,7 +1,9 @@
 /** Reports files that still refer to the old address of a node whose address has changed. */
+
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
+import { formatSeedEntry } from '../../model/cluster/seed-map.ts'
 import { addressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -72,7 +74,7 @@ rpc_address: 10.20.1.31
           {
             title: `Replace with ${newAddress}`,
             safe: false,
-            edits: references.map(({ span, port }) => ({ span, newText: appendPort(newAddress, port) })),
+            edits: references.map(({ span, port }) => ({ span, newText: formatSeedEntry(newAddress, port) })),
           },
         ],
       }
@@ -84,11 +86,6 @@ interface AddressReference {
   readonly span: Span
   /** The port of a seed, which is part of the span. */
   readonly port?: number | undefined
-}
-
-function appendPort(address: string, port: number | undefined): string {
-  if (port === undefined) return address
-  return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 }
 
 /**
