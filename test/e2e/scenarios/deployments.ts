@@ -110,7 +110,7 @@ export async function ansibleWorkspace(stage: Stage): Promise<void> {
   })
   await step('group_vars has a hover and a fix, and the inventory has lenses', async () => {
     await checkHover(stage, '4:3', 'num_tokens: 16')
-    const title = 'Replace with GossipingPropertyFileSnitch'
+    const title = 'Replace the unknown class name with GossipingPropertyFileSnitch'
     assert.match(await applyFix(stage, { path, position: '3:15', title, problem }), /^snitch: \w+Snitch$/m)
     await editor.openFile('inventory/hosts')
     await findLens(stage, 'Simulate outage of node lon3').waitFor()

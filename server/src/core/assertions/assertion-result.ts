@@ -120,5 +120,7 @@ export function describeMissingRingTokens({ topology }: ClusterAnalysisInput): s
   const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
   if (names.length === 0) return 'Foretell cannot compute the token ring for this partitioner'
   const nodes = `${names.length === 1 ? 'node' : 'nodes'} ${formatList(names, 4)}`
-  return `the tokens of ${nodes} are unknown (set initial_token, or name a token file in foretell.yaml)`
+  const advice =
+    'set initial_token, or set `nodes.NAME.tokens` in foretell.yaml to a file with the output of `nodetool ring`'
+  return `the tokens of ${nodes} are unknown (${advice})`
 }

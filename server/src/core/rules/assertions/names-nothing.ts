@@ -27,10 +27,9 @@ export default defineRule({
     'Checks the names in assertions, workloads, datacenter settings, network links and repair windows.',
   ),
   rationale: joinSentences(
-    'Foretell cannot check an entry with an unknown name.',
-    'Without this finding, an entry with a typo would seem to have passed.',
-    'Under `assertions`, an unknown name is an error.',
-    'Elsewhere, such as under `workloads`, it is a warning.',
+    'If an entry misspells the name of a keyspace, datacenter or node, Foretell cannot check that entry.',
+    'You could then think that the check passed.',
+    'The finding is an error under `assertions`, and a warning in other sections such as `workloads`.',
   ),
   remedy: 'Use the name exactly as it appears in the files. Names are case-sensitive.',
   sources: ['Foretell: names in foretell.yaml must match the names in the files'],

@@ -17,8 +17,9 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'hint size limit reached before the hint window ends',
   description: joinSentences(
-    'Reports that a datacenter outage would fill max_hints_size_per_host before max_hint_window ends.',
-    'Uses the write load from `workloads` in foretell.yaml.',
+    'Reports a max_hints_size_per_host that is too small for a datacenter outage.',
+    'The stored hints would reach this size limit before max_hint_window ends.',
+    'Foretell estimates the size of the hints from the write load under `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'max_hints_size_per_host limits the hints that a coordinator stores for each node that is down.',

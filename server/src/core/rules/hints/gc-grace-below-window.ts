@@ -24,10 +24,10 @@ export default defineRule({
   title: 'gc_grace_seconds shorter than the hint window',
   description: 'Reports a table whose gc_grace_seconds is 0 or shorter than max_hint_window.',
   rationale: joinSentences(
-    'A hint expires after the gc_grace_seconds of its table. If the hint covers several tables, the smallest value',
-    'applies. If that value is shorter than max_hint_window, hints expire before the window ends.',
-    'If gc_grace_seconds is 0, no hint is ever replayed.',
-    'Only a repair restores the missed writes.',
+    'Coordinators store hints for a down node during max_hint_window.',
+    'A shorter gc_grace_seconds makes the hints of a table expire early, and with 0 they are never replayed.',
+    'A hint for several tables expires after the shortest gc_grace_seconds of those tables.',
+    'Only a repair restores the writes in expired hints.',
   ),
   remedy: joinSentences(
     'Set gc_grace_seconds to at least max_hint_window, and preferably to more than the repair interval.',

@@ -27,11 +27,11 @@ export default defineRule({
     'If the outage was longer than gc_grace_seconds, it can also return deleted rows.',
   ),
   remedy: joinSentences(
-    'After a long outage, repair the nodes that were down before you let them serve clients again.',
-    'Alternatively, raise max_hint_window in advance.',
-    'A longer window needs more disk space on the coordinators.',
-    'If a node was down for longer than gc_grace_seconds, a repair can bring deleted rows back.',
-    'Do not repair that node. Replace it with an empty node.',
+    'If a node was down for longer than gc_grace_seconds, replace it with an empty node.',
+    'Do not repair that node, because a repair can bring deleted rows back.',
+    'If a node was down for longer than max_hint_window but less than gc_grace_seconds,',
+    'repair it before it serves clients again.',
+    'To prepare for future outages, raise max_hint_window. A longer window needs more disk space on the coordinators.',
   ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',

@@ -20,15 +20,16 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'no hints for a second outage',
   description: joinSentences(
-    'Reports that a second outage soon after the first may need a repair.',
-    'Hints from the first outage can still be undelivered when max_hint_window ends.',
-    'Cassandra then stores no new hints until the old ones are delivered.',
-    'Uses `longestOutage` and the write load from foretell.yaml.',
+    'Reports a cluster in which hints become older than max_hint_window before they are delivered.',
+    'Such old hints stop Cassandra from storing new hints, so a datacenter that goes down again will miss writes.',
+    'Foretell estimates the delivery time from `longestOutage` and the write load in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'With hint_window_persistent_enabled, a coordinator checks the age of its oldest hint for a node.',
-    'While that hint is older than max_hint_window, the coordinator stores no new hints for the node.',
-    'If the node goes down again in that time, it gets no hints for the writes that it misses. No error is logged.',
+    'After a first outage, a coordinator needs time to deliver its hints to the recovered node.',
+    'With hint_window_persistent_enabled, an undelivered hint that is older than max_hint_window blocks new hints for',
+    'that node.',
+    'If the node goes down again while new hints are blocked, only a repair restores the writes that it misses.',
+    'No error is logged.',
   ),
   remedy: 'Raise hinted_handoff_throttle to deliver hints faster, and run a repair after a second outage.',
   sources: [
@@ -68,19 +69,16 @@ longestOutage: 2h
       },
     )
     if (!firstGap) return
-    const { from, until } = firstGap
+    const { failedDatacenter: datacenter, from } = firstGap
+    const gapStart = formatEstimate({ value: from, unit: 's', relation: 'about' })
     yield {
       span: outage.span,
       message: joinSentences(
-        `A second outage of datacenter ${firstGap.failedDatacenter} may need a repair, because`,
-        'old hints block new ones.',
-        `After an outage of ${formatDuration(outage.value)},`,
-        'some hints will still be undelivered when max_hint_window ends.',
-        'Cassandra stores no new hints until the old ones are delivered.',
-        'Counted from the start of the first outage, this gap without new hints',
-        `begins after ${formatEstimate({ value: from, unit: 's', relation: 'about' })}`,
-        `and ends after ${formatEstimate({ value: until, unit: 's', relation: 'atLeast' })}.`,
-        'If the datacenter goes down again during the gap, run a repair afterward.',
+        `Datacenter ${datacenter} may miss writes if it goes down twice in a short time.`,
+        `After a first outage of ${formatDuration(outage.value)}, the hints keep aging while they wait for delivery.`,
+        `Some will be older than max_hint_window ${gapStart} after that outage began.`,
+        `Cassandra then stores no new hints for ${datacenter} until the old hints are delivered.`,
+        `Run a repair if ${datacenter} goes down again before all hints are delivered.`,
       ),
       entities: [cluster],
     }

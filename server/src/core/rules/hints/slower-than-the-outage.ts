@@ -62,16 +62,16 @@ longestOutage: 2h
     if (!worst || worst.backlog.deliverySeconds * 1000 <= outage.value) return
     const node = cluster.nodes.find(({ name }) => name === worst.coordinator)!
     const throttle = getNumberSetting(node, 'hinted_handoff_throttle')
+    const datacenter = worst.failedDatacenter
+    const deliveryTime = formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
     yield {
       span: outage.span,
       message: joinSentences(
-        `After datacenter ${worst.failedDatacenter} has been down for ${formatDuration(outage.value)},`,
-        'its hints will take',
-        `${formatEstimate({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver.`,
-        'Until then, the datacenter will be missing some writes.',
-        `The delivery rate of each coordinator is limited to ${getNodeSettingName(node, 'hinted_handoff_throttle')}`,
-        'divided by the number of other nodes.',
-        'Raise this setting before the datacenter comes back.',
+        `If datacenter ${datacenter} is down for ${formatDuration(outage.value)},`,
+        `the other nodes will need ${deliveryTime} afterward to deliver their hints to ${datacenter}.`,
+        `Until then, ${datacenter} will be missing some writes.`,
+        `To speed up delivery, raise ${getNodeSettingName(node, 'hinted_handoff_throttle')}`,
+        `before ${datacenter} comes back.`,
       ),
       related:
         throttle.kind === 'known' && throttle.span ? [{ span: throttle.span, message: 'hint delivery throttle' }] : [],

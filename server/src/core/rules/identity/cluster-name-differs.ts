@@ -21,9 +21,10 @@ export default defineRule({
     'Names must match exactly, including case.',
   ),
   remedy: joinSentences(
-    'Give a new node the same cluster_name as the other nodes.',
-    'If the node already has data, it will not start after you change its cluster_name.',
-    'In that case, first find out which cluster the node belongs to.',
+    'If the node has never been started, give it the same cluster_name as the other nodes.',
+    'A node with data starts only with the name that is saved in its data, so find out which cluster the data is from.',
+    'If the data is from this cluster, restore the name of this cluster.',
+    'If the data is from another cluster, keep the name and use the seeds of that cluster.',
   ),
   errorMessages: [
     'ClusterName mismatch from …',

@@ -52,7 +52,7 @@ partitioner: RandomPartitioner
             span && reference.span
               ? [
                   {
-                    title: `Set partitioner to ${majority.value} (only if ${node.name} is new)`,
+                    title: `Set partitioner to ${majority.value} (only if ${node.name} has never been started)`,
                     safe: false,
                     edits: [{ span, newText: getSpanText(reference.span) }],
                   },

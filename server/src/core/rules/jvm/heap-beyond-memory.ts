@@ -27,10 +27,8 @@ export default defineRule({
   rationale: joinSentences(
     'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
     'If too little memory is left, the node swaps or is killed by the operating system.',
-    'If no heap size is set, cassandra-env.sh calculates the heap size from the memory of the host.',
-    'The script ignores the memory limit of the container.',
-    'Since Cassandra 5.0.4, it uses half of the host memory, up to 31 GiB (15.5 GiB with CMS).',
-    'Earlier versions use a quarter, up to 8 GiB. On a host with less than 4 GiB, they use half, up to 1 GiB.',
+    'If no heap size is set, cassandra-env.sh calculates one from the host memory and ignores the container limit.',
+    'For example, a host with 16 GiB gets a heap of 8 GiB (4 GiB before Cassandra 5.0.4), even in a small container.',
   ),
   remedy: 'Set the heap to at most half of the memory. A quarter is common.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],

@@ -28,8 +28,11 @@ export default defineRule({
     'If an option is set twice, Java uses the last value.',
   ),
   remedy: joinSentences(
-    'Start the line with a dash, put it in a file that Cassandra reads, and set each option only once.',
-    'To use `-Dcassandra.settings.*` properties, add `-Dcassandra.config.allow_system_properties=true`.',
+    'Start each option line with a dash.',
+    'If an option is set twice, remove one of the lines.',
+    'Since Cassandra 4.0, put options in jvm-server.options instead of jvm.options.',
+    'If you override cassandra.yaml settings with system properties, also add',
+    '`-Dcassandra.config.allow_system_properties=true`.',
   ),
   sources: ['cassandra.in.sh (grep "^-")', 'Cassandra: YamlConfigurationLoader (cassandra.settings.)'],
   supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],

@@ -41,9 +41,9 @@ export default defineRule({
     yield {
       span: flag.span,
       message: joinSentences(
-        `The next restart of ${describeNode(node)} will fail if replace_address is still set.`,
-        'By then, the node will have joined, so Cassandra will not let it replace',
-        flag.placeholder ? 'another node.' : `the node at ${flag.value}.`,
+        `After ${describeNode(node)} has replaced ${flag.placeholder ? 'the dead node' : `the node at ${flag.value}`},`,
+        'its next restart will fail.',
+        'Cassandra rejects replace_address on a node that has already joined the cluster.',
         'Use replace_address_first_boot instead, or remove replace_address after the node has joined.',
       ),
       entities: [node],

@@ -20,12 +20,13 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesBetween('5.0', '6.0'),
-  title: 'storage compatibility mode left on after the upgrade',
+  title: 'storage compatibility mode still enabled after the upgrade',
   description:
     'Reports a cluster in which all nodes run Cassandra 5.0 and storage_compatibility_mode is still `CASSANDRA_4`.',
   rationale: joinSentences(
-    'With `CASSANDRA_4`, which is the default, Cassandra 5.0 writes only data that 4.x can read. TTLs',
-    'cannot extend past 2038, and the BTI SSTable format is not allowed.',
+    'By default, storage_compatibility_mode is `CASSANDRA_4`.',
+    'In this mode, Cassandra 5.0 writes only data that 4.x can read.',
+    'As a result, you cannot use TTLs that extend past 2038, or the BTI SSTable format.',
   ),
   remedy: joinSentences(
     'When you no longer need to roll back to 4.x, set storage_compatibility_mode to `UPGRADING` on all nodes.',

@@ -14,8 +14,9 @@ export default defineRule({
   versions: listSeriesBefore('4.0'),
   title: 'Cassandra 3.0 checked with the rules for 3.11',
   description: joinSentences(
-    'Reports a cluster that runs Cassandra 3.0 or uses a container image older than 3.11.',
-    'Foretell checks the cluster as if it ran 3.11, so some results for individual settings may be wrong.',
+    'Reports a cluster that runs Cassandra 3.0.',
+    'Also reports container images of other Cassandra versions before 3.11, such as Cassandra 2.2.',
+    'Foretell checks these versions with the rules for 3.11, so some findings about settings may be wrong.',
   ),
   rationale: joinSentences(
     'The rules are based on Cassandra 3.11 and later. Cassandra 3.0 accepts almost the same configuration, but it',

@@ -18,10 +18,11 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'legacy TLS port missing in an upgrade from 3.x',
+  title: 'legacy_ssl_storage_port_enabled not set for an upgrade from 3.x',
   description: joinSentences(
-    'Reports a planned upgrade from Cassandra 3.x to 4.x in a cluster that uses internode encryption.',
-    'The upgrade is not reported if the legacy TLS port is already enabled.',
+    'Reports a cluster that needs the legacy TLS port for a planned upgrade, but has not enabled that port.',
+    'An upgrade from Cassandra 3.x to 4.x needs the port if the cluster uses internode encryption.',
+    'The setting is legacy_ssl_storage_port_enabled in server_encryption_options.',
   ),
   rationale: joinSentences(
     'Cassandra 3.x nodes connect to ssl_storage_port for TLS. Since 4.0, a node listens on that port only if the',

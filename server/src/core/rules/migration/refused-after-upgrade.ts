@@ -26,14 +26,15 @@ export default defineRule({
   versions: 'all',
   title: 'configuration that needs a change for the planned upgrade',
   description: joinSentences(
-    'Reports settings, CQL statements and JVM options that work now but will be rejected or ignored after an upgrade.',
-    'Also reports settings that have a new name in the target version.',
-    'The target version is `upgradeTo` in foretell.yaml.',
+    'Reports configuration that works now, but will be rejected or ignored after an upgrade.',
+    'The rule checks settings, CQL statements and JVM options against the `upgradeTo` version in foretell.yaml.',
+    'It also reports renamed settings, although their old names will still work.',
   ),
   rationale: joinSentences(
     'An upgraded node starts with the old files and the old schema.',
-    'The node will not start if the new version rejects a setting, a JVM option or the compaction class of a table.',
-    'If the new version rejects anything else in a CQL statement, that statement fails when you run it.',
+    'The node will not start if the new version rejects a setting or a JVM option.',
+    'In the schema, a rejected compaction class also prevents the start.',
+    'Other CQL problems cause an error only when you run the statement.',
   ),
   remedy: joinSentences(
     'Change the reported setting, statement or JVM option.',
@@ -169,8 +170,8 @@ function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Viol
       span: entry.key.span,
       effect: 'tidies',
       message: joinSentences(
-        `In Cassandra ${target}, this setting has the new name ${property.name}.`,
-        'Renaming it is optional. The old name will still work, but Cassandra will log a warning at every start.',
+        `Cassandra ${target} will still accept this old setting name, and will only log a warning at every start.`,
+        `The new name is ${property.name}. Renaming the setting is optional.`,
       ),
       entities: [nodeSettingEntity(node, entry.key.text)],
       fixes: () =>

@@ -22,9 +22,9 @@ export default defineRule({
     'Foretell cannot tell which settings they would reject, so it does not check the settings in this cassandra.yaml.',
   ),
   remedy: joinSentences(
-    'Foretell skips the settings in this cassandra.yaml, but still checks addresses, seeds,',
-    'topology and tunnels.',
-    'To check the settings too, specify the closest supported version in foretell.yaml, such as `cassandra: "4.0"`.',
+    'Specify the closest supported Cassandra version in foretell.yaml, such as `cassandra: "4.0"`.',
+    'Foretell will then check the whole cassandra.yaml against that version.',
+    'Addresses, seeds, topology and tunnels are checked even without a version.',
   ),
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',

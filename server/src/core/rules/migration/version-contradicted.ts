@@ -17,10 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'cassandra.yaml that does not match the configured Cassandra version',
   description: joinSentences(
-    'Reports a cassandra.yaml that does not fit the Cassandra version that you specified, for example in',
-    'foretell.yaml.',
-    'The file is reported if the specified version rejects three or more of its setting names,',
-    'and another version accepts all names in the file.',
+    'Reports a cassandra.yaml with three or more settings that do not exist in the configured Cassandra version.',
+    'The file is reported only if a different version accepts every setting name in the file.',
+    'For example, foretell.yaml specifies Cassandra 3.11, but cassandra.yaml uses the setting names of 4.1.',
   ),
   rationale: joinSentences(
     'The Cassandra version that you specified rejects several setting names in cassandra.yaml.',
@@ -66,10 +65,9 @@ seed_provider:
     yield {
       span: toAnchorSpan(anchor.key.span),
       message: joinSentences(
-        'This file seems to be written for another Cassandra version.',
-        msg`Foretell checks it against Cassandra ${version.series}.`,
-        msg`That version rejects ${rejected.length} settings in the file (${rejected}).`,
-        msg`Cassandra ${matchingSeries} [accepts|accept] all of them.`,
+        msg`The configured version, Cassandra ${version.series},`,
+        msg`rejects ${rejected.length} settings in this file (${rejected}).`,
+        msg`The configured version may be wrong, because the setting names fit Cassandra ${matchingSeries}.`,
         'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
       ),
       entities: [fileEntity(yaml.file)],

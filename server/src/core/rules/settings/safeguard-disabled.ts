@@ -11,7 +11,7 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   appliesTo: 'production',
-  title: 'limit that no longer protects the node',
+  title: 'overload or security limit that is disabled or set too high',
   description: joinSentences(
     'Reports a safety limit that is too high to protect the node.',
     'Examples are a tombstone_failure_threshold of 1,000,000 or more and a batch_size_fail_threshold above 1 MiB.',
@@ -20,8 +20,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Most of these limits keep one request or task from overloading the node.',
-    'The validity of an authentication cache limits how long revoked access keeps working.',
-    'The limits are often raised during an incident to silence an error, and then forgotten.',
+    'Authentication caches are a security risk, because revoked access keeps working until the cache entry expires.',
+    'Limits are often raised during an incident to silence an error, and then forgotten.',
   ),
   remedy: joinSentences(
     'First find out why the limit was raised, and fix that cause.',

@@ -28,15 +28,15 @@ export default defineRule({
   title: 'setting that Cassandra adjusts, ignores or warns about at startup',
   description: 'Reports a value that Cassandra adjusts, ignores or warns about at startup. The node still starts.',
   rationale: joinSentences(
-    'The node starts, so the problem is easy to miss. At most, Cassandra logs one line about it.',
-    'Cassandra may use a higher value than you set, or ignore the setting.',
-    'In other cases, Cassandra uses your value, but the value is deprecated, puts load on the node or turns off a',
-    'protection.',
+    'The node starts and logs at most one line, so the problem is easy to miss.',
+    'Cassandra may ignore your value or use a higher one.',
+    'Cassandra may also use a risky value with only a warning.',
+    'For example, allow_extra_insecure_udfs lets user-defined functions stop the node.',
   ),
   remedy: joinSentences(
-    'If Cassandra adjusts or ignores the value, remove the line, or change it to the value that Cassandra actually',
-    'uses.',
-    'If Cassandra uses your value unchanged, keep the value only if you need it.',
+    'Remove a setting that Cassandra ignores.',
+    'Replace an adjusted value with the value that Cassandra actually uses.',
+    'Keep a risky or deprecated setting only if you need it.',
   ),
   errorMessages: [
     'found …::… less than lowest acceptable value …, continuing with …',

@@ -81,13 +81,15 @@ sstable:
     for (const error of getNodeStartupErrors(node)) {
       if (error.kind !== 'unknown-class' && error.kind !== 'bad-value') continue
       const suggestion = suggestAcceptedValue(error)
+      const problem = error.kind === 'unknown-class' ? 'unknown class name' : 'invalid value'
+      const title = `Replace the ${problem} with ${suggestion}`
       yield {
         span: error.span,
         message: describeStartupError(error) + error.suffix,
         entities: [nodeSettingEntity(node, error.settings[0]!)],
         fixes: () =>
           suggestion && getSpanText(error.span) === error.actual
-            ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(error.span, suggestion)] }]
+            ? [{ title, safe: false, edits: [replaceSpan(error.span, suggestion)] }]
             : [],
       }
     }
