@@ -21,7 +21,7 @@ describe('level-never-met', () => {
     )
     expect(messages).toHaveLength(2)
     expect(messages[0]).toBe(
-      'error Reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc2 will always fail, even with every node up: 1 replica in dc2 must respond, but none exists. Add replicas in datacenter dc2. Alternatively, use another consistency level.',
+      'error Reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc2 will always fail, because the keyspace has no replicas in dc2. Add replicas in datacenter dc2. Alternatively, use another consistency level.',
     )
   })
 

@@ -23,11 +23,12 @@ import {
   locateWorkloadUse,
 } from '../workload-messages.ts'
 
-/** Describes a shortage, such as `2 replicas in dc1 must respond, but only 1 exists`. */
+/** Explains a shortage, as a clause that follows `will always fail,`. */
 function describeMissingReplicas({ datacenter, needed, remaining }: ReplicaShortage): string {
   const inDatacenter = datacenter !== null && ` in ${datacenter}`
-  const availability = remaining === 0 ? 'none exists' : `only ${remaining} ${remaining === 1 ? 'exists' : 'exist'}`
-  return msg`${needed} [replica|replicas]${inDatacenter} must respond, but ${availability}`
+  if (remaining === 0) return msg`because the keyspace has no replicas${inDatacenter}`
+  const availability = `only ${remaining} ${remaining === 1 ? 'exists' : 'exist'}`
+  return msg`even with every node up: ${needed} [replica|replicas]${inDatacenter} must respond, but ${availability}`
 }
 
 export default defineRule({
@@ -132,7 +133,7 @@ workloads:
         effect: workload.levelsAssumed || assumed ? 'informs' : 'never-works',
         message: joinSentences(
           msg`${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(group)} will always fail,`,
-          msg`even with every node up: ${describeMissingReplicas(healthyShortage)}.`,
+          `${describeMissingReplicas(healthyShortage)}.`,
           adviseOnUnmetLevel({ cluster, replication, level: use.level }, healthyShortage),
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'Alternatively, use another consistency level.',
           assumed?.text,

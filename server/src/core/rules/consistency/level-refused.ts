@@ -33,9 +33,9 @@ export default defineRule({
   versions: 'all',
   title: 'consistency level that Cassandra rejects',
   description: joinSentences(
-    'Reports a consistency level that Cassandra rejects.',
-    'Either the level is invalid for the operation, or at least one node that clients connect to does not allow it.',
-    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+    'Reports a consistency level that Cassandra rejects, such as ANY for reads.',
+    'A node can also forbid a valid level, for example with `read_consistency_levels_disallowed` in cassandra.yaml.',
+    'The rule checks the consistency levels in your client configuration and in `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'Some consistency levels are valid only for reads or only for writes.',

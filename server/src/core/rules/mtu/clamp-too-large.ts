@@ -1,6 +1,6 @@
 /** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
 import { computeSafeTcpSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { findExplicitMtu, findTightestMtuBudget, type MtuBudget } from '../../model/mesh/mesh-mtu.ts'
@@ -17,9 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'TCP MSS clamp that is too large for the network',
   description: joinSentences(
-    'Reports a TCP maximum segment size (MSS) that is too large for the network.',
-    'Checks the iptables `--set-mss` value in hooks such as PostUp.',
-    'The value is reported only if the MTU of the interface is also too large.',
+    'Reports an iptables `--set-mss` value, in a line such as PostUp, that is too large for the network.',
+    'This value clamps (limits) the TCP maximum segment size (MSS).',
+    'The rule checks only WireGuard interfaces that need a clamp because their MTU setting allows oversized packets.',
   ),
   rationale: joinSentences(
     'If the tunnel MTU is too large for the path, clamping the TCP maximum segment size (MSS) can help.',
@@ -27,10 +27,9 @@ export default defineRule({
     'If the clamp leaves no room for that padding, full-size segments still do not fit.',
   ),
   remedy: joinSentences(
-    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'To fix the clamp instead, calculate the same MTU value and round it down to a multiple of 16.',
-    'Then subtract 40 for IPv4 inside the tunnel, or 60 for IPv6. Use the result for `--set-mss`.',
-    'For example, MTU 1420 rounds down to 1408, so the MSS for IPv4 is 1368.',
+    'Set the MTU of the WireGuard interface to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    'If you prefer to fix the clamp, set `network.underlayMtu` in foretell.yaml to the path MTU.',
+    'The finding then shows the correct value for `--set-mss`.',
   ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
@@ -107,12 +106,12 @@ function* checkClamps(
       yield {
         span,
         message: joinSentences(
-          msg`With a TCP MSS of ${size}, encrypted packets from host ${formatInterfaceName(iface)} will be larger than`,
+          msg`\`--set-mss ${size}\` allows TCP packets that are too large.`,
+          msg`After WireGuard adds headers and padding, packets from host ${formatInterfaceName(iface)} will exceed`,
           msg`the network MTU of ${String(underlayMtu)}.`,
-          'WireGuard adds its headers, and also pads each packet to a multiple of 16 bytes.',
           isConfigured
-            ? msg`Clamp the MSS to ${code(maxMss)}, or set \`MTU = ${String(maxMtu)}\`.`
-            : 'Instead of clamping the MSS, lower the MTU setting to fit the path.',
+            ? msg`Use \`--set-mss ${String(maxMss)}\`, or set \`MTU = ${String(maxMtu)}\` on the WireGuard interface.`
+            : 'Instead of using `--set-mss`, lower the MTU of the WireGuard interface to fit the path.',
         ),
         entities: [settingEntity(iface.file, 'MTU')],
         relatedEntities: [hostEntity(iface)],

@@ -17,14 +17,15 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard tunnel with a different MTU at each end',
   description: joinSentences(
-    'Reports a tunnel with a different MTU at each end.',
-    'The tunnel is not reported if foretell.yaml gives the MTU of the network between the two hosts.',
+    'Reports a tunnel with a different MTU at each end, because its packets might not fit the network.',
+    'If foretell.yaml gives the MTU of that network, Foretell can calculate whether the packets fit.',
+    'The rule mtu/above-underlay then checks the tunnel instead of this rule.',
   ),
   rationale: joinSentences(
-    'TCP sizes its packets for the smaller MTU, but WireGuard then adds padding.',
-    'WireGuard pads each packet to a multiple of 16 bytes, but never beyond the MTU of the sender.',
-    'So the host with the larger MTU can send packets that are a few bytes longer.',
-    'If the path MTU is too small for these longer packets, they are fragmented or dropped.',
+    'Suppose that host A has MTU 1420 and host B has MTU 1340, so TCP uses 1340-byte packets in both directions.',
+    'WireGuard on host A pads these packets to 1344 bytes, the next multiple of 16.',
+    'Host B adds no padding, because its packets already fill its MTU.',
+    'A network that barely fits the packets from host B will fragment or drop the packets from host A.',
   ),
   remedy: joinSentences(
     'Find the smallest MTU in the mesh, and set it on all hosts.',
@@ -105,8 +106,9 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      'The host with the larger MTU can send larger packets.',
-      msg`These packets may be dropped if the path MTU is below ${String(pathMtu)}.`,
+      'After WireGuard adds padding and headers,',
+      msg`TCP packets from the host with the larger MTU can reach ${String(pathMtu)} bytes.`,
+      'The network may drop packets of that size.',
       msg`Set \`MTU = ${String(smaller)}\` on each host that has a larger MTU.`,
     ),
     related: remotes

@@ -16,17 +16,16 @@ export default defineRule({
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard interface without an MTU on a Cassandra node',
+  title: 'missing MTU setting in the WireGuard file of a Cassandra node',
   description: joinSentences(
     'Reports a WireGuard interface that has no MTU setting, if its host is a Cassandra node.',
     'The interface is not reported if a hook, such as PostUp, sets the MTU.',
   ),
   rationale: joinSentences(
-    'If MTU is not set, wg-quick uses the MTU of a local network card minus 80, and ignores the rest of the path.',
-    'On a card with jumbo frames, the result can be 8921, which is too large for traffic that crosses the internet.',
-    'On a host with several cards, wg-quick versions from 2026 choose a different card than older versions.',
-    'An upgrade can therefore change the MTU.',
-    'Without an MTU setting, systemd-networkd and netplan always use 1420.',
+    'If MTU is not set, wg-quick guesses a value from a local network card.',
+    'The guess can be too large for the rest of the network path, so large packets are fragmented or dropped.',
+    'On a host with several cards, an upgrade of wg-quick can also change the guess.',
+    'systemd-networkd and netplan default to 1420, which is also too large for some networks.',
   ),
   remedy: joinSentences(
     'Find the path MTU, for example with `tracepath`.',
@@ -105,10 +104,10 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
         ? [`so the interface will use the default of ${autoMtu}. That may be too large for the path.`]
         : [
             `so wg-quick will probably use ${autoMtu}.`,
-            'That may be too large, because wg-quick looks only at the local network card and uses its MTU minus 80.',
+            'That may be too large for the path to the peers, because wg-quick checks only the local network card.',
           ]),
       safeMtu === undefined
-        ? 'Find the path MTU. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'
+        ? 'Find the path MTU with `tracepath`. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'
         : msg`Set \`MTU = ${String(safeMtu)}\`, the largest value that fits the network MTU in foretell.yaml.`,
     ),
     entities: [settingEntity(iface.file, 'MTU')],

@@ -23,8 +23,8 @@ export default defineRule({
   title: 'seed that is unreachable through the tunnel',
   description: joinSentences(
     'Reports a seed that a node cannot reach through WireGuard.',
-    'The seed address is in the tunnel network, but no peer of the node has it in AllowedIPs.',
-    'If the seed is a known node, the rule reach/missing-path reports it instead.',
+    'The seed address is in the tunnel network, but is missing from AllowedIPs in the WireGuard file of that node.',
+    'If your repository has the configuration of the seed, the rule reach/missing-path reports the seed instead.',
   ),
   rationale: joinSentences(
     'A node contacts its seeds when it starts.',

@@ -72,15 +72,15 @@ PersistentKeepalive = 25
       yield {
         span: hook.setting.valueSpan,
         message: joinSentences(
-          msg`This hook blocks TCP port ${String(port)} on interface ${iface.interfaceName},`,
+          msg`This ${hook.setting.key} command blocks TCP port ${String(port)} on interface ${iface.interfaceName},`,
           msg`so other nodes will see node ${node} as down.`,
           port === 7000 && opensLegacyTlsPort(iface) && 'Since Cassandra 4.0, TLS also uses this port instead of 7001.',
-          'Add a firewall rule that accepts the port, before the rule that blocks it.',
+          'At the top of the INPUT chain, insert a firewall rule that accepts the port.',
         ),
         entities: [node],
         fixes: () => [
           {
-            title: `Accept TCP port ${port} first`,
+            title: `Add a firewall rule that accepts TCP port ${port}`,
             safe: false,
             edits: [
               insertLinesBelow(

@@ -24,20 +24,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'datacenter and rack that the snitch ignores',
+  title: 'dc and rack settings that the snitch ignores',
   description: joinSentences(
-    'Reports datacenter and rack names that the snitch does not read.',
-    'The names can be in cassandra-rackdc.properties or in the environment variables of a container.',
-    'For Cassandra versions before 6.0,',
-    'the rule also reports a node whose location differs between cassandra-topology.properties and',
-    'cassandra-rackdc.properties.',
+    'Reports dc and rack settings that have no effect, because the configured snitch does not read them.',
+    'The settings can be in cassandra-rackdc.properties or in the environment variables of a container.',
+    'Before Cassandra 6.0, the rule also reports an outdated datacenter or rack in cassandra-topology.properties.',
   ),
   rationale: joinSentences(
-    'Only GossipingPropertyFileSnitch reads dc and rack from cassandra-rackdc.properties.',
-    'SimpleSnitch, the default in container images, puts every node in datacenter1 and rack1.',
-    'Before Cassandra 6.0, an outdated cassandra-topology.properties causes a different problem.',
-    'After a restart, GossipingPropertyFileSnitch uses the outdated locations of other nodes',
-    'until it receives gossip from those nodes.',
+    'If the snitch ignores your dc and rack settings, a node can end up in the wrong datacenter or rack.',
+    'For example, SimpleSnitch, the default in container images, puts every node in datacenter1 and rack1.',
+    'Before Cassandra 6.0, an outdated cassandra-topology.properties can also give nodes the wrong datacenter or rack.',
+    'A restarted node trusts that file until it receives gossip from the other nodes.',
   ),
   remedy: joinSentences(
     'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch.',
@@ -99,10 +96,12 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
         : joinSentences(
             msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
             describeEffectiveLocation(nodes),
-            'On new nodes, use GossipingPropertyFileSnitch.',
-            'A node with data will not start if its datacenter or rack changes.',
-            'Before you change the snitch of a node with data,',
-            'put its current datacenter and rack in cassandra-rackdc.properties.',
+            'To use the file, switch to GossipingPropertyFileSnitch.',
+            'If a node already has data, first set',
+            nodes.every(({ location }) => location.source === 'simple-snitch')
+              ? '`dc=datacenter1` and `rack=rack1` in the file,'
+              : 'dc and rack in the file to the values that the node uses now,',
+            'or the node will not start after the switch.',
           ),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),

@@ -35,11 +35,10 @@ export default defineRule({
     'LOCAL_QUORUM requests that need those replicas never succeed.',
   ),
   remedy: joinSentences(
-    'On nodes without data, use GossipingPropertyFileSnitch and give each node a cassandra-rackdc.properties.',
-    'A node with data will not start if its datacenter or rack changes.',
-    'Before you change the snitch of a node with data,',
-    'set `dc=datacenter1` and `rack=rack1` in its cassandra-rackdc.properties.',
-    'Build the other datacenters from new nodes.',
+    'Switch to GossipingPropertyFileSnitch, which reads dc and rack from cassandra-rackdc.properties.',
+    'A node that already has data must keep the names that SimpleSnitch gave it, or the node will not start.',
+    'On such a node, set exactly `dc=datacenter1` and `rack=rack1` before you switch.',
+    'Because these nodes must stay in datacenter1, you need new, empty nodes for the other datacenters.',
   ),
   errorMessages: [
     'Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …',

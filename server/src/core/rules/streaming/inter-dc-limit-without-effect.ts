@@ -23,14 +23,13 @@ export default defineRule({
     'The rule applies only when both are set.',
   ),
   rationale: joinSentences(
-    'Streams to another datacenter are throttled by both limits, and the overall limit applies first.',
-    'A cross-datacenter limit that is not lower than the overall limit has no effect.',
+    'stream_throughput_outbound is the overall limit for all streams, including streams to other datacenters.',
+    'The cross-datacenter limit can slow those streams further only if it is below the overall limit.',
   ),
   remedy: joinSentences(
-    'To throttle cross-datacenter streams further,',
-    'set inter_dc_stream_throughput_outbound below stream_throughput_outbound.',
-    'If you remove inter_dc_stream_throughput_outbound, its default limit of about 24 MiB/s applies.',
-    'That default can slow down rebuilds and repairs.',
+    'To slow down cross-datacenter streams, set inter_dc_stream_throughput_outbound below the overall streaming limit.',
+    'If the current speed is fine, keep the line.',
+    'Deleting the line restores the default of about 24 MiB/s, which can slow down rebuilds and repairs.',
   ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
   invalid: `

@@ -20,8 +20,8 @@ export default defineRule({
     'Also reports a DNS setting that has search domains but no server address.',
   ),
   rationale: joinSentences(
-    'wg-quick silently ignores an empty Address, MTU, Table, DNS or hook.',
-    'The interface comes up without the intended address, MTU or routing table.',
+    'If a line such as `Address =` or `PostUp =` has nothing after the `=`, wg-quick silently ignores the line.',
+    'The interface then comes up without the setting or command that you intended.',
   ),
   remedy: 'Add the value, or delete the line.',
   sources: [

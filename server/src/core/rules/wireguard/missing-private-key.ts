@@ -14,7 +14,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard interface without a private key',
-  description: 'Reports a WireGuard file that has no PrivateKey and no hook that could set one.',
+  description: joinSentences(
+    'Reports a WireGuard file that has no PrivateKey line.',
+    'The file is not reported if one of its commands, such as a PostUp line, might set the key.',
+  ),
   rationale: joinSentences(
     'wg accepts a file without a PrivateKey.',
     'The interface comes up with its address and routes, but never completes a handshake.',

@@ -66,7 +66,7 @@ PersistentKeepalive = 25
         msg`resolves ${namedEndpoints.map(({ host }) => host)} only once, when the interface starts.`,
         parsed.managed
           ? 'This host cannot connect until a DNS server responds, and will not notice a new address.'
-          : 'If no DNS server responds at that time, the whole interface will fail after 72 s.',
+          : 'If no DNS server responds, wg will give up after 72 s of retries, and the interface will not come up.',
         'Use an IP address instead.',
       ),
       related: rest

@@ -11,8 +11,11 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'DNS server in the WireGuard file of a Cassandra node',
-  description: 'Reports a `DNS =` line that names a server in the WireGuard file of a Cassandra node.',
+  title: 'WireGuard DNS setting that fails without resolvconf',
+  description: joinSentences(
+    'Reports a line such as `DNS = 10.20.1.1` in the WireGuard file of a Cassandra node.',
+    'Such a line works only if the resolvconf program is installed on the node.',
+  ),
   rationale: joinSentences(
     'wg-quick passes the DNS setting to resolvconf.',
     'If resolvconf is not installed, wg-quick fails and removes the interface, so the node stays out of the mesh.',

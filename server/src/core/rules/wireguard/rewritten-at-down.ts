@@ -58,8 +58,9 @@ SaveConfig = false
     yield {
       span: lines.at(-1)!,
       message: joinSentences(
-        'wg-quick will overwrite this file when the interface goes down.',
-        'Comments, and edits made while the interface was up, will be lost. Delete this line.',
+        'SaveConfig is true, so wg-quick will overwrite this file when the interface goes down.',
+        'You will lose all comments in the file. You will also lose any edits made while the interface was up.',
+        'Delete the SaveConfig line.',
       ),
       entities: [settingEntity(parsed, 'SaveConfig')],
       // Delete every SaveConfig line, or an earlier one would take effect.

@@ -21,15 +21,14 @@ export default defineRule({
   versions: 'all',
   title: 'very long line in a WireGuard file',
   description: joinSentences(
-    'Reports a line with thousands of characters, which wg-quick is slow to parse.',
-    'By default, only AllowedIPs lines are checked.',
-    'If `wireguardTools` in foretell.yaml is 1.0.20260223 or later, all lines are checked.',
+    'Reports an AllowedIPs line with thousands of characters, because wg-quick is slow to read such a line.',
+    'Since version 1.0.20260223, wg-quick is slow to read any very long line, even a comment.',
+    'If you set `wireguardTools` in foretell.yaml to that version or a later one, the rule checks every line.',
   ),
   rationale: joinSentences(
-    'wg-quick is slow to read long lines.',
-    'A line that is twice as long takes four times as long to read.',
-    'With wireguard-tools from 2021, one line with 1,000 prefixes adds 7 seconds to every start of the interface.',
-    'With wireguard-tools from 2026, the delay is twice as long.',
+    'A very long line delays every start of the interface, because wg-quick reads the line slowly.',
+    'With wireguard-tools from 2021, an AllowedIPs line with 1,000 prefixes takes about 7 seconds to read.',
+    'The 2026 version is even slower, and needs about 13 seconds for the same line.',
   ),
   remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',
   sources: [
