@@ -30,10 +30,10 @@ export default defineRule({
   versions: 'all',
   title: 'default TTL beyond the maximum expiration date',
   description: joinSentences(
-    'Reports a default_time_to_live that is too long for the cluster.',
-    'A TTL is too long if data would expire after 2038-01-19 and the cluster cannot store such a date.',
-    `The finding is an error if the TTL already makes writes fail before ${firstFutureYear}.`,
-    `It is a warning if writes start to fail between ${firstFutureYear} and ${firstDistantYear - 1}.`,
+    'Reports a default_time_to_live so long that the time of a write plus the TTL is later than 2038-01-19.',
+    'Cassandra rejects such writes before version 5.0, and in later versions with',
+    '`storage_compatibility_mode: CASSANDRA_4`.',
+    `The rule reports the TTL only if writes will be failing by the end of ${firstDistantYear - 1}.`,
   ),
   rationale: joinSentences(
     'Before Cassandra 5.0, data cannot expire later than 2038-01-19.',

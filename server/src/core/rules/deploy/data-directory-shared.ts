@@ -24,7 +24,10 @@ export default defineRule({
     'Nodes that share the directory therefore get the same host ID and tokens.',
     "They also overwrite and delete each other's files.",
   ),
-  remedy: 'Back up the shared directory. Then give each node its own service and its own empty volume.',
+  remedy: joinSentences(
+    'Back up the shared directory. Then give each node its own empty volume.',
+    'Replicas of a Compose service share its volumes, so define one Compose service for each node.',
+  ),
   sources: ['cassandra.yaml: data_file_directories', 'Docker documentation: Volumes'],
   invalid: `
 #- compose.yaml
@@ -59,11 +62,14 @@ services:
     for (const [key, nodes] of groupBy(cluster.nodes, identifyDataDirectory)) {
       if (key === undefined || nodes.length < 2) continue
       const location = findDataLocation(nodes[1]!)!
+      const services = new Set(nodes.map(node => node.deployed!.container!.composeService!.name))
       yield {
         span: location.volume!.spans[0],
         message: joinSentences(
           msg`Nodes ${nodes} will corrupt each other's data, because they share ${describeStorage(location)}.`,
-          'Back up the shared data, then give each node its own service and its own empty volume.',
+          'Back up the shared data, then give each node its own empty volume.',
+          services.size < nodes.length &&
+            'Replicas of a Compose service share its volumes, so define one Compose service for each node.',
         ),
         entities: [nodes[1]!],
         relatedEntities: nodes,

@@ -27,8 +27,8 @@ export default defineRule({
   title: 'data or commit log outside a persistent volume',
   description: joinSentences(
     'Reports a container whose data directory or commit log is not on a persistent volume.',
-    'A single node, or a Compose project on one machine, is probably a test setup.',
-    'In a test setup, the rule skips containers that have no persistent volume at all.',
+    'The rule makes an exception for test setups.',
+    'A container counts as a test setup if it has no persistent volume and its whole cluster runs on one machine.',
   ),
   rationale: joinSentences(
     'Files outside a persistent volume are deleted with the container.',
@@ -38,10 +38,12 @@ export default defineRule({
     'A volume protects the data only if the data directory is inside that volume.',
   ),
   remedy: joinSentences(
-    'Mount a named volume or a PersistentVolumeClaim at the data directory of the image.',
-    'The change replaces the container, so if the node is running, copy its data out first.',
-    'If a volume already holds data, do not change its mount path to the parent directory.',
-    'Cassandra would no longer find the files on that volume.',
+    'If the node is running, copy its data out first, because changing a mount replaces the container.',
+    'Then mount a named volume or a PersistentVolumeClaim at /var/lib/cassandra (official image) or',
+    '/bitnami/cassandra (Bitnami image).',
+    'If your data is already on a volume at /var/lib/cassandra/data, keep that mount and add a second volume for the',
+    'commit log.',
+    'Cassandra would not find the existing data if you mounted its volume at another path.',
   ),
   sources: [
     'Kubernetes: Volumes, emptyDir',

@@ -16,9 +16,9 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Only the entrypoint script writes the CASSANDRA_* variables into the configuration files.',
-    'A command that starts Cassandra directly keeps the defaults, such as localhost and "Test Cluster".',
-    'Images for Cassandra 4.0 and later have no `/docker-entrypoint.sh`.',
-    'They have the script on the PATH instead.',
+    'If a command starts Cassandra directly, the node keeps the defaults, such as localhost and "Test Cluster".',
+    'If a command calls the script by its old path, `/docker-entrypoint.sh`, the container exits immediately.',
+    'That path exists only in images before Cassandra 4.0.',
   ),
   remedy: 'End the command with `docker-entrypoint.sh cassandra -f`.',
   sources: [

@@ -9,20 +9,20 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'Java 11 option for pods that run a later Java',
+  title: 'Java 11 option that is ignored because the pods run a newer Java',
   description: joinSentences(
     'Reports Java 11 options that have no effect with Cassandra 5.0 or later.',
     'In a K8ssandraCluster, these are `gc`, `gc_g1_*` and `additionalJvm11ServerOptions`.',
     'In a CassandraDatacenter, these are the options under `jvm11-server-options`.',
   ),
   rationale: joinSentences(
-    'The operators write these options to jvm11-server.options.',
-    'The current images of Cassandra 5.0 run Java 17, which reads jvm17-server.options instead.',
+    'The Kubernetes operator writes Java 11 options, such as `gc`, to the file jvm11-server.options.',
+    'The current images of Cassandra 5.0 run Java 17, so they read jvm17-server.options instead.',
     'The pods start without a warning and keep the default options, including the G1 garbage collector.',
   ),
   remedy: joinSentences(
-    'In a K8ssandraCluster, pass the JVM flags in `additionalOptions`.',
-    'To select another garbage collector there, also pass `-XX:-UseG1GC`.',
+    'In a K8ssandraCluster, pass the JVM flags in `additionalOptions` under `jvmOptions`.',
+    'The G1 garbage collector is on by default, so to use another garbage collector, also pass `-XX:-UseG1GC`.',
     'In a CassandraDatacenter, pass the JVM flags in `additional-jvm-opts` under `jvm17-server-options`.',
   ),
   sources: [
@@ -66,11 +66,8 @@ spec:
       yield {
         span,
         message: joinSentences(
-          option === 'gc'
-            ? '`gc` has no effect, so the pods will use the G1 garbage collector.'
-            : msg`${code(option)} has no effect.`,
-          'The operator writes this option to jvm11-server.options.',
-          'The image of this Cassandra version runs a later Java, which does not read that file.',
+          msg`${code(option)} has no effect, because it applies only to Java 11 and these pods run Java 17 or later.`,
+          option === 'gc' && 'The pods will use the default garbage collector, G1.',
           describeAlternative(option),
         ),
         cause: option,
@@ -79,7 +76,8 @@ spec:
 })
 
 function describeAlternative(option: string): string {
-  if (option === 'gc') return 'In `additionalOptions`, pass `-XX:-UseG1GC` and the flag of the collector that you want.'
+  if (option === 'gc')
+    return 'To use another garbage collector, add its JVM flag and `-XX:-UseG1GC` to `additionalOptions`.'
   return option === 'jvm11-server-options'
     ? 'Pass the JVM flags in `additional-jvm-opts` under `jvm17-server-options`.'
     : 'Pass the JVM flags in `additionalOptions`.'

@@ -10,18 +10,22 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'two clusters that share a seed service',
-  description:
-    'Reports two clusters in one Kubernetes namespace that get the same object name. The Kubernetes operator ' +
-    'derives that name from the cluster name.',
-  rationale:
-    'The Kubernetes operator names the seed service after the cluster. It converts the name to lowercase and removes the ' +
-    'parts that Kubernetes does not allow. Two clusters in one namespace can therefore get the same service, ' +
-    'which lists the seeds of both. A node ignores the seeds of the other cluster. If it finds no seed of its own ' +
-    'cluster, it will not start.',
+  description: joinSentences(
+    'Reports two clusters in one Kubernetes namespace whose seed services get the same name.',
+    'The Kubernetes operator names each seed service after a simplified form of the cluster name.',
+    'For example, both "Ring 8" and "Ring 9" give `ring-seed-service`.',
+  ),
+  rationale: joinSentences(
+    'The Kubernetes operator names the seed service after the cluster.',
+    'It converts the name to lowercase and drops spaces and any digits that start a word, so both "Ring 8" and',
+    '"Ring 9" become `ring`.',
+    'In one namespace, these two clusters share one seed service, which lists the seeds of both.',
+    'A node that finds only seeds of the other cluster will not start.',
+  ),
   remedy: joinSentences(
-    'Put the clusters in separate namespaces, or use names that need no conversion, such as `ring8` and',
-    '`ring9`.',
-    'Choose the name before you create the cluster, because the operator rejects a later change.',
+    'Put the clusters in separate namespaces, or give them different names such as `ring8` and `ring9`.',
+    'Start each name with a letter, and use only lowercase letters and digits.',
+    'Choose the name before you create the cluster, because the Kubernetes operator rejects a later change.',
   ),
   errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
@@ -59,9 +63,10 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
         span,
         message: joinSentences(
           msg`This cluster and cluster "${otherName.value}" will share a seed service.`,
-          msg`The Kubernetes operator converts both names to "${sharedName}".`,
+          msg`The Kubernetes operator simplifies both cluster names to "${sharedName}",`,
+          'because it uses lowercase and drops parts such as spaces and digits that start a word.',
           'A node that finds only seeds of the other cluster will not start.',
-          'Use another cluster name or another namespace.',
+          'Use another namespace, or a different name that has only lowercase letters.',
         ),
         related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }

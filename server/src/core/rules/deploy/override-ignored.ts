@@ -11,8 +11,9 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter override that the Kubernetes operator ignores',
   description: joinSentences(
-    'Reports a datacenter that tries to override a cluster-level setting of a K8ssandraCluster with `false`, `0` or',
-    'an empty string.',
+    'Reports a datacenter setting in a K8ssandraCluster that the Kubernetes operator ignores.',
+    'A datacenter cannot override a cluster-level value with `false`, `0` or an empty string.',
+    'For example, if the cluster sets `true` and a datacenter sets `false`, the datacenter still gets `true`.',
   ),
   rationale: joinSentences(
     'k8ssandra-operator merges the cluster-level settings with those of each datacenter.',
@@ -62,9 +63,10 @@ spec:
       yield {
         span,
         message: joinSentences(
-          'The Kubernetes operator ignores `false`, `0` and empty strings in the settings of a datacenter,',
-          msg`so ${setting} will keep the cluster-level value ${clusterValue.value}.`,
-          'Remove the setting at the cluster level, and set it in each datacenter.',
+          msg`${setting} will keep the cluster-level value ${clusterValue.value}.`,
+          'The Kubernetes operator accepts `false`, `0` or an empty string in a datacenter only if there is no',
+          'cluster-level value.',
+          msg`Remove the cluster-level value, and set ${setting} in each datacenter instead.`,
         ),
         related: [{ span: clusterValue.span, message: 'cluster-level value' }],
         cause: setting,

@@ -17,17 +17,15 @@ export default defineRule({
   title: 'seed name that a container cannot resolve',
   description: joinSentences(
     'Reports a seed name that will not resolve inside a container.',
-    'In Kubernetes, a seed must be a pod of a StatefulSet, not of a Deployment.',
-    'The seed name must contain the right namespace and Service.',
-    'That Service must be headless, and its selector must match the pods.',
-    'In Compose, a seed must be a service on the same network.',
-    'Service names do not resolve with `network_mode: host`.',
+    'In Kubernetes, a typical cause is a seed name with a different namespace than the Cassandra pods.',
+    'In Compose, a typical cause is a seed container on a different network.',
   ),
   rationale: joinSentences(
     'Cassandra skips a seed that does not resolve, and will not start if no seed is left.',
     'In Kubernetes, only the pods of a StatefulSet have stable names, of the form POD.SERVICE.NAMESPACE.svc.DOMAIN.',
     'SERVICE is the headless Service in the `serviceName` field of the StatefulSet.',
-    'In Compose, a service name only resolves on the networks of that service.',
+    'The selector of that Service must match the pods.',
+    'In Compose, the name of a Compose service resolves only on a shared network, and not with `network_mode: host`.',
   ),
   remedy: joinSentences(
     'In Kubernetes, use the DNS names of the first pods of the StatefulSet,',

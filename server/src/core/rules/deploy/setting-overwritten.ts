@@ -10,14 +10,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'setting that the Kubernetes operator overwrites',
-  description:
-    'Reports a cassandra.yaml setting that has no effect in a Kubernetes operator resource. The operator replaces ' +
-    'the value with its own.',
+  description: joinSentences(
+    'Reports a Cassandra setting, such as listen_address, that the Kubernetes operator overwrites with its own value.',
+    'The rule checks the settings that you write under `config` in a CassandraDatacenter or K8ssandraCluster.',
+  ),
   rationale: joinSentences(
     'The Kubernetes operator sets the addresses, the seeds, the snitch and the cluster name itself.',
     'Values for these settings in the resource have no effect.',
   ),
-  remedy: 'Remove the setting. If the resource has a dedicated field for it, use that field.',
+  remedy: joinSentences(
+    'Remove the setting from your CassandraDatacenter or K8ssandraCluster.',
+    'To name a new cluster, use the field `clusterName` instead of cluster_name.',
+    'To add seeds, use the field `additionalSeeds` instead of seed_provider.',
+  ),
   sources: [
     'Measured: the configuration builder of k8ssandra-client writes listen_address, seed_provider and endpoint_snitch',
     'k8ssandra/k8ssandra-client: pkg/config/builder.go',

@@ -14,13 +14,9 @@ export default defineRule({
   versions: 'all',
   title: 'undefined Ansible variable',
   description: joinSentences(
-    'Reports an Ansible variable that is undefined for at least one host.',
-    'Only variables that a Cassandra or WireGuard file needs are checked.',
-    'The rule skips variables that have a default.',
-    'It also skips variables that may come from a vault, a fact, a dynamic inventory or a missing role.',
-    'If no host defines a variable, its value may come from `--extra-vars`.',
-    'The rule skips that variable if a script, Makefile or README passes it, or if a task checks that it',
-    'is defined.',
+    'Reports an Ansible variable that a Cassandra or WireGuard file needs but that is undefined for at least one host.',
+    'The rule skips a variable that may get its value elsewhere, such as from a default, a vault, a fact, or',
+    '`--extra-vars` in one of your scripts.',
   ),
   rationale: joinSentences(
     'Ansible stops the play on each host that needs the variable, so those hosts keep their old configuration or get none.',
@@ -28,21 +24,22 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Correct the name, or define the variable in the inventory, `group_vars` or `host_vars`.',
-    'If the variable comes from `--extra-vars`, write `{{ name | mandatory }}` to tell Foretell that it is set elsewhere.',
+    'If you set the variable with `--extra-vars`, add the `mandatory` filter, as in `{{ my_variable | mandatory }}`.',
+    'Foretell assumes that you supply a mandatory variable at run time, and does not report it.',
   ),
   errorMessages: ["AnsibleUndefinedVariable: '…' is undefined"],
   sources: ['Measured: ansible-core 2.19 fails a template task that reads an undefined variable'],
   invalid: `
 #- hosts.ini
 [cassandra]
-db1 cluster_nmae=shop
+db1 my_cluster_name=shop
 #- site.yml
 - hosts: cassandra
   tasks:
     - template: { src: cassandra.yaml.j2, dest: /etc/cassandra/cassandra.yaml }
 #- templates/cassandra.yaml.j2
-cluster_name: {{ cluster_name }}
-#                ^^^^^^^^^^^^ 💡 warning[deploy/undefined-variable]: cluster_nmae
+cluster_name: {{ my_cluster_nmae }}
+#                ^^^^^^^^^^^^^^^ 💡 warning[deploy/undefined-variable]: my_cluster_name
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 endpoint_snitch: SimpleSnitch
 commitlog_sync: batch
@@ -54,13 +51,13 @@ seed_provider:
   valid: `
 #- hosts.ini
 [cassandra]
-db1 cluster_name=shop
+db1 my_cluster_name=shop
 #- site.yml
 - hosts: cassandra
   tasks:
     - template: { src: cassandra.yaml.j2, dest: /etc/cassandra/cassandra.yaml }
 #- templates/cassandra.yaml.j2
-cluster_name: {{ cluster_name }}
+cluster_name: {{ my_cluster_name }}
 endpoint_snitch: SimpleSnitch
 `,
   *check({ parsed, undefinedVariables = [] }) {
@@ -75,7 +72,7 @@ endpoint_snitch: SimpleSnitch
             : `No file defines variable ${code(name)} for ${hostList}.`,
           `The Ansible task will fail${isDefinedForOthers ? '' : ' unless you pass the variable with `--extra-vars`'}.`,
           similar
-            ? `Did you mean ${code(similar.name)}? Use the same name here and in the definition.`
+            ? `A similar variable, ${code(similar.name)}, is defined. Correct whichever name is misspelled.`
             : 'Define the variable.',
         ),
         related: similar?.keys.map(key => ({ span: key, message: `${code(similar.name)} is defined here` })) ?? [],
@@ -91,14 +88,14 @@ endpoint_snitch: SimpleSnitch
 function createFixes({ name, span, isDefinedForOthers, similar }: UndefinedVariable): readonly Fix[] {
   if (!similar) return []
   const renameDefinition = {
-    title: `Rename ${similar.name} to ${name}`,
+    title: `Rename the defined variable ${similar.name} to ${name}`,
     safe: false,
     edits: similar.keys.map(key => ({ span: key, newText: name })),
   }
   const offset = getSpanText(span).lastIndexOf(name)
   const use = createSpan(span.file, span.start + offset, span.start + offset + name.length)
   const replaceUse = {
-    title: `Replace ${name} with ${similar.name}`,
+    title: `Replace ${name} with the defined variable ${similar.name}`,
     safe: false,
     edits: offset < 0 || isDefinedForOthers ? [] : [{ span: use, newText: similar.name }],
   }

@@ -17,18 +17,16 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'The entrypoint script copies its variables into configuration files with sed, without escaping them.',
-    'Some characters then change the value or make the container exit.',
-    'For sed, these are `&` and `\\`, and also `/` in the official image.',
-    'For YAML, they are ` #`, `: ` and quotes.',
+    'A special character can then change the value or stop the container.',
+    'For example, `Prod #1` becomes `Prod`, because `#` starts a comment in cassandra.yaml.',
+    'With the official image, the cluster names `Prod: East`, `R&D` and `a/b` each stop the container.',
   ),
   remedy: joinSentences(
-    'Remove the special characters.',
-    'In a name, use only letters, digits, spaces, dots, hyphens and underscores.',
-    'With the official image, you can keep ` #` or `: ` in the cluster name by adding single quotes inside the value.',
-    'For example, in a Compose file, write `"\'Shop #2\'"`.',
-    'These inner quotes do not protect `&`, `/` or `\\`.',
-    'Do not add inner quotes to CASSANDRA_SEEDS, CASSANDRA_DC or CASSANDRA_RACK.',
-    'In these three variables, the quotes would become part of the value.',
+    'Remove the special characters from the value.',
+    'In a cluster, datacenter or rack name, use only letters, digits, spaces, dots, hyphens and underscores.',
+    'If you need `#` or a colon in CASSANDRA_CLUSTER_NAME, put single quotes inside the double quotes, as in',
+    '`"\'Shop #2\'"`.',
+    'This quoting works only for that variable in the official image, and does not protect `&`, `/` or `\\`.',
   ),
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
@@ -79,7 +77,7 @@ services:
             span,
             effect: 'never-works',
             message: joinSentences(
-              msg`${cause}, so Cassandra will read it as "${actualValue}".`,
+              msg`${cause}, so Cassandra will read the value as "${actualValue}".`,
               describeFix(variable),
             ),
           }
@@ -87,14 +85,8 @@ services:
   },
 })
 
-/**
- * Inner quotes protect a value only from YAML, not from sed, and only if the script adds no quotes itself. In a
- * properties file, they become part of the value.
- */
 function describeFix(variable: string): string {
-  return joinSentences(
-    'Remove special characters such as `#`, `: `, `&`, `/`, `\\` and apostrophes from the value.',
-    variable === 'CASSANDRA_CLUSTER_NAME' &&
-      'With the official image, you can keep `#` and `: ` if you add inner quotes, for example `"\'Shop #2\'"`.',
-  )
+  return variable === 'CASSANDRA_CLUSTER_NAME'
+    ? 'Use only letters, digits, spaces, dots, hyphens and underscores in the cluster name.'
+    : 'Remove special characters from the value, such as `#`, `&`, slashes, backslashes and quotes.'
 }

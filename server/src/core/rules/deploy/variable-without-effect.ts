@@ -14,9 +14,10 @@ export default defineRule({
   versions: 'all',
   title: 'environment variable without effect',
   description: joinSentences(
-    'Reports an environment variable that is misspelled, has a space before `=`, or belongs to another Cassandra',
-    'image.',
-    'Also reports a variable that has no effect because the image will not write it to a mounted configuration file.',
+    'Reports an environment variable that the Cassandra image ignores.',
+    'The name may be misspelled, have a space before `=`, or belong to another Cassandra image.',
+    'A correct variable is also reported if you mount your own configuration file and the image will not copy the',
+    'value into your file.',
   ),
   rationale: joinSentences(
     'The official image and the Bitnami image use different variable names, such as CASSANDRA_DC and',
@@ -122,7 +123,10 @@ function describeUnwrittenVariables(
 
 /** The variables for values that a node stores with its data. */
 const identityVariablePattern = /^CASSANDRA_(?:DC|DATACENTER|RACK|CLUSTER_NAME|NUM_TOKENS|ENDPOINT_SNITCH)$/
-const identityWarning = 'If a node already has data, it might fail to start after this change.'
+const identityWarning = joinSentences(
+  'A node that already has data might not start if this setting gets a new value.',
+  'On such a node, set the value that the node is running with now.',
+)
 
 function describeIgnoredVariable(variable: string, alternative: string | undefined, isCompose: boolean): string {
   if (variable.endsWith(':'))

@@ -26,9 +26,10 @@ export default defineRule({
     'That name does not match `dc1` in the replication settings of a keyspace.',
   ),
   remedy: joinSentences(
-    'Move the comment to its own line.',
-    'Moving the comment can change the datacenter or rack name.',
-    'If the name changes and the node already has data, the node will not start.',
+    'Check whether `nodetool status` shows the comment as part of the datacenter or rack name of the node.',
+    'If the name has no comment, or the node is new, move the comment to its own line.',
+    'If the name includes the comment, the node has saved that name and will not start with a corrected name.',
+    'In that case, decommission the node, move the comment, and add the node again as a new node.',
   ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `
@@ -61,9 +62,7 @@ rack=r3
         message: joinSentences(
           `The ${label} is "${truncate(entry.value.trimEnd())}",`,
           `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
-          'Move the comment to its own line.',
-          setsLocation &&
-            'Moving the comment changes the name. A node that already has data will not start with a changed name.',
+          setsLocation ? locationRemedy : 'Move the comment to its own line.',
         ),
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),
@@ -89,6 +88,11 @@ rack=r3
     }
   },
 })
+
+const locationRemedy = joinSentences(
+  'Move the comment to its own line, unless the node has already joined the cluster with this name.',
+  'Such a node will not start with a corrected name, so decommission it first and add it again as a new node.',
+)
 
 const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
 

@@ -81,9 +81,10 @@ export default defineRule({
   versions: 'all',
   title: 'file saved as UTF-16 or with a byte order mark',
   description: joinSentences(
-    'Reports a file that is saved as UTF-16 or starts with a byte order mark.',
-    'Applies only if the program that uses the file cannot read that encoding.',
-    'A cassandra.yaml or CQL script is reported only if it is saved as UTF-16 without a byte order mark.',
+    'Reports a file that Cassandra, cqlsh or WireGuard will misread because of its encoding.',
+    'Most files must not use UTF-16 or start with a byte order mark.',
+    'The exceptions are cassandra.yaml and CQL scripts.',
+    'A byte order mark is allowed in those files, and is required if they use UTF-16.',
   ),
   rationale: joinSentences(
     'Some Windows editors and PowerShell 5 save files this way, and the file looks normal in an editor.',
