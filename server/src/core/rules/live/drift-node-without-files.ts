@@ -11,8 +11,9 @@ export default defineRule({
   versions: 'all',
   title: 'running node without configuration files',
   description: joinSentences(
-    'Reports nodes of the running cluster that have no configuration files, although other nodes have them.',
-    'The finding is a warning if most nodes have files. Otherwise, it is informational.',
+    'Reports nodes of the running cluster whose configuration files are missing from the folder that you check.',
+    'The rule applies when the folder has the files of other nodes in the same cluster.',
+    'The finding is a warning if the folder covers most nodes, and informational if it covers half or fewer.',
   ),
   rationale: joinSentences(
     'The settings of such a node are not checked, and a change that is rolled out from these files will miss it.',

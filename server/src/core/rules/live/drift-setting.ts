@@ -37,8 +37,9 @@ export default defineRule({
     'In both cases, the next restart will change how the node behaves, possibly in the middle of an incident.',
   ),
   remedy: joinSentences(
-    'If the running value is right, put it in the file.',
-    'If the file is right, set its value on the running node, or restart the node.',
+    'If the running value is right, write that value in cassandra.yaml.',
+    'If cassandra.yaml is right, restart the node to load the file.',
+    'If a nodetool command can change the setting without a restart, the finding names that command.',
   ),
   sources: ['Measured: system_views.settings after nine changes with nodetool, 4.1.10 and 5.0.9'],
   invalid: `

@@ -31,12 +31,10 @@ export default defineRule({
     'Endpoints are not compared, because WireGuard follows a peer to its current address.',
   ),
   remedy: joinSentences(
-    'If the running value is right, put it in the file.',
+    'If the running interface is right, change the file to match it.',
     'If the file is right, restart the interface. The restart briefly interrupts its tunnels.',
-    'If the file contains `PrivateKey`, you can run `wg syncconf wg0 <(wg-quick strip wg0)` instead.',
-    'Do not run this command if the file has no `PrivateKey`.',
-    'It would remove the private key from the interface, and all tunnels would fail.',
-    '`wg syncconf` adds no routes. Older versions of the command do not remove a preshared key or keepalive.',
+    'A restart is safer than `wg syncconf`, which skips some changes, such as new routes.',
+    'If the file has no `PrivateKey`, `wg syncconf` also removes the running private key, and all tunnels fail.',
   ),
   sources: ['wireguard-tools: src/man/wg-quick.8, strip', 'Measured with three hosts: allowed IPs moved with wg set'],
   invalid: `
@@ -90,10 +88,9 @@ const hasHook = ({ file }: MeshInterface, pattern: RegExp) =>
 
 const describeInterface = ({ interfaceName, host }: MeshInterface) => `the running ${interfaceName} of ${host.name}`
 
-const consequence = joinSentences(
-  'At its next restart, the interface will take its settings from the file.',
-  'Change the file to match the running interface, or apply the file now.',
-)
+const advice = 'Change the file to match the running interface, or restart the interface to apply the file.'
+
+const consequence = joinSentences('At its next restart, the interface will take its settings from the file.', advice)
 
 const adopt = (title: string, ...edits: readonly TextEdit[]): readonly Fix[] => [{ title, safe: false, edits }]
 
@@ -179,7 +176,7 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
         : insertLinesBelow(section.settings.at(-1)?.lineSpan ?? section.header, `${key} = ${value}`)
     return {
       span: first?.valueSpan ?? section.header,
-      message: joinSentences(problem, consequence),
+      message: joinSentences(problem, key === 'AllowedIPs' ? advice : consequence),
       related: [{ span: runningSpan, message: 'the running value' }],
       entities: [peerEntity(iface.file, section), settingEntity(iface.file, key)],
       fixes: () =>
@@ -197,7 +194,10 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
   if (difference)
     yield report(
       'AllowedIPs',
-      `${subject} ${difference}.`,
+      joinSentences(
+        `This file and ${describeInterface(iface)} have different AllowedIPs for ${describePeer(peer)}.`,
+        `The next restart of the interface ${difference}.`,
+      ),
       running.allowedIps.span,
       running.allowedIps.value.join(', '),
     )
@@ -226,7 +226,7 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
 
 const describeKeepalive = (seconds: number) => (seconds === 0 ? 'no keepalive' : `a keepalive of ${seconds} s`)
 
-/** Describes how the running allowed IPs differ from the file. Returns undefined if no difference is known. */
+/** Describes how a restart will change the allowed IPs. Returns undefined if no difference is known. */
 function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGuardPeerRecord): string | undefined {
   const running = allowedIps.value.flatMap(text => parseIpPrefix(text) ?? []).map(formatIpPrefix)
   if (
@@ -238,8 +238,8 @@ function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGu
   const declared = prefixes.flatMap(({ prefix, isOverridden }) => (isOverridden ? [] : formatIpPrefix(prefix)))
   const [missing, extra] = [subtract(declared, running), subtract(running, declared)]
   const parts = [
-    ...(missing.length > 0 ? [`lacks the allowed IPs ${formatPrefixes(missing)}, which this file lists`] : []),
-    ...(extra.length > 0 ? [`has the allowed IPs ${formatPrefixes(extra)}, which this file does not list`] : []),
+    ...(extra.length > 0 ? [`will remove ${formatPrefixes(extra)}, which the file does not list`] : []),
+    ...(missing.length > 0 ? [`will add ${formatPrefixes(missing)}, which only the file lists`] : []),
   ]
   return parts.length > 0 ? parts.join(', and ') : undefined
 }

@@ -14,12 +14,13 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'down node that is shown in the wrong datacenter',
+  title: 'wrong datacenter for a down node in nodetool status',
   description: joinSentences(
     'Reports a down node that `nodetool status` shows in the wrong datacenter.',
-    'Typical signs are the fallback names: `UNKNOWN_DC`, or `DC1` with rack `r1`.',
-    'Another sign is that other saved output shows a different datacenter.',
-    'The rule checks only nodes whose load is unknown (`?` in the Load column).',
+    'The rule checks only down nodes that have `?` in the Load column.',
+    'A datacenter counts as wrong if it is a default that Cassandra uses for unknown nodes,',
+    'such as `UNKNOWN_DC`, or `DC1` together with rack `r1`.',
+    'It also counts as wrong if nodetool output from another node shows the down node in a different datacenter.',
   ),
   rationale: joinSentences(
     'After a restart of the whole cluster, a node has no gossip information about the nodes that are still down.',
@@ -28,8 +29,10 @@ export default defineRule({
     'The running node then chooses the wrong replicas until the down nodes return.',
   ),
   remedy: joinSentences(
-    'Start the down nodes. If the cluster uses GossipingPropertyFileSnitch, delete cassandra-topology.properties.',
-    '`SELECT peer, data_center, rack FROM system.peers` shows the real locations.',
+    'Start the down nodes, so that they announce their real datacenter.',
+    'The wrong datacenter can come from an old cassandra-topology.properties.',
+    'If every node uses GossipingPropertyFileSnitch, delete that file on all nodes.',
+    'To see the real datacenter and rack of each node, run `SELECT peer, data_center, rack FROM system.peers`.',
   ),
   sources: ['Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch', 'Measured: a cold start of 3.11.19'],
   invalid: `
@@ -62,10 +65,12 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
       yield {
         span: group[0]!.datacenter.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${members} [is|are] shown in datacenter ${name}, which is probably wrong.`,
-          'This output comes from a node that has no gossip information about the nodes that are down.',
-          'That node assumes a default datacenter and rack for the down nodes, so it chooses the wrong replicas.',
-          'Start the down nodes, and check for a leftover cassandra-topology.properties.',
+          msg`[Node|Nodes] ${members} [is|are] down and listed in datacenter ${name}, which is probably wrong.`,
+          'The node where you ran nodetool has no gossip information about down nodes,',
+          'so it assumes a default datacenter for them and chooses the wrong replicas.',
+          'Start each down node.',
+          'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties,',
+          'because that file sets the default datacenter.',
         ),
         entities: [members[0]!],
         // The nodes are missing from their real datacenters, which are unknown.

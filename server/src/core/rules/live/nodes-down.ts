@@ -29,9 +29,10 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Start the down node before you restart another node.',
-    'If it has been down for longer than gc_grace_seconds, replace it instead, or deleted data can come back.',
-    'Run `foretell simulate` for the details.',
-    'If the saved output is out of date, save it again.',
+    'If the node has been down for longer than gc_grace_seconds, replace it instead,',
+    'because starting it can bring deleted data back.',
+    'To see which requests fail while the node is down, run `foretell simulate`.',
+    'If the node is already up again, save new nodetool output.',
   ),
   sources: ['Measured: reads on clusters of 3.11 to 6.0 with one and two nodes killed'],
   invalid: `

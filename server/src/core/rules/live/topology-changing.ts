@@ -13,14 +13,15 @@ export default defineRule({
   versions: 'all',
   title: 'topology change in progress',
   description: joinSentences(
-    'Reports a node that saved output shows as joining, leaving, moving or replacing another node.',
-    'The finding is a warning if the node is down or replaces a dead node. Otherwise, it is informational.',
+    'Reports a node that is joining, leaving, moving or replacing a dead node.',
+    'The rule reads output that you saved, such as `nodetool status`.',
+    'The finding is normally informational. It is a warning if the node is down or is replacing a dead node.',
   ),
   rationale: joinSentences(
-    'The topology change fails if you restart a node that streams data for it.',
-    'During a replacement, `nodetool status` may hide the dead node, although its replicas are still unavailable.',
-    'If the joining, leaving or moving node dies, its unfinished change blocks other topology changes.',
-    'They stay blocked until you finish or abort that change.',
+    'A topology change streams data between nodes, and it fails if one of those nodes restarts.',
+    'If the joining, leaving or moving node dies, you must finish or abort its change before you can start another.',
+    'Replacing a dead node has one more risk.',
+    'The cluster has one node down until the replacement ends, even if `nodetool status` shows every node as up.',
   ),
   remedy: joinSentences(
     'Do not restart or add nodes until the change has finished.',

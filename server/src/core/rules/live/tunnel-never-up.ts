@@ -16,8 +16,10 @@ export default defineRule({
     'Reports a peer that has never completed a handshake, although packets were sent to it.',
   ),
   rationale: joinSentences(
-    'No traffic passes through a tunnel before its first handshake.',
-    'A peer to which nothing was sent is not reported, because WireGuard starts a handshake only when it is needed.',
+    'A tunnel carries traffic only after its first handshake.',
+    'WireGuard starts a handshake when it has something to send.',
+    'If packets were sent and there is still no handshake, the tunnel does not work.',
+    'Foretell skips peers with 0 bytes sent, because their tunnels have not been tried yet.',
   ),
   remedy: joinSentences(
     'Check that the endpoint and its UDP port are reachable.',

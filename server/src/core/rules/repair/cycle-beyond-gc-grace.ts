@@ -28,10 +28,13 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'repair cycle that exceeds gc_grace_seconds',
-  description:
-    'Reports tables whose gc_grace_seconds is shorter than one repair cycle. A cycle is the time between repairs ' +
-    'plus the estimated minimum duration of a repair. The rule needs `repair.interval` and the `load` of a ' +
-    'datacenter in foretell.yaml. It skips tables whose gc_grace_seconds is `0`.',
+  description: joinSentences(
+    'Reports tables whose gc_grace_seconds is shorter than one repair cycle.',
+    'A cycle is the time between repairs (`repair.interval`) plus the duration of one repair.',
+    'The rule estimates the shortest possible duration from the data size per node (the `load` of the datacenter).',
+    'You must set `repair.interval` and `load` in foretell.yaml.',
+    'The rule skips tables whose gc_grace_seconds is `0`.',
+  ),
   rationale: joinSentences(
     'A row can be deleted just after a repair has checked its token range.',
     'The tombstone must then wait for the next repair of that range.',

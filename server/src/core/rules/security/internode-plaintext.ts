@@ -96,7 +96,8 @@ server_encryption_options:
           ? 'The node addresses belong to an overlay network, so make sure that the overlay encrypts the traffic.'
           : joinSentences(
               'Route the traffic through a tunnel, or set `internode_encryption: all`.',
-              'Do not switch a running cluster to TLS in a single rolling restart.',
+              'On a running cluster, switching to TLS takes more than one rolling restart.',
+              'Run `foretell plan internode-encryption` for the safe order of steps.',
             ),
       ),
       related: rest

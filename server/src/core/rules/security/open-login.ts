@@ -82,8 +82,8 @@ authorizer: CassandraAuthorizer
         `Anyone who can reach client port ${port}`,
         address !== undefined && `(bound to ${address})`,
         'can read and change all data.',
-        'Enable PasswordAuthenticator on one node that no client uses, and create the roles there.',
-        'Give clients their passwords before you change the other nodes.',
+        'Enable PasswordAuthenticator in stages, because it locks out clients that have no password yet.',
+        'Run `foretell plan login` for the safe order of steps.',
       ),
       related: rest.slice(0, 20).map(group => ({
         span: group.span,

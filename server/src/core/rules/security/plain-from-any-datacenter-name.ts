@@ -3,7 +3,7 @@
  * the same datacenter or rack.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
@@ -18,12 +18,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'internode encryption only between datacenters or racks',
+  title: 'unencrypted internode traffic within a datacenter or rack',
   description: 'Reports `internode_encryption: dc` and `internode_encryption: rack`.',
   rationale: joinSentences(
-    'With internode_encryption set to `dc` or `rack`, a node accepts unencrypted connections from its own datacenter',
-    'or rack. The node trusts the address that the connecting side states in the handshake. An attacker can state an',
-    'address in the same datacenter or rack and connect without a certificate.',
+    'With `internode_encryption: dc`, a node accepts unencrypted connections from its own datacenter.',
+    'To find the datacenter of a connecting host, the node trusts the IP address that the host sends in the handshake.',
+    'An attacker can send the address of a node in the same datacenter, and so connect without a certificate.',
+    '`internode_encryption: rack` has the same weakness within a rack.',
   ),
   remedy: joinSentences(
     'Set `internode_encryption: all` on every node.',
@@ -74,11 +75,12 @@ server_encryption_options:
       span: mode.span,
       effect: requiresCertificates ? 'exposes' : 'informs',
       message: joinSentences(
-        msg`Any host that claims to be in the same ${scope} can connect to ${describeNode(node)} without TLS.`,
+        msg`With ${code(`internode_encryption: ${mode.value}`)},`,
+        msg`${describeNode(node)} accepts connections without TLS from the same ${scope}.`,
+        msg`Any host can pretend to be in that ${scope} by sending a false IP address in the handshake.`,
         requiresCertificates && 'Such a host needs no certificate, although require_client_auth is true.',
         'Set `internode_encryption: all`.',
-        'On a running cluster (4.0 or later), also set `optional: true` in server_encryption_options',
-        'until all nodes have restarted.',
+        'On a running cluster, this change takes several steps, so follow `foretell plan internode-encryption`.',
       ),
       entities: [nodeSettingEntity(node, 'server_encryption_options')],
       relatedEntities: [node],

@@ -1,8 +1,8 @@
 /** Reports JavaScript user-defined functions that run in the server's own threads (CVE-2021-44521). */
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { getBooleanSetting } from '../../model/node/setting.ts'
+import { getBooleanSetting, getNodeSettingName } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { describeNode } from '../node-messages.ts'
@@ -54,12 +54,15 @@ scripted_user_defined_functions_enabled: true
     const span = findFactSpan(threads)
     if (!isEnabled('user_defined_functions_enabled') || !isEnabled('scripted_user_defined_functions_enabled')) return
     if (knownValue(threads) !== false || !span) return
+    const threadsName = getNodeSettingName(node, 'user_defined_functions_threads_enabled')
+    const scriptedName = getNodeSettingName(node, 'scripted_user_defined_functions_enabled')
     yield {
       span,
       message: joinSentences(
         `Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
-        'Change this value to `true`, so that user-defined functions (UDFs) run in separate threads.',
-        'Also disable JavaScript UDFs.',
+        'To prevent this, run user-defined functions in separate threads',
+        `by setting ${code(`${threadsName}: true`)}.`,
+        `Also disable JavaScript functions by setting ${code(`${scriptedName}: false`)}.`,
       ),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],

@@ -23,14 +23,14 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'new nodes that must join in a certain order',
   description: joinSentences(
-    'Reports a datacenter whose new nodes must join in a certain order.',
-    'Token allocation can fail if a node joins an existing rack before the datacenter has enough racks.',
-    'The rule uses the `state` of nodes and datacenters in foretell.yaml to tell which nodes are new.',
+    'Reports a datacenter where one node of each new rack must join before the other new nodes.',
+    'In another order, token allocation can fail, because it needs as many racks as the replication factor.',
+    'A node counts as new if foretell.yaml marks the node or its datacenter with `state: new`.',
   ),
   rationale: joinSentences(
-    'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails if the ring has exactly two racks.',
-    'You cannot add nodes to these two racks until the ring has a node in a third rack.',
-    'The first node of a rack can always join.',
+    'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails in a ring with two racks.',
+    'Suppose that the ring has nodes only in racks r1 and r2. Another node in r1 or r2 will fail to join.',
+    'A node in a new rack r3 can join, and after that, nodes can join all three racks.',
   ),
   remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
   errorMessages: [
@@ -92,8 +92,9 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
       message: joinSentences(
         msg`New nodes of datacenter ${datacenter.name} can fail to join if they start in the wrong order.`,
         msg`Token allocation for RF ${rf} needs ${rf} racks.`,
-        msg`While the ring has only ${rackRange}, a new node can join only in a new rack.`,
-        msg`Start ${formatList(firstNodes, maxListedNodes)} first, one at a time, and then the other nodes.`,
+        msg`If the ring has only ${rackRange}, adding another node to one of those racks fails.`,
+        msg`Start ${formatList(firstNodes, maxListedNodes)} first (one node from each new rack), one at a time.`,
+        'Then start the other nodes.',
       ),
       entities: [datacenter],
       relatedEntities: nodesAtRisk

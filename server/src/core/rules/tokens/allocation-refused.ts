@@ -35,10 +35,9 @@ export default defineRule({
     'No further node can then join either of these racks.',
   ),
   remedy: joinSentences(
-    'Check the replication factors of all keyspaces in the datacenter.',
-    'If no replication factor is higher than the number of racks, set',
-    'allocate_tokens_for_local_replication_factor to the number of racks.',
-    'Otherwise, add racks until the number of racks reaches allocate_tokens_for_local_replication_factor.',
+    'Add racks to the datacenter. With `allocate_tokens_for_local_replication_factor: 3`, you need three racks.',
+    'You can instead lower this setting to the number of racks, but only if your keyspaces allow it.',
+    'For example, with two racks, set it to 2 only if every keyspace has RF 2 or less in this datacenter.',
   ),
   errorMessages: [
     'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',

@@ -54,9 +54,10 @@ cassandra: "4.1"
     yield {
       span: first.span,
       message: joinSentences(
-        msg`With ${tokens} tokens per node, a node shares data with up to ${maxNeighbors} other nodes.`,
-        'Sharing data with more nodes raises the risk that two failed nodes hold replicas of the same data.',
-        'A node that has joined cannot change num_tokens. To use fewer tokens, migrate to a new datacenter.',
+        msg`With ${tokens} tokens per node, each node will share data with many others as the cluster grows.`,
+        'Two failed nodes are then more likely to hold replicas of the same data.',
+        'To use fewer tokens, migrate to a new datacenter with token allocation and 4 or 16 tokens per node.',
+        'A node that has already joined cannot change num_tokens.',
       ),
       related: rest
         .slice(0, 20)

@@ -19,10 +19,10 @@ export default defineRule({
   versions: 'all',
   title: 'datacenters with the same replication factor but different topologies',
   description: joinSentences(
-    'Reports two datacenters that have the same replication factor for a keyspace but different layouts.',
-    'Layouts differ if one datacenter has more racks than the other, or more than twice as many nodes.',
-    'The rule skips datacenters that have a `state` in foretell.yaml.',
-    'It also skips datacenters whose `role` is not `operational`, such as those with `role: analytics`.',
+    'Reports two datacenters that have the same replication factor for a keyspace but different topologies.',
+    'Topologies differ if the numbers of racks differ, or if one datacenter has more than twice as many nodes.',
+    'The rule skips datacenters that foretell.yaml marks as still being added (`state: new` or `state: joining`).',
+    'It also skips datacenters with `role: analytics` or `role: search`.',
   ),
   rationale: joinSentences(
     'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',

@@ -16,7 +16,9 @@ export default defineRule({
   title: 'racks with different numbers of nodes',
   description: joinSentences(
     'Reports a datacenter whose racks have different numbers of nodes.',
-    'Applies when a keyspace has a replica in every rack, but not on every node.',
+    'The rule applies if the replication factor (RF) of a keyspace is at least the number of racks,',
+    'and less than the number of nodes.',
+    'An example is RF 3 with 3 racks and 4 nodes.',
   ),
   rationale: joinSentences(
     'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',

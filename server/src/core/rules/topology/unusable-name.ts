@@ -45,7 +45,7 @@ rack="r3"
       ['datacenter', node.location.datacenter],
       ['rack', node.location.rack],
     ] as const) {
-      const problem = describeNameProblem(fact)
+      const problem = describeNameProblem(kind, fact)
       if (!problem || fact.kind !== 'known') continue
       const span = fact.span ?? node.span
       const unquoted = fact.value.replace(/["']/g, '').trim()
@@ -53,7 +53,7 @@ rack="r3"
         span,
         message: joinSentences(
           msg`The ${kind} name of node ${node} is ${quoteName(fact.value)}. ${problem}`,
-          'If the node already has data, do not change this name.',
+          `If the node already has data, keep this name, because such a node cannot change its ${kind}.`,
           'If the node has no data yet, choose a name with only ASCII letters and digits.',
         ),
         entities: [node],
@@ -77,10 +77,11 @@ function isFromRackdc(node: Node): boolean {
   return node.location.source === 'rackdc'
 }
 
-function describeNameProblem(fact: Fact<string>): string | undefined {
+function describeNameProblem(kind: 'datacenter' | 'rack', fact: Fact<string>): string | undefined {
   if (fact.kind !== 'known') return undefined
   if (fact.value === '') return 'The name is empty.'
-  if (/["']/.test(fact.value)) return 'The quotes are part of the name.'
+  if (/["']/.test(fact.value))
+    return `Cassandra keeps the quotes, so it treats the same name without quotes as a different ${kind}.`
   if (/[:,]/.test(fact.value)) return 'Topology files and tools treat a colon or comma as a separator.'
   if (/[^\x20-\x7e]/.test(fact.value))
     return 'Java reads the file as ISO-8859-1, which can garble non-ASCII characters.'
