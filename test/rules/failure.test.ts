@@ -41,7 +41,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail while one of the racks r1 and r2 in datacenter dc1 is down. At least part of the data will be unavailable. One rack in dc1 holds at least 3 of 5 replicas. That is too many: 3 replicas in dc1 must respond, but only 2 are up. This affects clients in datacenter dc1. Use as many racks as the replication factor.',
+      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail if one of the racks r1 and r2 in datacenter dc1 goes down. One rack in dc1 holds at least 3 of 5 replicas. Without that rack, only 2 replicas in dc1 would be up, but the requests need 3. At least part of the data will be unavailable to clients in datacenter dc1. Use as many racks as the replication factor.',
     ])
   })
 
@@ -51,7 +51,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x4\n${racks}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
     expect(messages).toHaveLength(1)
-    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 is down\. .* Rack r1 in dc1 holds at least 2 of 3 replicas/)
+    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 goes down\. Rack r1 in dc1 holds at least 2 of 3 replicas/)
   })
 
   test('with known tokens, names only a rack that holds two replicas, and the affected share of the data', () => {
@@ -63,7 +63,7 @@ describe('failure of one rack', () => {
     )
     expect(messages).toEqual([
       expect.stringMatching(
-        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 is down\. .* holds 2 of 4 replicas for \d+ % of the data\. That is too many: 3 replicas in dc1 must respond, but only 2 are up/,
+        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 goes down\. .* holds 2 of 4 replicas for \d+ % of the data\. Without that rack, only 2 replicas in dc1 would be up, but the requests need 3/,
       ),
     ])
   })
@@ -93,7 +93,7 @@ describe('failure of one rack', () => {
 describe('failure of one node', () => {
   test('treats every SimpleStrategy replica as local in a single datacenter', () => {
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(2)}`)).toEqual([
-      expect.stringMatching(/^info\[failure\/lost-with-one-node\] .*2 replicas in dc1 must respond, but only 1 is up/),
+      expect.stringMatching(/^info\[failure\/lost-with-one-node\] .*With RF 2, only 1 replica in dc1 would be up/),
     ])
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(3)}`)).toEqual([])
   })

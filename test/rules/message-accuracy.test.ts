@@ -52,7 +52,7 @@ describe('failure of one node or rack', () => {
     const keyspace = schema("'class': 'SimpleStrategy', 'replication_factor': 3")
     const fixture = `#- cluster: 1x3\n${tokens.join('')}${rack('dc1/db3', 'r2')}${keyspace}${workload('QUORUM')}`
     const [message] = listMessages('failure/lost-with-one-rack', fixture)
-    expect(message).toContain('All of the data will be unavailable.')
+    expect(message).toContain('All of the data will be unavailable')
     expect(message).toContain('SimpleStrategy ignores racks. Use NetworkTopologyStrategy')
   })
 })

@@ -89,7 +89,7 @@ export function adviseOnRf(
   return msg`Add nodes until ${locationClause} at least ${neededNodes}${raiseClause}.`
 }
 
-function getCurrentRf(replication: RingReplication, datacenter: string | null): number {
+export function getCurrentRf(replication: RingReplication, datacenter: string | null): number {
   if (replication.kind === 'simple') return replication.rf.total
   if (datacenter !== null) return getDatacenterRf(replication, datacenter)
   return [...replication.rfByDatacenter.values()].reduce((sum, { total }) => sum + total, 0)

@@ -41,12 +41,9 @@ export function explainUnavailability(
 }
 
 /** Describes a shortage by the number of replicas required and left, or states that none is left. */
-export function describeReplicaShortage(
-  { needed, remaining, datacenter, joining }: ReplicaShortage,
-  isPartitioned = false,
-): string {
+export function describeReplicaShortage({ needed, remaining, datacenter, joining }: ReplicaShortage): string {
   if (joining) return describeJoiningDatacenter(datacenter)
-  return describeReplicaCounts(needed, remaining, datacenter === null ? '' : ` in ${datacenter}`, isPartitioned)
+  return describeReplicaCounts(needed, remaining, datacenter === null ? '' : ` in ${datacenter}`, false)
 }
 
 function describeJoiningDatacenter(datacenter: string | null): string {

@@ -6,7 +6,7 @@ import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { checkClients, codeNote, locateSetting } from './client-messages.ts'
+import { checkClients, locateSetting } from './client-messages.ts'
 
 export default defineRule({
   id: 'client/authentication-mismatch',
@@ -80,7 +80,7 @@ spring:
             msg`${name} has no credentials, but [node|nodes] ${requiring} [requires|require] a password.`,
             'The client will not connect.',
             client.format === 'spring' ? 'Set `username` and `password`.' : 'Set `advanced.auth-provider`.',
-            codeNote,
+            'Ignore this finding if the application sets the credentials in its code.',
           ),
         }
       const isOpen = listWith('AllowAllAuthenticator').length === used.length

@@ -26,14 +26,13 @@ export default defineRule({
   title: 'failover that will not work',
   description: joinSentences(
     'Reports a client whose failover to another datacenter will not work.',
-    'Either the driver never fails over, or requests fail in the other datacenter.',
+    "For example, the driver's options prevent the failover, or the other datacenter has no replicas.",
   ),
   rationale: joinSentences(
-    'The driver fails over only if `max-nodes-per-remote-dc` is above 0. At LOCAL_ONE and LOCAL_QUORUM, you must also',
-    'enable `allow-for-local-consistency-levels`.',
-    'The driver may pick a datacenter that has no replicas, unless you choose one with `preferred-remote-dcs`.',
-    'If an execution profile has the same `basic.load-balancing-policy` settings as the default profile, it also uses',
-    'the failover settings of the default profile.',
+    'Failover needs `max-nodes-per-remote-dc` above 0.',
+    'At LOCAL_ONE and LOCAL_QUORUM, failover also needs `allow-for-local-consistency-levels`.',
+    'The driver ignores both options in an execution profile that has the same `basic.load-balancing-policy` as the',
+    'default profile.',
   ),
   remedy: joinSentences(
     'Decide whether the application can tolerate stale reads after a failover.',

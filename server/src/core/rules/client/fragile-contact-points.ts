@@ -19,10 +19,10 @@ export default defineRule({
   versions: 'all',
   title: 'contact points that can all be down at once',
   description: joinSentences(
-    'Reports a client whose contact points can all be down at once.',
-    'This applies if the client has only one contact point, or has no contact point in its local datacenter.',
-    'It also applies if the client is configured to fail over, but all of its contact points are in its local',
-    'datacenter.',
+    'Reports a client that has only one contact point, or has contact points only in remote datacenters.',
+    'A client that can fail over to a remote datacenter also needs a remote contact point, to start during a local',
+    'outage.',
+    'The rule reports such a client if all of its contact points are local.',
   ),
   rationale: joinSentences(
     'The driver needs one contact point to open a session, and then discovers the other nodes. A running',

@@ -19,8 +19,7 @@ export default defineRule({
   rationale: joinSentences(
     'LOCAL_ONE and LOCAL_QUORUM count only the replicas in the datacenter of the coordinator.',
     'If that datacenter has no replicas, requests at these levels always fail.',
-    'Failover to another datacenter does not help, because the driver tries the local nodes first and gives up after',
-    'one retry.',
+    'Failover does not help, because the driver sends the request and its only retry to local nodes.',
     'At other consistency levels, every request waits for replicas in another datacenter.',
   ),
   remedy: joinSentences(

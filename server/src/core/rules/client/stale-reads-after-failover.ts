@@ -82,10 +82,11 @@ datastax-java-driver {
         effect: 'informs',
         message: joinSentences(
           `${name} may read stale data at ${level} after it fails over to ${formatDatacenters(remote, 3)},`,
-          `and again when it returns to ${local}.`,
-          `The driver switches back as soon as the nodes in ${local} accept connections.`,
-          'After an outage, keep the client port of these nodes closed until all hints have been delivered.',
-          msg`If the outage was longer than the hint window${window}, also run a repair before you open the port.`,
+          'because recent writes may not have arrived there yet.',
+          `Reads may be stale again if the client returns before ${local} has received the writes that it missed.`,
+          `To delay the return, start the nodes in ${local} with \`-Dcassandra.start_native_transport=false\`.`,
+          msg`Wait until all hints are delivered, and run a repair if the outage exceeded the hint window${window}.`,
+          'Then run `nodetool enablebinary` on each node to let clients connect.',
         ),
       }
     }),

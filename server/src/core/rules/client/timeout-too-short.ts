@@ -24,9 +24,9 @@ export default defineRule({
   versions: 'all',
   title: 'client timeout below the minimum latency',
   description: joinSentences(
-    'Reports a client whose request timeout is too short for requests to another datacenter.',
-    'The timeout should be at least twice the minimum latency of a request.',
-    'Foretell computes that latency from the round-trip times under `network.links` in foretell.yaml.',
+    'Reports a client whose request timeout is below the minimum latency of a request to another datacenter.',
+    'The rule can also report a timeout between that latency and twice that latency, because the margin is too small.',
+    'Foretell computes the minimum latency from the round-trip times under `network.links` in foretell.yaml.',
   ),
   rationale: joinSentences(
     'A request that waits for replicas in another datacenter takes at least one round trip, and a lightweight',

@@ -33,7 +33,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'node without a file that all other nodes have',
+  title: 'configuration file that is missing for one node',
   description:
     'Reports a node that has no cassandra-rackdc.properties or no WireGuard file, although all other nodes have ' +
     'that file. Checks clusters of three or more nodes.',
@@ -44,9 +44,9 @@ export default defineRule({
     'Without the WireGuard file, Foretell cannot tell how the node is reached.',
   ),
   remedy: joinSentences(
-    'Add the missing file, or describe the node in foretell.yaml.',
-    "If cassandra-rackdc.properties is missing, declare the node's datacenter and rack.",
-    "If the WireGuard file is missing, declare the node's address.",
+    'Add the missing file.',
+    'If you cannot add the file, give Foretell the missing values under `nodes.NAME` in foretell.yaml instead.',
+    'Set `datacenter` and `rack` in place of cassandra-rackdc.properties, or `address` in place of the WireGuard file.',
   ),
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',

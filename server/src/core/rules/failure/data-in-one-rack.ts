@@ -135,13 +135,14 @@ function* checkSimpleStrategy(
     const [rackIndex] = colocated.racks
     if (rackIndex === undefined) return
     const rack = topology.racks[rackIndex]!
-    const portion = colocated.share === undefined ? 'part' : formatShare(colocated.share)
+    const portion = colocated.share === undefined ? 'some' : formatShare(colocated.share)
     const rackLabel = msg`rack ${rack.name} in datacenter ${topology.datacenters[rack.datacenter]}`
     yield createViolation(
       keyspace,
       joinSentences(
-        msg`For ${portion} of the data in keyspace ${code(keyspace)}, all replicas are in one rack,`,
-        msg`such as ${rackLabel}. If that rack is destroyed, its data will be lost.`,
+        msg`In keyspace ${code(keyspace)}, ${portion} of the rows are each stored in only one rack.`,
+        msg`For example, some rows have all their replicas in ${rackLabel}.`,
+        msg`If rack ${rack.name} is destroyed, those rows will be lost.`,
         strategyAdvice,
       ),
       'breaks-later',

@@ -4,9 +4,8 @@ import type { ReplicaShortage } from '../../analysis/failure/single-points-of-fa
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
-import { adviseOnNodeFailure, findWeakerLevel, type ReplicaAdviceQuery } from '../replica-advice.ts'
+import { adviseOnNodeFailure, findWeakerLevel, getCurrentRf, type ReplicaAdviceQuery } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
@@ -16,7 +15,7 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedClients, describeAffectedData } from './failure-messages.ts'
+import { describeAffectedData, formatAffectedClientClause, predictReplicaShortage } from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-node',
@@ -59,7 +58,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: ONE, clients: [dc1] }
-#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: any one node in datacenter dc1
+#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: a single node in datacenter dc1
 `,
   moreInvalid: [
     `
@@ -91,9 +90,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         effect: isUncertain || workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
           msg`${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
-          msg`while any one node${datacenterClause} is down.`,
-          `${describeAffectedData(keyspace, failures)} ${modal} be unavailable: ${describeReplicaShortage(worst.short)}.`,
-          describeAffectedClients(uses),
+          msg`if a single node${datacenterClause} goes down.`,
+          describeShortage(request, worst.short),
+          `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : describeRemedies(request, shortages),
         ),
         ...getFailureEntities(keyspace, uses, failures),
@@ -101,6 +100,13 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     }
   },
 })
+
+function describeShortage({ replication }: ReplicaAdviceQuery, shortage: ReplicaShortage): string {
+  const prediction = predictReplicaShortage(shortage)
+  if (shortage.joining) return `${capitalize(prediction)}.`
+  const isTotal = shortage.datacenter === null && replication.kind !== 'simple' && replication.rfByDatacenter.size > 1
+  return msg`With RF ${getCurrentRf(replication, shortage.datacenter)}${isTotal && ' in total'}, ${prediction}.`
+}
 
 function describeRemedies(request: ReplicaAdviceQuery, shortages: readonly ReplicaShortage[]): string {
   const weakerLevel = request.level === 'ALL' ? undefined : findWeakerLevel(request, shortages)

@@ -4,7 +4,6 @@ import type { SinglePointOfFailure } from '../../analysis/failure/single-points-
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
@@ -16,7 +15,7 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedClients, describeAffectedData } from './failure-messages.ts'
+import { describeAffectedData, formatAffectedClientClause, predictReplicaShortage } from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-rack',
@@ -105,10 +104,9 @@ workloads:
         effect: worst.certainty === 'possible' || levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
           `${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
-          `while ${failures.map(describeRacks).join(' or ')} is down.`,
-          `${describeAffectedData(keyspace, failures)} ${modal} be unavailable.`,
+          `if ${failures.map(describeRacks).join(' or ')} goes down.`,
           ...failures.map(describeReplicasInRack),
-          describeAffectedClients(uses),
+          `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
           levelsAssumed ? describeAssumedLevel(workload) : describeRemedy(keyspace),
         ),
         ...getFailureEntities(keyspace, uses, failures),
@@ -134,14 +132,13 @@ function describeRacks({ datacenter, units, certainty }: SinglePointOfFailure): 
 function describeReplicasInRack(failure: SinglePointOfFailure): string {
   const { datacenter, units, certainty, failedReplicas, placed, short, share } = failure
   const replicas = `${failedReplicas} of ${placed} replicas`
-  const shortage = describeReplicaShortage(short)
+  const shortage = `Without that rack, ${predictReplicaShortage(short)}.`
   const portion = share !== undefined && share < 0.9995 && ` for ${formatShare(share)} of the data`
-  if (certainty === 'exact')
-    return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion}. That is too many: ${shortage}.`
+  if (certainty === 'exact') return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion}. ${shortage}`
   const rack = `${units.length === 1 ? `rack ${units[0]}` : 'one rack'} in ${datacenter}`
   return certainty === 'certain'
-    ? `${capitalize(rack)} holds at least ${replicas}. That is too many: ${shortage}.`
-    : `Depending on the tokens, ${rack} may hold ${replicas}. That would be too many: ${shortage}.`
+    ? `${capitalize(rack)} holds at least ${replicas}. ${shortage}`
+    : `Depending on the tokens, ${rack} may hold ${replicas}. ${shortage}`
 }
 
 function keepFirstPerDatacenter(failures: readonly SinglePointOfFailure[]): readonly SinglePointOfFailure[] {

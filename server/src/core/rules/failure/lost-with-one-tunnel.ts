@@ -8,11 +8,12 @@ import { supersededByFailedAssertion, supersededByLocationName } from '../shared
 import {
   describeAssumedLevel,
   describeWorkloadUse,
+  formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedClients, describeUnreachableReplicas } from './failure-messages.ts'
+import { describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for one tunnel that carries all traffic between dc1 and dc2. */
 const twoGateways = `
@@ -77,7 +78,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
-#                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: gw1/gw2
+#                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: between gw1 and gw2
 `,
   moreInvalid: [
     // A single datacenter has nodes on both sides of the tunnel.
@@ -127,11 +128,10 @@ workloads:
         ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          `${capitalize(describeWorkloadUse(keyspace, use))} will fail`,
-          msg`while [WireGuard tunnel|any one of the WireGuard tunnels] ${tunnels} is down.`,
+          `${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(uses)} will fail`,
+          `if ${describeTunnels(tunnels)} goes down.`,
           describeUnreachableReplicas(failures[0]!),
-          describeAffectedClients(uses),
-          gateways.length > 0 && msg`The same will happen while [gateway|any one of the gateways] ${gateways} is down.`,
+          gateways.length > 0 && `The requests will also fail if ${describeGateways(gateways)} goes down.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'WireGuard does not fail over to another route.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
@@ -139,3 +139,14 @@ workloads:
     }
   },
 })
+
+/** Describes tunnels with names such as `gw1/gw2`. A single tunnel is described by its two ends. */
+function describeTunnels(tunnels: readonly string[]): string {
+  const ends = tunnels.flatMap(name => name.split('/'))
+  if (tunnels.length === 1 && ends.length === 2) return msg`the WireGuard tunnel between ${ends}`
+  return msg`[WireGuard tunnel|one of the WireGuard tunnels] ${tunnels}`
+}
+
+function describeGateways(gateways: readonly string[]): string {
+  return gateways.length > 2 ? msg`one of the gateways ${gateways}` : `gateway ${gateways.join(' or ')}`
+}

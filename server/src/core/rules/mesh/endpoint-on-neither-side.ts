@@ -27,10 +27,10 @@ export default defineRule({
     'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',
   ),
   remedy: joinSentences(
-    'Choose one of the two hosts. It must be able to reach the other without the tunnel.',
-    'In its [Peer] section for the other host, add an Endpoint and `PersistentKeepalive = 25`.',
-    'To use a gateway instead, delete the [Peer] sections that the two hosts have for each other.',
-    'As long as those sections exist, WireGuard does not send traffic between the two hosts to the gateway.',
+    'Choose a host (host A) that can reach the second host (host B) without the tunnel.',
+    'On host A, add an Endpoint and `PersistentKeepalive = 25` to the [Peer] section for host B.',
+    'If you want the traffic to go through a gateway instead, delete the [Peer] sections of this tunnel on both hosts.',
+    'WireGuard will not use the gateway while those sections exist.',
   ),
   errorMessages: ['Destination address required'],
   sources: [

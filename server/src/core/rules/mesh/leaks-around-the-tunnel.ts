@@ -15,7 +15,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'Cassandra address in AllowedIPs with no route into the tunnel',
+  title: 'Cassandra traffic that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports Cassandra traffic that bypasses the tunnel because of `Table = off`.',
     'The address of the other node is in AllowedIPs, but no route sends that address into the tunnel.',
@@ -27,10 +27,10 @@ export default defineRule({
     "This happens even if the destination is in a peer's AllowedIPs.",
   ),
   remedy: joinSentences(
-    'Add a route with a hook, such as `PostUp = ip route add PREFIX dev %i`.',
-    'PREFIX must cover the address of the other node.',
-    'Alternatively, remove `Table = off`.',
-    'wg-quick then routes everything in AllowedIPs into the tunnel, including a default route such as `0.0.0.0/0`.',
+    'In the WireGuard file, add `PostUp = ip route add ADDRESS dev %i` to the [Interface] section.',
+    'Replace ADDRESS with the address of the other node. Keep `%i`, which stands for the interface name.',
+    'Alternatively, remove `Table = off`, so that wg-quick routes everything in AllowedIPs into the tunnel.',
+    'Be careful if AllowedIPs contains `0.0.0.0/0`, because the tunnel then becomes the default route of the host.',
   ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',

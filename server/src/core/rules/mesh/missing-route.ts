@@ -62,12 +62,11 @@ export default defineRule({
     'WireGuard does not encrypt this traffic, and it usually does not arrive.',
   ),
   remedy: joinSentences(
-    'With systemd-networkd, add a [Route] section to the .network file,',
-    'or set `RouteTable=main` in [WireGuard] (systemd 250 or later).',
-    'Do not use `RouteTable=main` if AllowedIPs covers the Endpoint of a peer, as `0.0.0.0/0` does.',
-    'The encrypted packets would then loop back into the tunnel.',
-    'With netplan, add `routes` to the tunnel.',
-    'If another program adds the routes, suppress the finding.',
+    'Add the missing route, as `routes` in netplan or as a [Route] section in the .network file of systemd-networkd.',
+    'If another program adds the route, suppress the finding.',
+    'With systemd 250 or later, `RouteTable=main` in the .netdev file adds a route for every AllowedIPs entry.',
+    "That option is unsafe if an entry, such as `0.0.0.0/0`, contains a peer's Endpoint address.",
+    'The encrypted packets would loop back into the tunnel.',
   ),
   sources: [
     'Measured with netplan 0.106: the generated files have no RouteTable= and only the listed routes',

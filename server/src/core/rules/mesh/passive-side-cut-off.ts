@@ -22,9 +22,10 @@ export default defineRule({
   title: 'WireGuard tunnel with an Endpoint on one side and no keepalive',
   description: 'Reports a tunnel where only one side has an Endpoint, and that side sends no keepalives.',
   rationale: joinSentences(
-    "A host with no Endpoint for a peer learns the peer's address only from incoming packets.",
-    'After the host restarts, it cannot reach the peer until the peer sends a packet.',
-    'If the file of the peer sets PersistentKeepalive, the peer sends packets regularly. The wait is then short.',
+    'Suppose that only host A has an Endpoint.',
+    'Host B then learns the address of host A from incoming packets, and forgets that address when it restarts.',
+    'After the restart, host B cannot use the tunnel until the next packet arrives.',
+    'With PersistentKeepalive on host A, that packet arrives soon.',
   ),
   remedy: 'Set `PersistentKeepalive = 25` on the side that has the Endpoint, or set an Endpoint on both sides.',
   sources: [

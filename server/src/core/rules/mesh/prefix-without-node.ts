@@ -20,8 +20,9 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard prefix that contains no node',
   description: joinSentences(
-    'Reports an AllowedIPs prefix that contains no node or host of the mesh.',
-    'Only the WireGuard files of Cassandra nodes are checked.',
+    'Reports an AllowedIPs prefix in the WireGuard file of a Cassandra node, if no known machine has an address in',
+    'that prefix.',
+    'Foretell knows your Cassandra nodes and every machine whose WireGuard file it checks, such as a gateway.',
   ),
   rationale: joinSentences(
     'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
@@ -94,8 +95,8 @@ PersistentKeepalive = 25
             span: entry.span,
             message: joinSentences(
               msg`Prefix ${formatIpPrefix(prefix)} contains no node of this mesh.`,
-              msg`Other machines in this prefix can reach node ${formatInterfaceName(iface)}`,
-              'if this peer forwards their traffic.',
+              msg`The prefix may give unknown machines unwanted access to node ${formatInterfaceName(iface)}`,
+              'through this peer.',
               'Remove the prefix from AllowedIPs if it is not needed.',
             ),
             entities: [ipPrefixEntity(iface.file, formatIpPrefix(prefix))],

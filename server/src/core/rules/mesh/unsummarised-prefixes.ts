@@ -24,11 +24,14 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'WireGuard prefixes that one prefix can replace',
-  description: 'Reports 8 or more AllowedIPs prefixes of one peer that together equal a single wider prefix.',
+  description: joinSentences(
+    'Reports a [Peer] section where one wider prefix can replace 8 or more prefixes in AllowedIPs.',
+    'For example, `10.30.0.0/21` covers exactly the 8 prefixes from `10.30.0.0/24` to `10.30.7.0/24`.',
+  ),
   rationale: joinSentences(
-    'wg-quick adds a route for every prefix outside the subnet of the interface.',
-    'The other files of the mesh often repeat the same list.',
-    'One wider prefix covers the same addresses with only one route.',
+    'A long list of prefixes works, but it is harder to read and to keep the same in every file.',
+    'wg-quick also adds a separate route for each prefix outside the subnet of the interface.',
+    'One wider prefix covers the same addresses with one entry and one route.',
   ),
   remedy: 'Replace the prefixes with the single wider prefix that the finding shows.',
   sources: [

@@ -23,12 +23,9 @@ export default defineRule({
   description: joinSentences(
     "Reports an Endpoint port that differs from the peer's ListenPort.",
     'Also reports an Endpoint for a peer that has no fixed ListenPort.',
-    'A router may forward traffic to a different port, so Foretell needs a sign that the port is a mistake.',
-    'One sign is that the Endpoint address belongs to the peer itself, according to the configuration or the Ansible',
-    'inventory.',
-    'Another sign is that, at this address, at least as many hosts use the ListenPort as use the other port.',
-    'If three or more hosts use the same other port, it is also reported in two more cases:',
-    'it is the usual port of the mesh, or the peer has no fixed ListenPort.',
+    'A different port can be correct if a router forwards that port, so the rule reports only likely mistakes.',
+    'For example, the rule reports a host that connects to port 51821 while the other hosts connect to the ListenPort,',
+    '51820, at the same address.',
   ),
   rationale: joinSentences(
     'Packets to the wrong port do not reach the peer.',

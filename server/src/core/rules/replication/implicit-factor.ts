@@ -29,9 +29,8 @@ export default defineRule({
   title: 'replication factor that is not set per datacenter',
   description: joinSentences(
     'Reports a keyspace that uses NetworkTopologyStrategy with the replication_factor option.',
-    'Since Cassandra 4.1, a CREATE KEYSPACE statement without a replication factor uses default_keyspace_rf from',
-    'cassandra.yaml.',
-    'The rule also reports that statement if default_keyspace_rf is 1 (the default).',
+    'On Cassandra 4.1 and later, also reports a keyspace that is created without any replication factor and so gets',
+    'RF 1 from default_keyspace_rf in cassandra.yaml.',
   ),
   rationale: joinSentences(
     'Cassandra applies replication_factor or default_keyspace_rf only to the datacenters that exist when the',

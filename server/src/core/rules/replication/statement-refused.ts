@@ -30,8 +30,8 @@ export default defineRule({
   versions: 'all',
   title: 'keyspace statement that Cassandra rejects or ignores',
   description: joinSentences(
-    'Reports a CREATE, ALTER or DROP KEYSPACE statement that Cassandra rejects, ignores or misreads, although its',
-    'syntax is valid.',
+    'Reports a CREATE, ALTER or DROP KEYSPACE statement that has valid syntax, but that Cassandra rejects or ignores.',
+    "Also reports a value such as `durable_writes = 'on'`, which Cassandra 3.x reads as false.",
   ),
   rationale: joinSentences(
     'A rejected statement changes nothing.',

@@ -48,10 +48,10 @@ export default defineRule({
   versions: 'all',
   title: 'system_auth with too few replicas for logins',
   description: joinSentences(
-    'Reports that keyspace `system_auth` has too few replicas for logins.',
-    'There are too few replicas if one node failure can block logins, or if logins depend on another datacenter.',
-    'If none of your files changes the replication of `system_auth`, the rule checks the default replication.',
-    'In that case, the rule can report the keyspace even if authentication is disabled.',
+    'Reports keyspace `system_auth` if one node failure can block logins, or if logins depend on another datacenter.',
+    'The rule assumes the default replication unless your files change it.',
+    'The default can be reported even while authentication is disabled, so that you can fix it before you enable',
+    'authentication.',
   ),
   rationale: joinSentences(
     'With authentication enabled, every login reads its role from `system_auth`.',
@@ -213,10 +213,10 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
     message: joinSentences(
-      msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and no checked file changes it.`,
+      msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and your files keep that default.`,
       `${logins ? 'Unless you changed it manually' : 'If you enable authentication'}, ${consequence}.`,
-      'Use ALTER KEYSPACE to replicate `system_auth`, `system_distributed` and `system_traces` to every datacenter,',
-      'then repair these keyspaces.',
+      'Use ALTER KEYSPACE to replicate `system_auth` to every datacenter, then repair the keyspace.',
+      'Do the same for `system_distributed` and `system_traces`, which also use SimpleStrategy by default.',
     ),
     fixes: () => (userKeyspace ? fixReplication(cluster, logins, map => appendAlterStatements(userKeyspace, map)) : []),
   }

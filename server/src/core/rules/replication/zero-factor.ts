@@ -19,8 +19,9 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter with replication factor 0',
   description: joinSentences(
-    'Reports a datacenter with replication factor 0 in a replication map.',
-    'Skips maps that have the replication_factor option. In those maps, RF 0 is the way to exclude a datacenter.',
+    "Reports a datacenter with replication factor 0 in a replication map, such as `'dc2': 0`.",
+    "The exception is a map that also sets a default for all datacenters, such as `'replication_factor': 3`.",
+    'In such a map, the 0 is needed to exclude the datacenter.',
   ),
   rationale: joinSentences(
     'Cassandra 3.x keeps a datacenter with RF 0 in the replication map.',

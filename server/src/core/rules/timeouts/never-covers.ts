@@ -33,7 +33,8 @@ export default defineRule({
     'After a timeout, the client does not know whether the update was applied.',
   ),
   remedy: joinSentences(
-    'Raise the timeout to several times the total of the round trips.',
+    'In cassandra.yaml, raise write_request_timeout (for Paxos v1) or cas_contention_timeout (for Paxos v2).',
+    'The finding shows the minimum time that a transaction needs. Make the timeout several times as long.',
     'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead.',
   ),
   errorMessages: ['WriteTimeoutException', 'CAS operation timed out'],
