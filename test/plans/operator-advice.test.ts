@@ -24,7 +24,7 @@ describe('the undo of ALTER KEYSPACE', () => {
       '--dc dc2',
     )
     expect(getStep(text, 'from the replication')).toContain(`Run ${alter('reports', "'dc1': 3, 'dc2': 3")}`)
-    expect(getStep(text, 'Copy keyspace')).toContain('As long as no client has used datacenter dc1, run')
+    expect(getStep(text, 'Copy keyspace')).toContain('If clients have used the new replicas in datacenter dc1, first')
   })
 
   test('goes back by one replica, after the repair', () => {
@@ -54,17 +54,17 @@ describe('the undo of ALTER KEYSPACE', () => {
 describe('a plan for dead nodes', () => {
   test('claims no failure tolerance while the node is down', () => {
     const text = planText(twoDatacenters, 'replace-node', '--node a1')
-    expect(text).toContain('Do not stop or restart another node before step 2 is done. With node a1 down')
-    expect(text).not.toContain('the same as now')
+    expect(text).toContain('Do not stop or restart another node until node a1 has been replaced (step 2).')
+    expect(text).not.toContain('the same failures as before')
     expect(getStep(text, 'from the seed lists')).not.toContain('tolerate')
-    expect(getStep(text, 'Start an empty node')).toContain('tolerate the failure of any one node')
+    expect(getStep(text, 'Start an empty node')).toMatch(/tolerate .*1 node down/)
     expect(text).toContain('Every node except a1 is up (UN).')
   })
 
   test('has no failure tolerance in its JSON while the node is down', () => {
     const [seeds, replacement] = buildPlanReport(requirePlan('replace-node', { node: 'a1' }, twoDatacenters)).steps
     expect(seeds!.after).toMatchObject({ says: [], rows: [] })
-    expect(replacement!.after.says.join()).toContain('any one node')
+    expect(replacement!.after.says.join()).toContain('1 node down')
     expect(replacement!.after.rows).not.toEqual([])
   })
 
@@ -139,8 +139,10 @@ describe('switch-clients', () => {
 
 test('a plan mentions remote datacenters only if there are any', () => {
   const oneDatacenter = buildCluster({ nodes: [3], keyspaces: { shop: [3] } })
-  expect(planText(oneDatacenter, 'rolling-restart')).toContain('tolerate the failure of any one node.')
-  expect(planText(twoDatacenters, 'rolling-restart')).toContain('any one node or all remote datacenters.')
+  expect(planText(oneDatacenter, 'rolling-restart')).toContain('tolerate 1 node down.')
+  expect(planText(twoDatacenters, 'rolling-restart')).toContain(
+    "1 node down, or all datacenters down except the client's.",
+  )
 })
 
 test('change-snitch keeps what a cloud snitch needs', () => {

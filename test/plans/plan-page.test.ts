@@ -81,7 +81,7 @@ test('starts with the worst step, even if it is the last', () => {
   expect(summary.filter(({ kind }) => kind !== 'to do').map(({ text }) => text)).toEqual([
     'Step 3 puts data at risk. Data will be lost.',
     'Step 2 reduces availability. Reads will fail.',
-    'A precondition of step 1 is not met. The disk is large enough.',
+    `A precondition of step 1 ("${first!.title}") is not met. The disk is large enough.`,
   ])
 })
 

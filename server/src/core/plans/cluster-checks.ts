@@ -46,5 +46,8 @@ export function describeRepairAfterDowntime(state: PlanClusterState, node: strin
 export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
-  verify: 'For each table, the next repair must finish less than gc_grace_seconds after the previous repair.',
+  verify: joinSentences(
+    'Check the repair schedule of each table.',
+    'The time from the start of the last repair to the end of the next repair must be less than gc_grace_seconds.',
+  ),
 }

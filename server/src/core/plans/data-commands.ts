@@ -170,7 +170,8 @@ export function buildStreamingStartAction(
         ? 'If the node is still joining, stop it. If it has already joined, decommission it.'
         : joinSentences(
             'A finished replacement cannot be undone.',
-            'To start over during the replacement, stop the new node and empty its directories.',
+            'To cancel an unfinished replacement, stop the new node.',
+            'Before you try again, empty the directories for data, commit log, hints and saved caches on the new node.',
           ),
     data: { kind, nodes: [node] },
   }

@@ -51,18 +51,19 @@ export function checkRemainingNodes(
 ): readonly PlanPrecondition[] {
   // Lowering the RF needs a repair, which fails while a replica is down.
   const remedy = areDead
-    ? `Replace the node instead, with ${code('foretell plan replace-node')}.`
+    ? `Replace the node instead of removing it. Use ${code('foretell plan replace-node')}.`
     : `Lower the RF first with ${code('foretell plan change-factor')}.`
   return cluster.datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition[] => {
     const remaining = nodes.filter(node => !leaving.includes(node)).length
     if (remaining === nodes.length || remaining === 0) return []
     const maxRf = Math.max(0, ...cluster.keyspaces.map(keyspace => getRfIn(keyspace, name)))
+    const isMet = remaining >= maxRf
     const description = joinSentences(
-      `Datacenter ${name} must keep at least as many nodes as its highest replication factor (RF ${maxRf}).`,
-      msg`It will have ${remaining} [node|nodes] left.`,
-      remaining < maxRf && remedy,
+      msg`Datacenter ${name} will have ${remaining} [node|nodes] left,`,
+      `which is ${isMet ? 'enough' : 'too few'} for its highest replication factor (RF ${maxRf}).`,
+      !isMet && remedy,
     )
-    return maxRf === 0 ? [] : [{ description, isMet: remaining >= maxRf }]
+    return maxRf === 0 ? [] : [{ description, isMet }]
   })
 }
 

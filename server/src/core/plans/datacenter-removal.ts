@@ -82,7 +82,11 @@ export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
         command === undefined
           ? `No client is connected to the native transport port of any node of datacenter ${datacenter}.`
           : `On each node of datacenter ${datacenter}, ${code(command)} shows only your own sessions.`
-      return [{ ...move, verify, undo: `Set the local datacenter back to ${datacenter}.` }]
+      const undo = joinSentences(
+        `In the client drivers, set the local datacenter back to ${datacenter},`,
+        'and restore the old contact points.',
+      )
+      return [{ ...move, verify, undo }]
     },
     outOfOrder: `LOCAL_ONE and LOCAL_QUORUM requests in datacenter ${datacenter} will fail once it has no replicas.`,
   }
@@ -263,7 +267,10 @@ export function createLeaveStep(removal: DatacenterRemoval, { buildAction, ...st
       ...(forcesLastNode ? [buildAction(nodes.slice(-1), true)] : []),
       ...[...computeAuthFactors(after.cluster)].map(([name, factors]) => ({
         ...buildAlterAction(name, factors),
-        undo: `There is nothing to undo, because datacenter ${datacenter} no longer has nodes.`,
+        undo: joinSentences(
+          'This ALTER KEYSPACE statement needs no undo.',
+          `The statement only removes the empty datacenter ${datacenter} from the replication settings.`,
+        ),
       })),
       ...listRetireActions(after, nodes, isDead),
     ],

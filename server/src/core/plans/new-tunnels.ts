@@ -4,7 +4,7 @@
  */
 
 import { escapeControlCharacters } from '../format/escape.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatIpAddress, getAddressWidth, parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { suggestPeerSection } from '../model/mesh/mesh-queries.ts'
@@ -135,6 +135,7 @@ export function buildTunnelCommands(
     return parsed && !iface.addresses.some(({ network }) => prefixContains(network, parsed))
   })
   const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`)
+  const example = hosts[0]?.name
   return [
     {
       kind: 'run',
@@ -142,9 +143,10 @@ export function buildTunnelCommands(
       // A second run must not replace a key that the peers already have.
       command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
       verify: joinSentences(
-        'The command prints the public key.',
-        'In the edited files, replace the public key placeholder of each host with the key printed on that host.',
-        'Then deploy the files.',
+        'The command must print the public key of the host.',
+        'Before you deploy the WireGuard files of this step, copy each public key into those files.',
+        example !== undefined &&
+          `For example, the key of host ${example} replaces ${code(formatHostPlaceholder(example, 'PUBLIC_KEY'))}.`,
         iface.file.interface.privateKey.kind !== 'absent' &&
           `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),

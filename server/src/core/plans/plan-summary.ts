@@ -16,8 +16,8 @@ export interface PlanSummaryLine {
 
 interface StepProblem {
   readonly kind: 'bad' | 'unknown'
-  /** `steps` is a phrase such as `steps 2 and 3`. */
-  readonly describe: (steps: string, isPlural: boolean) => string
+  /** `steps` is a phrase such as `steps 2 and 3`, and `title` is the title of the first of those steps. */
+  readonly describe: (steps: string, isPlural: boolean, title: string) => string
   readonly listDetails: (step: PlannedStep) => readonly string[]
 }
 
@@ -41,7 +41,7 @@ const stepProblems: readonly StepProblem[] = [
   },
   {
     kind: 'bad',
-    describe: steps => `A precondition of ${steps} is not met.`,
+    describe: (steps, isPlural, title) => `A precondition of ${steps}${isPlural ? '' : ` ("${title}")`} is not met.`,
     listDetails: ({ preconditions }) =>
       preconditions.flatMap(({ isMet, description }) => (isMet === false ? description : [])),
   },
@@ -71,9 +71,12 @@ export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescript
 function listDeadNodeWarnings(plan: Plan): readonly PlanSummaryLine[] {
   const recovery = findRecoveryStep(plan)
   if (!recovery) return []
+  const { index, deadNodes } = recovery
+  const outcome = plan.steps[index]!.actions.some(({ data }) => data?.kind === 'replace') ? 'replaced' : 'removed'
   const text = joinSentences(
-    `Do not stop or restart another node before step ${recovery.index + 1} is done.`,
-    msg`With [node|nodes] ${recovery.deadNodes} down, one more failure may make requests fail.`,
+    'Do not stop or restart another node',
+    msg`until [node|nodes] ${deadNodes} [has|have] been ${outcome} (step ${index + 1}).`,
+    msg`With [node|nodes] ${deadNodes} down, one more failure may make requests fail.`,
   )
   return [{ kind: 'to do', text }]
 }
@@ -88,7 +91,8 @@ function summarizeProblem({ kind, describe, listDetails }: StepProblem, steps: r
   return [...stepsByText].map(([text, numbers]): PlanSummaryLine => {
     const isPlural = numbers.length > 1
     const subject = `${isPlural ? 'steps' : 'step'} ${formatList(numbers, numbers.length)}`
-    return { kind, text: `${capitalize(describe(subject, isPlural))} ${text}` }
+    const { title } = steps[Number(numbers[0]) - 1]!
+    return { kind, text: `${capitalize(describe(subject, isPlural, title))} ${text}` }
   })
 }
 
@@ -118,10 +122,10 @@ function describeSuccess(plan: Plan): string {
   if (findRecoveryStep(plan)) return `When this plan is finished, no node of the cluster is down. ${tolerance}`
   const prefix = steps.length === 1 ? 'After this step' : `After each of the ${steps.length} steps`
   return steps.every(({ result }) => result.isUnchanged)
-    ? `${prefix}, failure tolerance is the same as now. ${tolerance}`
+    ? `${prefix}, the cluster tolerates the same failures as before the plan. ${tolerance}`
     : joinSentences(
-        `${prefix}, requests that succeed now will still succeed.`,
-        'Requests that tolerate one node failure now will still tolerate one.',
+        `${prefix}, the requests that succeeded before the plan will still succeed.`,
+        'Requests that tolerated 1 node down before the plan will still tolerate 1 node down.',
       )
 }
 

@@ -1,6 +1,6 @@
 /** Changes to the replication of keyspaces in a plan: the migration to add, and the ALTER KEYSPACE statement to run. */
 
-import { code } from '../format/message-template.ts'
+import { code, joinSentences } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
@@ -111,5 +111,9 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
   if (raised === undefined) return unknown
   return before.get(raised)
     ? `Finish the repair first, so that the old replicas have every write. Then run ${statement}`
-    : `As long as no client has used datacenter ${raised}, run ${statement}`
+    : joinSentences(
+        `If clients have used the new replicas in datacenter ${raised},`,
+        'first move those clients away and run a full repair of the keyspace.',
+        `To remove the new replicas, run ${statement}`,
+      )
 }

@@ -86,7 +86,11 @@ export function buildConfigRestartActions(
       ...(instruction === undefined ? {} : { instruction }),
       verify: joinSentences(describeRestartCheck(batches), verify),
       undo:
-        undo ?? 'Undo any later steps first. Then restore the previous files, and repeat the restarts of this step.',
+        undo ??
+        joinSentences(
+          'Undo any later steps first. Then restore the files that this step changed.',
+          'To load the restored files, do another rolling restart of the same nodes.',
+        ),
     },
   ]
 }

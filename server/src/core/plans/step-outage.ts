@@ -46,7 +46,8 @@ export function buildOutagePrecondition(
   if (certain) return { description: joinSentences(requirement, certain.says), isMet: false }
   const uncertain = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
   if (uncertain) return { description: joinSentences(requirement, uncertain.says) }
-  return { description: `Foretell predicts that client requests will succeed while ${subject} is down.`, isMet: true }
+  const prediction = `Foretell predicts that client requests will succeed while ${subject} is down`
+  return { description: `${prediction}, so this precondition is met.`, isMet: true }
 }
 
 /** Returns the recovery advice for every possible duration of an outage. */

@@ -47,8 +47,8 @@ const getRequestKey = ({ keyspace, operation, level, commitLevel, clientDatacent
   JSON.stringify([keyspace, operation, level, commitLevel ?? null, clientDatacenter])
 
 /**
- * Describes rows in sentences such as "Requests to keyspace `shop` at LOCAL_QUORUM tolerate the failure of any one
- * node." Equal results share a sentence.
+ * Describes rows in sentences such as "Requests to keyspace `shop` at LOCAL_QUORUM tolerate 1 node down." Equal results
+ * share a sentence.
  */
 export function describeClientTolerance(rows: readonly ResilienceRow[]): readonly string[] {
   const units = listRelevantFailureUnits(rows)
@@ -90,18 +90,19 @@ function describeTolerance(row: ResilienceRow, units: readonly FailureUnitKind[]
   const phrases = tolerances
     // The amount is also `any` if the cluster has no such unit, such as a remote datacenter.
     .filter(({ unit, amount }) => amount !== '0' && (amount !== 'any' || row.tolerates[unit] > 0))
-    .map(({ unit, amount }) => describeUnitCount(unit, amount))
+    // The phrase for datacenters is the longest, so it reads best at the end.
+    .toSorted((a, b) => Number(a.unit === 'datacenters') - Number(b.unit === 'datacenters'))
+    .map(({ unit, amount }) => describeUnitsDown(unit, amount))
   if (phrases.length === 0) return 'tolerate no failures'
-  const last = phrases.length > 1 ? ` or ${phrases.pop()}` : ''
-  return `tolerate the failure of ${phrases.join(', ')}${last}`
+  if (phrases.length === 1) return `tolerate ${phrases[0]}`
+  return `tolerate one of these failures at a time: ${phrases.slice(0, -1).join(', ')}, or ${phrases.at(-1)}`
 }
 
-function describeUnitCount(unit: FailureUnitKind, amount: string): string {
-  const singular = unit.slice(0, -1)
-  if (amount === 'any') return unit === 'datacenters' ? 'all remote datacenters' : `all ${unit}`
-  if (amount === '0+') return `an unknown number of ${unit}`
-  if (amount.endsWith('+')) return `at least ${pluralize(Number.parseInt(amount, 10), singular)}`
-  return amount === '1' ? `any one ${singular}` : `any ${amount} ${unit}`
+function describeUnitsDown(unit: FailureUnitKind, amount: string): string {
+  if (amount === 'any') return unit === 'datacenters' ? "all datacenters down except the client's" : `all ${unit} down`
+  const singular = unit === 'datacenters' ? 'remote datacenter' : unit.slice(0, -1)
+  if (amount === '0+') return `an unknown number of ${singular}s down`
+  return `${amount.endsWith('+') ? 'at least ' : ''}${pluralize(Number.parseInt(amount, 10), singular)} down`
 }
 
 /** The result of checking a step's guarantee against the simulations before and after the step. */

@@ -250,7 +250,7 @@ const createRebuildStep = (params: NewDatacenter): PlanStep => ({
 })
 
 const createFinalStep = ({ datacenter }: NewDatacenter): PlanStep => ({
-  title: `Add seeds in datacenter ${datacenter} and remove auto_bootstrap: false`,
+  title: `Add seeds in datacenter ${datacenter}, and remove the auto_bootstrap setting`,
   guarantee: 'as before',
   edit(state) {
     const drafts = createPlanFileDrafts(state)

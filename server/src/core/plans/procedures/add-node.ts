@@ -141,14 +141,23 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   const newSize = (sizes.get(rack) ?? 0) + 1
   const otherRacks = [...sizes].filter(([name]) => name !== rack)
   const isBalanced = otherRacks.every(([, size]) => Math.abs(size - newSize) <= 1) && sizes.has(rack)
+  if (isBalanced)
+    return {
+      description: joinSentences(
+        `The racks of datacenter ${datacenter} will be balanced enough.`,
+        `After node ${added} joins, rack ${rack} will differ in size from each other rack by at most 1 node.`,
+      ),
+      isMet: true,
+    }
   return {
     description: joinSentences(
-      `The racks of datacenter ${datacenter} should stay balanced.`,
-      !sizes.has(rack) && `Rack ${rack} does not exist yet.`,
+      sizes.has(rack)
+        ? `The racks of datacenter ${datacenter} will be unbalanced.`
+        : `Rack ${rack} does not exist yet, and a new rack can unbalance datacenter ${datacenter}.`,
       msg`Rack ${rack} will have ${newSize} [node|nodes].`,
       ...otherRacks.map(([name, size]) => msg`Rack ${name} has ${size} [node|nodes].`),
     ),
-    isMet: isBalanced,
+    isMet: false,
   }
 }
 

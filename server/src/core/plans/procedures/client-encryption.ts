@@ -92,7 +92,10 @@ const createSwitchClientsStep = (to: 'on' | 'off', nodes: readonly Node[]): Plan
             `${to === 'on'} in the SSL column for every connection.`,
           )
         : 'Check the configuration of each client. Before 4.0, nodetool cannot list the client connections.',
-      undo: 'Restore the previous driver setting. The nodes accept both kinds of connection until the next step.',
+      undo: joinSentences(
+        `${to === 'on' ? 'Disable' : 'Enable'} TLS in the clients again.`,
+        'Until the next step, the nodes accept clients with and without TLS.',
+      ),
     },
   ],
   outOfOrder: 'A client that has not switched will be disconnected in the next step.',

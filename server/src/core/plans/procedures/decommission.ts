@@ -55,7 +55,7 @@ export const decommissionProcedure: Procedure = {
       steps: [
         ...listRepairSteps(
           listShrinkingKeyspaces(cluster, node),
-          `Repair, so that the other nodes have all writes stored on node ${name}`,
+          `Repair, so that no data exists only on node ${name}`,
           `No other node can take over the replicas of node ${name}, so a write that only this node has will be lost.`,
         ),
         ...listSeedRemovalSteps(state, [node]),

@@ -104,7 +104,10 @@ const createOptionsStep = (
 
 /** Cassandra logs its inbound policy at startup (InboundConnectionInitiator.bind). */
 const describeListenerCheck = (policy: 'unencrypted' | 'optionally encrypted' | 'encrypted') =>
-  `In the system.log of each restarted node, the line "Listening on address" must show "encryption: ${policy}".`
+  joinSentences(
+    `In the system.log of each restarted node, the line "Listening on address" must show "encryption: ${policy}".`,
+    policy === 'optionally encrypted' && 'That is correct for this step, where nodes accept both TLS and plain text.',
+  )
 
 /** Cassandra opens the keystore whenever `optional` is true, even if internode_encryption is none. */
 const listOperatorPreconditions = (nodes: readonly Node[]): readonly PlanPrecondition[] =>

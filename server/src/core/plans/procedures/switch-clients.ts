@@ -70,7 +70,7 @@ const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
         `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${to},`,
         `and no longer in ${from}.`,
       ),
-      undo: `Set the local datacenter back to ${from}.`,
+      undo: `In the client drivers, set the local datacenter back to ${from}, and restore the old contact points.`,
     },
     {
       kind: 'do',
@@ -122,8 +122,9 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
   preconditions: state => [
     {
       description: joinSentences(
-        `If datacenter ${from} was down for longer than gc_grace_seconds, do not start its nodes yet.`,
-        'Deleted data could come back. Follow the advice in the previous step first.',
+        `Before the clients move back, check how long datacenter ${from} was down.`,
+        'If it was down for longer than gc_grace_seconds, do not start its nodes yet. Deleted data could come back.',
+        'In that case, first follow the instruction that starts with "Down for more than" in the maintenance step.',
       ),
     },
     { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },
@@ -140,8 +141,11 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
     {
       kind: 'do',
       instruction: `In the drivers, set the local datacenter back to ${from}.`,
-      verify: `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${from}.`,
-      undo: `Move the clients to datacenter ${to} again.`,
+      verify: joinSentences(
+        `Check that the clients are back in datacenter ${from}.`,
+        'On its nodes, `nodetool tpstats` must show a rising Native-Transport-Requests count.',
+      ),
+      undo: `To take the clients out of ${from} again, set the local datacenter to ${to} in their drivers.`,
     },
   ],
   outOfOrder: `Clients that return to datacenter ${from} too early will read stale data.`,

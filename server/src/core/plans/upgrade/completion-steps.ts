@@ -151,14 +151,20 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
     preconditions: endsRollback ? [pointOfNoReturn] : [],
     initialActions: endsRollback ? [pauseRepairsAction] : [],
     ...buildModeChange('UPGRADING', node => getStorageMode(node) !== 'UPGRADING' && !isInFinalMode(node)),
-    undo: 'This cannot be undone. The node writes SSTables in the new format, and will not start in the previous mode.',
+    undo: joinSentences(
+      'This cannot be undone, because the node now writes SSTables in the new format.',
+      'If you set storage_compatibility_mode back to its previous value, the node will not start.',
+    ),
     outOfOrder: 'A node that still runs the old version cannot read the SSTables that nodes in this mode stream to it.',
   })
   const none = createRollingStep({
     title: 'Set storage_compatibility_mode to NONE',
     preconditions: [{ description: 'Every node has restarted in mode UPGRADING.' }],
     ...buildModeChange('NONE', node => !isInFinalMode(node)),
-    undo: 'Set storage_compatibility_mode to `UPGRADING` and restart the node. It will not start in an earlier mode.',
+    undo: joinSentences(
+      'Set storage_compatibility_mode back to `UPGRADING` and restart the node.',
+      'Use only that value. With a value such as `CASSANDRA_4`, the node will not start.',
+    ),
     outOfOrder:
       'Every node must be in mode UPGRADING first. Otherwise, NONE enables features that some nodes do not support.',
   })

@@ -23,7 +23,7 @@ export function createNodeUpgradeSteps(
   upgrade: UpgradeRequirements,
   getMigration: () => VersionMigration,
 ): readonly PlanStep[] {
-  return listNodeGroups(start, upgrade).map(({ nodes, preconditions, ...step }, index): PlanStep => {
+  return listNodeGroups(start, upgrade).map(({ nodes, preconditions, ...step }): PlanStep => {
     const names = new Set<string>(nodes.map(({ name }) => name))
     return {
       ...step,
@@ -32,7 +32,7 @@ export function createNodeUpgradeSteps(
       restartsNodes: true,
       preconditions: () => preconditions,
       edit: state => draftNodeUpgrade(state, names, upgrade.target, upgrade.isPatch ? undefined : getMigration),
-      actions: () => [buildUpgradeAction(start, nodes, upgrade, index === 0)],
+      actions: () => [buildUpgradeAction(start, nodes, upgrade)],
     }
   })
 }
@@ -109,7 +109,6 @@ function buildUpgradeAction(
   start: PlanClusterState,
   nodes: readonly Node[],
   upgrade: UpgradeRequirements,
-  isFirst: boolean,
 ): PlanStepAction {
   const version = formatCassandraVersion(upgrade.target)
   const batches = listRestartBatches(start, nodes)
@@ -133,13 +132,11 @@ function buildUpgradeAction(
     verify: joinSentences(
       describeRestartCheck(batches),
       joinSentences(
-        `${code('nodetool version')} on an upgraded node must print`,
+        `Finally, ${code('nodetool version')} on each restarted node must print`,
         `${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
       ),
     ),
-    undo: isFirst
-      ? describeRollback(upgrade)
-      : 'Roll back each upgraded node as described in the first step that upgrades nodes.',
+    undo: `Roll back each upgraded node as follows. ${describeRollback(upgrade)}`,
   }
 }
 
@@ -151,8 +148,9 @@ function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequireme
   )
   if (canRollBackInPlace)
     return joinSentences(
-      `${reinstall} Start the node with its current data. If it fails to start, restore snapshot ${snapshot}.`,
-      'If you restored the snapshot, wait until all nodes run the old version, and then repair the node.',
+      `${reinstall} Start the node with its current data.`,
+      `If the node fails to start, restore snapshot ${snapshot},`,
+      'and repair the node once all nodes run the old version.',
     )
   return joinSentences(
     reinstall,
