@@ -146,7 +146,8 @@ export const commandTable = {
       settings: {
         ...value(
           'KEY,…',
-          'Also show these settings and where each node sets them. Write a nested setting as parent.child',
+          'Also show the values of these settings for each node, and the file that sets each value. ' +
+            'Write a nested setting as parent.child',
         ),
         multiple: true,
       },
@@ -231,11 +232,10 @@ export const commandTable = {
       new: {
         ...value(
           'HOST',
-          'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. NAME is your name for the host. ' +
-            'ADDRESS is its IP address in the cluster (with WireGuard, its tunnel address). ' +
-            'RACK is its Cassandra rack. For the add-site procedure, leave RACK empty. ' +
-            'ENDPOINT (optional) is the address that WireGuard peers connect to. ' +
-            'It is outside the tunnels and has no port',
+          'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. Example: db7=10.20.3.11,r1,198.51.100.71. ' +
+            'ADDRESS is the IP address in the cluster (with WireGuard, inside the tunnel). ' +
+            'ENDPOINT (optional) is the address outside the tunnel that WireGuard peers connect to, without a port. ' +
+            'For the add-site procedure, leave RACK empty, as in gw1=10.20.9.1,,203.0.113.9',
         ),
         multiple: true,
       },

@@ -61,7 +61,7 @@ function describeOption(spec: CliOptionSpec): string {
     values.length > 0 ? `: ${values.join(', ')}` : '',
     spec.defaultValue === undefined ? '' : ` (default: ${spec.defaultValue})`,
     spec.required ? ' (required)' : '',
-    spec.multiple ? ' (repeatable)' : '',
+    spec.multiple ? ' (this option can be repeated)' : '',
   ].join('')
 }
 

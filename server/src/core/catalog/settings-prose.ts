@@ -241,10 +241,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'If a node is down for longer than this time, it needs a repair.',
   ],
   hinted_handoff_throttle: [
-    'Limits the total rate at which a node receives hints from all other nodes after an outage.',
-    'The sending nodes share this limit equally, so each one sends more slowly in a larger cluster.',
-    'If the node missed many writes, delivering the hints can take longer than the outage itself.',
-    'To speed up delivery, raise the limit on the sending nodes while the receiving node is still down.',
+    'Limits how fast this node sends hints to a node that is back after an outage.',
+    'The sending rate is this value divided by the number of other nodes in the cluster.',
+    'If many writes were missed, delivering the hints can take longer than the outage itself.',
+    'A running delivery keeps its old rate, so raise the value on the sending nodes before the down node returns.',
   ],
   max_hints_delivery_threads: [
     'The number of nodes to which this node delivers hints at the same time.',
@@ -399,8 +399,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   counter_write_request_timeout: ['How long a coordinator waits for the replicas to acknowledge a counter write.'],
   cas_contention_timeout: [
     'How long a lightweight transaction retries while other transactions are updating the same partition.',
-    'With paxos_variant `v2`, the prepare and propose phases must finish within this time.',
-    'With paxos_variant `v1`, write_request_timeout limits the whole transaction.',
+    'With paxos_variant `v1`, this limit applies, and the transaction must also finish within write_request_timeout.',
+    'With paxos_variant `v2`, this limit covers the retries and also the prepare and propose phases.',
   ],
   truncate_request_timeout: ['How long a coordinator waits for `TRUNCATE`, which needs a response from every node.'],
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],
@@ -438,12 +438,16 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'With 0, the operating system decides when to close it.',
   ],
   internode_application_send_queue_capacity: [
-    'The queue size for outgoing messages on one connection to another node. ' +
-      'When the queue is full, further messages use reserve memory.',
+    'The amount of memory for the queue of outgoing messages on one connection to another node.',
+    'When the queue is full, further messages use extra memory that the connections share.',
+    'The extra memory is limited by internode_application_send_queue_reserve_endpoint_capacity (per node)',
+    'and internode_application_send_queue_reserve_global_capacity (in total).',
   ],
   internode_application_receive_queue_capacity: [
-    'The queue size for incoming messages on one connection from another node. ' +
-      'When the queue is full, further messages use reserve memory.',
+    'The amount of memory for the queue of incoming messages on one connection from another node.',
+    'When the queue is full, further messages use extra memory that the connections share.',
+    'The extra memory is limited by internode_application_receive_queue_reserve_endpoint_capacity (per node)',
+    'and internode_application_receive_queue_reserve_global_capacity (in total).',
   ],
   internode_max_message_size: ['The maximum size of a message between nodes.'],
   internode_socket_send_buffer_size: [
@@ -505,8 +509,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'The default is a quarter of the heap size.',
   ],
   memtable_flush_writers: [
-    'The number of threads per data directory that flush memtables to disk.',
-    'The default is two threads if there is a single data directory, and one thread if there are several.',
+    'The number of threads that flush memtables to disk. Each data directory gets this many threads.',
+    'With a single data directory, the default is two threads.',
+    'With several data directories, the default is one thread for each directory.',
   ],
   memtable_cleanup_threshold: [
     'When memtables use this fraction of their memory, Cassandra flushes the largest one.',
@@ -584,9 +589,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'How often the dynamic snitch resets its latency scores, so that a slow replica gets another chance.',
   ],
   dynamic_snitch_badness_threshold: [
-    'Controls when reads prefer a faster replica to the nearest replica.',
-    'Reads switch if the nearest replica is slower than the fastest replica by more than this value.',
-    'The value is a fraction of the latency score of the fastest replica.',
+    'How much slower the nearest replica may be than the fastest replica, as a fraction (not a time).',
+    'Within this margin, reads go to the nearest replica. Beyond this margin, reads prefer a faster replica.',
   ],
   user_defined_functions_enabled: [
     'Whether users may create user-defined functions (UDFs) in CQL.',
@@ -704,7 +708,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'This check makes reads more expensive. Use it to find the cause of inconsistent replicas.',
   ],
   report_unconfirmed_repaired_data_mismatches: [
-    'Whether metrics also count unconfirmed mismatches in repaired data, which may be due to an unfinished repair.',
+    'Whether metrics also count mismatches between replicas that may be false alarms.',
+    'When repaired data tracking is enabled, reads check that the replicas hold the same repaired data.',
+    'Cassandra calls a mismatch unconfirmed if it may be a false alarm, for example while a repair is running.',
   ],
   thrift_prepared_statements_cache_size_mb: ['The memory for the cache of statements prepared by Thrift clients.'],
   back_pressure_strategy: ['The class that slows down writes when replicas fall behind. It has no effect since 4.0.'],
@@ -722,8 +728,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   default_secondary_index: ['The type of index that `CREATE INDEX` creates when the statement has no `USING` clause.'],
   default_secondary_index_enabled: [
-    'Whether `CREATE INDEX` may omit `USING`. Without `USING`, default_secondary_index decides the index type.',
-    'With `false`, a statement without `USING` is rejected.',
+    'Whether `CREATE INDEX` is allowed without a `USING` clause.',
+    'With `true`, such a statement creates the index type that is set in default_secondary_index.',
+    'With `false`, such a statement is rejected.',
   ],
   allow_filtering_enabled: [
     'Whether queries may use `ALLOW FILTERING`. Such a query can read much more data than it returns.',
@@ -829,23 +836,27 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   group_by_enabled: ['Whether queries may use `GROUP BY`.'],
   hint_window_persistent_enabled: [
-    'Whether max_hint_window is measured from the oldest undelivered hint for a node.',
-    'With `true`, the window does not start again when that node restarts.',
-    'If the oldest undelivered hint is older than max_hint_window, no new hints are stored for that node.',
-    'Even a hint from an earlier outage has this effect.',
+    'Whether old, undelivered hints stop a node from storing new hints.',
+    'For example, node B is down, and node A still has a hint for node B from an earlier outage.',
+    'With `true`, node A stops storing hints for node B once that hint is older than max_hint_window.',
+    'With `false`, each outage of node B starts a new max_hint_window.',
   ],
   internode_application_receive_queue_reserve_endpoint_capacity: [
-    'The reserve memory for incoming messages from one node, used when the queue of a connection is full.',
+    'Limits the extra memory that this node uses for incoming messages from any single node.',
+    'A connection uses extra memory when its own queue is full.',
   ],
   internode_application_receive_queue_reserve_global_capacity: [
-    'The reserve memory for incoming messages from all nodes together, used when the queue of a connection is full.',
+    'Limits the total extra memory that this node uses for incoming messages.',
+    'A connection uses extra memory when its own queue is full.',
   ],
   internode_application_send_queue_reserve_endpoint_capacity: [
-    'The reserve memory for outgoing messages to one node, used when the queue of a connection is full.',
+    'Limits the extra memory that this node uses for outgoing messages to any single node.',
+    'A connection uses extra memory when its own queue is full.',
   ],
   internode_application_send_queue_reserve_global_capacity: [
-    'The reserve memory for outgoing messages to all nodes together, used when the queue of a connection is full.',
-    'When the reserve is used up, messages are dropped.',
+    'Limits the total extra memory that this node uses for outgoing messages.',
+    'A connection uses extra memory when its own queue is full.',
+    'When the extra memory is used up, messages are dropped.',
     'Leave enough room for the messages that queue up while a datacenter is unreachable.',
   ],
   listen_interface_prefer_ipv6: ['Whether the node uses an IPv6 address if listen_interface has several addresses.'],

@@ -48,7 +48,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg-quick',
     description:
       'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
-      'You see a mistake only when the interface starts, because that is when the addresses are checked by ip(8).',
+      'wg-quick does not report an invalid address until you start the interface. ' +
+      'The addresses are checked by ip(8), the Linux `ip` command.',
     example: '10.20.1.11/24',
     repeatable: true,
   },
@@ -133,8 +134,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     tool: 'wg',
     description:
       'The public key that identifies the peer. It is derived from the PrivateKey of the peer. ' +
-      'Two [Peer] sections with the same key count as one peer. ' +
-      'Only the AllowedIPs of the later section apply. If that section has no AllowedIPs, the peer has none.',
+      'Use each key in only one [Peer] section of a file. ' +
+      'If a second section repeats the key, the peer loses the AllowedIPs of the first section.',
     example: 'the output of `wg pubkey`',
   },
   {

@@ -17,8 +17,9 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
       return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':
       return joinSentences(
-        msg`Some WireGuard peers of ${names} were identified by address, endpoint or comment instead of by key.`,
-        "To identify a peer by key, Foretell needs the peer's PrivateKey, which could not be read from the files.",
+        'Foretell cannot verify some WireGuard public keys, because it could not read the matching private keys.',
+        msg`On [host|hosts] ${names}, Foretell identified some peers by address, endpoint or comment instead.`,
+        'The results assume that the public keys of those peers are correct.',
       )
     case 'refused-files':
       return msg`${names} [has|have] no tunnel, because the WireGuard file is rejected.`

@@ -133,5 +133,10 @@ export function listOutageAssumptions({ nodes, keyspaces }: Cluster): readonly s
   const lacksTables = keyspaces.some(({ isSystem, tables }) => !isSystem && tables.length === 0)
   const names = [...settings, ...(lacksTables ? ['gc_grace_seconds'] : [])]
   if (names.length === 0) return []
-  return [`The snapshot does not show ${formatList(names, 5)}. The timeline and the advice assume default values.`]
+  return [
+    joinSentences(
+      'The timeline and the advice assume default values for settings that are missing from the saved output',
+      `of nodetool or cqlsh: ${formatList(names, 5)}.`,
+    ),
+  ]
 }

@@ -134,11 +134,11 @@ function getStatus(
 }
 
 function describeRequests(group: RequestGroup, context: SimulationSummaryContext, isBlocked: boolean): string {
-  const { keyspaces, operations, levels, clients, results } = group
+  const { keyspaces, clients, results } = group
   const result = results[0]!
   const { outcome } = result
   const subject = `${describeKeyspaces(keyspaces)}${describeClients(', clients in ', clients, context)}`
-  const requests = `${formatList(levels, 4)} ${formatList(operations.map(operation => requestOperationNouns[operation]))}`
+  const requests = describeOperations(group)
   const failover = describeFailover(result)
   if (outcome.verdict !== 'survives') {
     const share = formatUnavailableShare(outcome.ring) ?? 'part'
@@ -155,6 +155,15 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
   if (isBlocked) return `${subject}: ${requests} have enough replicas${failover}, but logins fail.`
   const counts = new Set(results.map(member => describeCounts(member.outcome, context)))
   return `${subject}: ${requests} succeed${failover}${counts.size === 1 ? ` (${[...counts][0]})` : ''}.`
+}
+
+const numeralLevels: ReadonlySet<string> = new Set(['ONE', 'TWO', 'THREE'])
+
+/** Returns text such as `QUORUM reads and writes`. Avoids `TWO reads`, which looks like a count of requests. */
+function describeOperations({ operations, levels }: RequestGroup): string {
+  const nouns = formatList(operations.map(operation => requestOperationNouns[operation]))
+  if (levels.every(level => numeralLevels.has(level))) return msg`${nouns} at consistency [level|levels] ${levels}`
+  return `${formatList(levels, 4)} ${nouns}`
 }
 
 const unreachableReplicasText = 'Those nodes cannot reach enough replicas.'
@@ -179,7 +188,8 @@ function describeLogins({ clients, results }: RequestGroup, context: SimulationS
     effect = `${subject} fail for ${formatUnavailableShare(outcome.ring) ?? 'some'} of the roles`
   return joinSentences(
     isAssumed
-      ? `If system_auth still has its default replication (${formatReplication(replication)}), ${effect}.`
+      ? `If system_auth still has its default replication (${formatReplication(replication)}), ` +
+          `${effect} in this scenario.`
       : `${capitalize(effect)}. They read system_auth at ${level}${describeReason(result, context)}`,
     describeHealthyResult(result),
   )
@@ -230,8 +240,9 @@ function describeCounts(
   return `${amount} needed${location}, ${alive} ${isPartitioned ? 'reachable' : 'up'}`
 }
 
-function describeHealthyResult({ healthyVerdict, outcome, hasNoCoordinator }: WorkloadResult): string | false {
+function describeHealthyResult({ healthyVerdict, outcome, hasNoCoordinator, login }: WorkloadResult): string | false {
   if (healthyVerdict === 'survives' || hasNoCoordinator) return false
   if (healthyVerdict === outcome.verdict && healthyVerdict === 'fails') return 'They fail even with all nodes up.'
-  return healthyVerdict === 'partial' ? 'Some fail even with all nodes up.' : 'They may fail even with all nodes up.'
+  if (healthyVerdict === 'partial') return `Some ${login ? 'logins' : 'requests'} fail even with all nodes up.`
+  return 'They may fail even with all nodes up.'
 }

@@ -23,7 +23,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'nodes marked down while a tunnel reconnects',
-  description: 'Reports a phi_convict_threshold below 7 when nodes have WireGuard peers without PersistentKeepalive.',
+  description: joinSentences(
+    'Reports nodes that can mark a healthy node down while a WireGuard tunnel reconnects.',
+    'A tunnel reconnects slowly if its `[Peer]` section has no PersistentKeepalive.',
+    'A node does not wait long enough for such a tunnel if phi_convict_threshold in cassandra.yaml is below 7.',
+  ),
   rationale: joinSentences(
     'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
     'Without keepalive, traffic stalls for up to 16.1 seconds.',
@@ -82,10 +86,10 @@ AllowedIPs = 10.20.1.11/32
     yield {
       span: findFactSpan(phi) ?? first.span,
       message: joinSentences(
-        msg`[Node|Nodes] ${lowPhiNodes} will mark other nodes down after only ${formatDecimal(value * Math.LN10)} s`,
-        `without a heartbeat (phi_convict_threshold is ${formatDecimal(value)}).`,
-        `Without keepalive, a WireGuard tunnel can stall for up to ${maxStallSeconds} s after a restart.`,
-        'That is long enough for healthy nodes to be marked down.',
+        msg`[Node|Nodes] ${lowPhiNodes} may mark healthy nodes down when WireGuard restarts on a host.`,
+        `A tunnel without keepalive needs up to ${maxStallSeconds} s to reconnect,`,
+        `but Cassandra waits only ${formatDecimal(value * Math.LN10)} s`,
+        `(phi_convict_threshold is ${formatDecimal(value)}).`,
         'Set `PersistentKeepalive = 25` on the WireGuard peers, or raise phi_convict_threshold to 10.',
       ),
       related: [{ span: peer.section.header, message: `no keepalive on host ${peer.iface.host.name}` }],

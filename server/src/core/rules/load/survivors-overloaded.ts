@@ -15,9 +15,10 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'nodes overloaded with reads after a failure',
   description: joinSentences(
-    'Reports a datacenter whose nodes will get more reads than they can serve during an outage.',
-    'Checks the outage of one node, one rack or another datacenter.',
-    'Uses `capacity` and the read load from foretell.yaml.',
+    'Reports a datacenter whose nodes would get too many reads after a failure.',
+    'Foretell simulates the failure of one node, of one rack, and of a remote datacenter whose clients fail over.',
+    'It compares the reads per second on each remaining node with the limit for one node.',
+    'In foretell.yaml, you set that limit in `capacity.readsPerSecond` and the read load in `workloads`.',
   ),
   rationale: joinSentences(
     'While a node is down, the other replicas serve its reads.',

@@ -28,9 +28,10 @@ export default defineRule({
     'empty results for reads. Cassandra also does not allow such a node to replace a dead node.',
   ),
   remedy: joinSentences(
-    'Remove the line, unless you are building a new datacenter that `nodetool rebuild` will fill.',
-    'In that case, keep the line only until the datacenter is built, and',
-    'set `state: joining` for the datacenter in foretell.yaml.',
+    'Remove `auto_bootstrap: false` from cassandra.yaml.',
+    'The exception is a new datacenter that you will fill with `nodetool rebuild`.',
+    'For that datacenter, set `state: joining` in foretell.yaml.',
+    'Then remove `auto_bootstrap: false` after the rebuild.',
   ),
   errorMessages: ['Replacing a node without bootstrapping risks invalidating consistency guarantees'],
   sources: [

@@ -19,8 +19,8 @@ export default defineRule({
   versions: 'all',
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
-    'Reports a node whose seed list differs from the most common list in the cluster.',
-    'Also reports a node that lists itself as a seed, although no other node lists it.',
+    'Reports a node whose seed list differs from the most common seed list in the cluster.',
+    'Also reports a node that is a seed only in its own configuration.',
   ),
   rationale: joinSentences(
     'A new node joins through its seeds, and every node gossips with its seeds more often than with other nodes.',

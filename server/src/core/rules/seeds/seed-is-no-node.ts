@@ -18,7 +18,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'seed address that belongs to no node',
+  title: 'seed address that does not match any node',
   description: joinSentences(
     'Reports a seed address that matches no node of the cluster.',
     'Applies only when Foretell knows the addresses of all nodes.',

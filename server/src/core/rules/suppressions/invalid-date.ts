@@ -9,7 +9,7 @@ import { isRendered } from '../../source/rendered-file.ts'
 import { defineRule } from '../rule.ts'
 
 const problemDescriptions: Readonly<Record<DateProblem['kind'], string>> = {
-  ambiguous: 'could have the day or the month first',
+  ambiguous: 'is an ambiguous date (day/month or month/day)',
   impossible: 'does not exist',
   incomplete: 'is not a full date',
   misplaced: 'is read as part of the reason',
@@ -33,7 +33,7 @@ export default defineRule({
   invalid: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 01/02/2027 the node is rebuilt then
-#^^^^^^^^^^^^^^^^^... warning[suppressions/invalid-date]: the day or the month first
+#^^^^^^^^^^^^^^^^^... warning[suppressions/invalid-date]: is an ambiguous date
 dc=dc1 # the first
 rack=r1
 `,
@@ -64,5 +64,7 @@ rack=r1
 })
 
 function describeProblem({ kind, text }: DateProblem): string {
-  return msg`This suppression will not expire as intended, because \`${text}\` ${problemDescriptions[kind]}.`
+  // An impossible date in the form YYYY-MM-DD is still compared with today, so such a suppression can expire.
+  const effect = kind === 'impossible' ? 'will not expire as intended' : 'will never expire'
+  return msg`This suppression ${effect}, because \`${text}\` ${problemDescriptions[kind]}.`
 }

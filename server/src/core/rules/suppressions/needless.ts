@@ -17,17 +17,19 @@ export default defineRule({
   versions: 'all',
   title: 'unused suppression',
   description: joinSentences(
-    'Reports a `foretell: ignore` comment or a `suppress` entry in foretell.yaml that hides no finding.',
-    'Also reports a `suppress` entry whose `entity` field matches several objects.',
-    'The `entity` field must match exactly one object, such as one node or one keyspace.',
+    'Reports a suppression that is unused, because there is no finding for it to hide.',
+    'A suppression is a `suppress` entry in foretell.yaml, or a `foretell: ignore` comment.',
+    'Also reports a `suppress` entry with an ambiguous name, such as `entity: db1` when two clusters have a node db1.',
   ),
   rationale: joinSentences(
     'The finding that the suppression was written for is no longer reported.',
     'If you keep the suppression, it will silently hide any new finding of the same rule in this place.',
   ),
   remedy: joinSentences(
-    'If the suppression is unused, delete it.',
-    'If its `entity` field is ambiguous, set `entity` to one of the names that the finding lists.',
+    'Delete the unused `foretell: ignore` comment or `suppress` entry.',
+    'This rule also reports a `suppress` entry in foretell.yaml that names several objects at once.',
+    'For example, `entity: db1` can match a node in two clusters.',
+    'In that case, replace `db1` with a full name from the message, such as `node:prod/db1`.',
   ),
   sources: ['Foretell: suppressions'],
   invalid: `
