@@ -44,7 +44,8 @@ function describeGroup(risks: readonly DataRisk[]): string {
   const datacenters = [...new Set(risks.flatMap(risk => risk.datacenter ?? risk.access?.datacenter ?? []))]
   const where = msg` in ${datacenters}`
   const from = access && isLocalLevel(access.level) && where
-  const level = msg`${access?.level}${access?.origin === 'assumed' && ' (assumed)'}${from}`
+  const assumption = access?.origin === 'assumed' && ' (Foretell assumes that your clients use this level)'
+  const level = msg`${access?.level}${from}${assumption}`
   switch (kind) {
     case 'data-lost':
       return `Data in ${keyspace} will be lost, because none of the remaining replicas has it.`
@@ -60,7 +61,7 @@ function describeGroup(risks: readonly DataRisk[]): string {
         ? `Logins can fail, because empty replicas of ${keyspace} can answer reads at ${level}.`
         : `Reads of ${keyspace} at ${level} can return no data, because empty replicas can answer them.`
     case 'stale-read':
-      return `Reads of ${keyspace} at ${level} can miss acknowledged writes until the keyspace is repaired.`
+      return `Reads of ${keyspace} at ${level} can miss acknowledged writes that are not repaired yet.`
     case 'left-empty':
       return joinSentences(
         msg`Replicas of ${keyspace}${datacenters.length > 0 && where}`,

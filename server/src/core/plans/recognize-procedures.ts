@@ -149,6 +149,7 @@ function explainMatch(
   const [done, missing, [next]] = [filterByStatus('done'), filterByStatus('missing'), filterByStatus('later')]
   const doneSteps = formatStepNumbers(done)
   const total = String(steps.length)
+  const describeStep = ({ number, step }: (typeof numbered)[number]) => `step ${number} ("${step.title}")`
   if (missing.length > 0)
     return joinSentences(
       `This edit performs ${doneSteps} of ${total} but skips ${formatStepNumbers(missing)}.`,
@@ -157,7 +158,8 @@ function explainMatch(
     )
   if (isOutOfOrder)
     return joinSentences(
-      `This edit combines ${doneSteps} of ${total}, but each step must be finished before the next begins.`,
+      `This edit combines ${doneSteps} of ${total}, which need separate edits.`,
+      `Before ${describeStep(done.at(-1)!)}, finish ${describeStep(done[0]!)}.`,
       done[0]!.step.outOfOrder,
     )
   const nextHint = next && `The next step is "${next.step.title}".`

@@ -19,14 +19,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unnecessary bootstrap in a new datacenter',
-  description:
-    'Reports nodes that will bootstrap in a new datacenter in which no keyspace has replicas yet. Reports nothing ' +
-    'if a keyspace uses SimpleStrategy, because the new nodes then need the data of that keyspace. If ' +
-    'authentication is enabled, this exception also applies to `system_auth`, which uses SimpleStrategy by default.',
-  rationale:
-    'With NetworkTopologyStrategy, a bootstrapping node streams data only for keyspaces that have replicas in its ' +
-    'datacenter. A new datacenter has no replicas yet, so there is nothing to stream. Even with nothing to stream, ' +
-    'only one node can bootstrap at a time.',
+  description: joinSentences(
+    'Reports nodes that will bootstrap in a new datacenter that has no replicas yet.',
+    'The rule applies only if all your non-system keyspaces use NetworkTopologyStrategy.',
+    'If authentication is enabled, `system_auth` must also use NetworkTopologyStrategy instead of its default,',
+    'SimpleStrategy.',
+    'With SimpleStrategy, the bootstrap is necessary, because the new nodes become replicas immediately.',
+  ),
+  rationale: joinSentences(
+    'Only one node can bootstrap at a time, so bootstrapping makes it slow to add a datacenter.',
+    'With NetworkTopologyStrategy, that time is wasted.',
+    'The new datacenter has no replicas yet, so its nodes receive no data during the bootstrap.',
+  ),
   remedy:
     'If a keyspace uses SimpleStrategy, change it to NetworkTopologyStrategy first. Set `auto_bootstrap: false` ' +
     'on the new nodes. After they have joined, add the datacenter to the replication of each keyspace. Run ' +
@@ -68,16 +72,18 @@ seed_provider:
       yield {
         span: bootstrapping[0]!.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream.`,
-          'No keyspace in the checked files has replicas there yet.',
-          'If no keyspace with your data uses SimpleStrategy, set `auto_bootstrap: false`.',
-          'Later, add the datacenter to the keyspaces and run `nodetool rebuild`.',
+          msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream,`,
+          'because the datacenter has no replicas in the checked files.',
+          'This wastes time, because only one node can bootstrap at a time.',
+          'First make sure that all your non-system keyspaces use NetworkTopologyStrategy.',
+          'Then set `auto_bootstrap: false`.',
+          'After the nodes have joined, add the datacenter to the keyspaces and run `nodetool rebuild`.',
         ),
         entities: [datacenter],
         relatedEntities: bootstrapping,
         fixes: () => [
           {
-            title: 'Set auto_bootstrap to false (only if no keyspace with your data uses SimpleStrategy)',
+            title: 'Set auto_bootstrap to false (only if all non-system keyspaces use NetworkTopologyStrategy)',
             safe: false,
             edits: [...new Map(bootstrapping.map(node => [node.yaml, node])).values()].flatMap(disableAutoBootstrap),
           },

@@ -31,7 +31,12 @@ export default defineRule({
     'cluster, the application fails at its next restart, long after the edit. The application fails immediately ' +
     'if you remove its local datacenter. It also fails immediately if it does not use the TLS or password that ' +
     'the nodes now require.',
-  remedy: 'Change and restart the client first. Then edit the cluster.',
+  remedy: joinSentences(
+    'First give the client the settings that it will need after the edit.',
+    'For example, set contact points and a local datacenter that will still exist, or add TLS or a password.',
+    'Restart the client.',
+    'Then apply your edit to the cluster.',
+  ),
   sources: ['Java driver: BasicLoadBalancingPolicy.computeNodeDistance', 'Java driver: ContactPoints.merge'],
   supersededBy: [{ rule: 'client/unknown-datacenter', sharing: ['file', 'datacenter'], minSeverity: 'warning' }],
   invalid: `

@@ -61,8 +61,10 @@ client_encryption_options:
         span: getSettingSpan(after, settingName),
         message: joinSentences(
           `${describeNodeCapitalized(after)} will reject clients ${newMode === 'on' ? 'without' : 'with'} TLS`,
-          'after its restart. First set `enabled: true` and `optional: true` in client_encryption_options.',
-          `Then turn TLS ${newMode === 'on' ? 'on' : 'off'} in the clients. Apply this edit last.`,
+          'after its restart. Use three steps instead.',
+          'First set `enabled: true` and `optional: true` in client_encryption_options.',
+          `Then turn TLS ${newMode === 'on' ? 'on' : 'off'} in the clients.`,
+          newMode === 'on' ? 'Finally, set `optional: false`.' : 'Finally, set `enabled: false` and `optional: false`.',
         ),
         entities: [nodeSettingEntity(after, 'client_encryption_options')],
         relatedEntities: [after],

@@ -30,15 +30,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'storage compatibility mode that skips UPGRADING',
-  description:
-    'Reports a cluster of two or more nodes that skips a step of storage_compatibility_mode. The correct order is ' +
-    'the old mode (such as `CASSANDRA_4`), then `UPGRADING`, then `NONE`. The rule reports a change from the old ' +
-    'mode directly to `NONE`. It also reports a version upgrade in mode `UPGRADING` or `NONE`. If you do not set ' +
-    'the mode, Cassandra 6.0 uses `NONE`. With cass-operator or K8ssandra, 5.0 also uses `NONE` by default.',
-  rationale:
-    'In mode NONE, a node uses features that nodes in the old mode do not support. UPGRADING is the step between ' +
-    'the two modes. In mode UPGRADING, a node writes the new formats to disk but stays compatible with the other ' +
-    'nodes. Once a node has written an SSTable in the new format, you cannot roll back to 4.x.',
+  description: joinSentences(
+    'Reports an edit that moves storage_compatibility_mode forward too early in a cluster of two or more nodes.',
+    'The safe order is to upgrade Cassandra in the old mode (such as `CASSANDRA_4`), then set `UPGRADING`, and then',
+    'set `NONE`.',
+    'An upgrade can also break this order if you leave the mode unset.',
+    'The default is already `NONE` in Cassandra 6.0, and in 5.0 with cass-operator or K8ssandra.',
+  ),
+  rationale: joinSentences(
+    'After an upgrade from 4.x, storage_compatibility_mode goes from `CASSANDRA_4` to `UPGRADING` to `NONE`.',
+    'In `UPGRADING`, a node writes the new formats to disk but stays compatible with the other nodes.',
+    'A node that goes directly to `NONE` uses features that nodes in `CASSANDRA_4` do not support.',
+    'Once a node has written an SSTable in the new format, you cannot roll back to Cassandra 4.x.',
+  ),
   remedy:
     'While you upgrade the nodes, keep storage_compatibility_mode at the mode of the old version, such as ' +
     '`CASSANDRA_4`. Then set storage_compatibility_mode to ' +
@@ -86,10 +90,10 @@ function checkModeChange({ before, after }: BeforeAfter<Node>): Violation | unde
   return {
     span: span ?? removedSpan ?? after.span,
     message: joinSentences(
-      `${describeNodeCapitalized(after)} will restart in mode NONE`,
+      `${describeNodeCapitalized(after)} will restart with storage_compatibility_mode NONE`,
       `and use features that nodes in mode ${oldMode} do not support.`,
-      'Set storage_compatibility_mode to `UPGRADING` on every node first.',
-      'Once a node runs in mode UPGRADING, you cannot roll back to the previous version.',
+      'After any change of the mode, you cannot roll back to the previous Cassandra version.',
+      'When you no longer need a rollback, set `UPGRADING` on every node and do a rolling restart. Then set `NONE`.',
     ),
     fixes: () => [...createModeFixes(span, 'UPGRADING'), ...createSettingRevertFixes(before, after, settingName)],
   }

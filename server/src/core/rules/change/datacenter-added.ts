@@ -21,7 +21,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'empty replicas in a datacenter added to a keyspace',
+  title: 'keyspace replicated to a datacenter that does not have its data yet',
   description:
     'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if ' +
     'clients in other datacenters may miss data. For example, reads at ONE or QUORUM can use the new replicas ' +
@@ -107,10 +107,11 @@ function describeAddition(
     ? 'Wait until the operator has rebuilt the new nodes'
     : capitalize(describeRebuild(pair.after.cluster, source))
   const message = joinSentences(
-    level !== undefined && `Reads of keyspace ${keyspace} at ${level} may miss existing data.`,
-    msg`Keyspace ${keyspace} gets ${newRf} empty [replica|replicas] in datacenter ${datacenter}.`,
+    msg`Keyspace ${keyspace} gets ${newRf} new [replica|replicas] in datacenter ${datacenter},`,
+    `and ${newRf === 1 ? 'that replica starts' : 'those replicas start'} empty.`,
     level !== undefined &&
-      `Reads at ${level} from any datacenter can use the empty replicas, so switch the clients to LOCAL_QUORUM first.`,
+      `In any datacenter, reads at consistency level ${level} can use an empty replica and miss existing data.`,
+    level !== undefined && 'Switch the clients to LOCAL_QUORUM first.',
     `${rebuild} before you send clients to ${datacenter}.`,
   )
   return { effect: level === undefined ? 'informs' : 'breaks-later', message }

@@ -89,9 +89,9 @@ CREATE KEYSPACE shop WITH replication =
               ? joinSentences(
                   `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter},`,
                   'but that datacenter still has nodes.',
-                  'Before this change, move the clients to another datacenter and run a full repair.',
+                  'First move the clients to another datacenter and run a full repair. Then change the replication.',
                   !remainingDatacenter.nodes.every(isOperatorManaged) &&
-                    `If you are removing datacenter ${datacenter}, decommission its nodes one at a time afterward.`,
+                    `Finally, if you are removing datacenter ${datacenter}, decommission its nodes one at a time.`,
                 )
               : joinSentences(
                   `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,

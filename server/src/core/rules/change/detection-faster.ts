@@ -17,7 +17,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'lowered failure detection threshold',
-  description: 'Reports a node in a multi-node cluster whose phi_convict_threshold is lowered.',
+  description: joinSentences(
+    'Reports an edit that sets phi_convict_threshold to a lower value than the node had before the edit.',
+    'The rule applies to clusters of two or more nodes.',
+  ),
   rationale:
     'With a lower phi_convict_threshold, a node marks an unresponsive node down sooner. A short interruption of a ' +
     'link can then cause a whole datacenter to be marked down and up again.',

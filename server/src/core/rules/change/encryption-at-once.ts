@@ -28,19 +28,21 @@ export default defineRule({
     'Reports a change of internode encryption that breaks a rolling restart. Restarted nodes and nodes with the old ' +
     'settings cannot connect to each other.',
   rationale: joinSentences(
-    'A node that restarts with encryption connects to its peers with TLS, and peers that still run with the old',
-    'settings reject the connection.',
+    'A node that restarts with encryption connects to its peers with TLS.',
+    'Peers that still run with the old settings reject the connection.',
     'If the restarted node reaches no peer and is not a seed, its startup fails.',
-    'Before 5.0, `optional: true` on the restarted node does not help, because the option affects only incoming',
-    'connections.',
-    'In 5.0 and later, the option also makes the node retry outgoing connections without TLS.',
+    'In 5.0 and later, `optional: true` in server_encryption_options prevents this failure, because the node retries',
+    'without TLS.',
+    'Before 5.0, the node does not retry, so it fails even with `optional: true`.',
   ),
-  remedy:
-    'In 4.0 and later, use three steps, with a rolling restart after each step. First add the keystores and keep ' +
-    '`internode_encryption: none`. Second, set `internode_encryption: all` and `optional: true`. Third, set ' +
-    '`optional: false`. If you want `internode_encryption: dc` or `rack`, use that value instead of `all` in the ' +
-    'second step, and skip the third step. To turn encryption off, undo the steps in reverse order. In 3.11, plan a ' +
-    'shutdown of the whole cluster.',
+  remedy: joinSentences(
+    'In 4.0 and later, edit server_encryption_options in steps, with a rolling restart after each step.',
+    '(1) Add the keystores and keep `internode_encryption: none`.',
+    '(2) Set internode_encryption to `dc`, `rack` or `all`. With `all`, also set `optional: true`.',
+    '(3) If you chose `all`, set `optional: false`.',
+    'To turn encryption off, undo the steps in reverse order.',
+    'In 3.11, plan a shutdown of the whole cluster instead.',
+  ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: OutboundConnectionSettings',
@@ -100,7 +102,8 @@ server_encryption_options:
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} may not start during a rolling restart.`,
+          `${describeNodeCapitalized(after)} may fail to start after this change of internode encryption,`,
+          'because it may reach no peer during the rolling restart.',
           describeConflict(oldTls, newTls),
           isBeforeVersion4
             ? 'Before 4.0 there is no rolling procedure, so stop all nodes for this change.'

@@ -27,9 +27,12 @@ export default defineRule({
     'A node chooses its tokens when it joins, and saves them. initial_token and the allocate_tokens_for_… settings ' +
     'affect only new nodes. In Cassandra 6.0, a node also keeps its original datacenter, rack and number of ' +
     'tokens.',
-  remedy:
-    'If the edit is intended for future nodes, keep it. Otherwise, revert it. To change an existing node, ' +
-    'decommission it and add it again as a new node.',
+  remedy: joinSentences(
+    'If the new value is only for future nodes, keep the edit.',
+    'If an existing node must use the new value, keep the edit, decommission that node, and add it again as a new',
+    'node.',
+    'If no node needs the new value, revert the edit.',
+  ),
   sources: [
     'Cassandra: StorageService (Using saved tokens)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10, 5.0.9 and 6.0-alpha2',

@@ -22,12 +22,14 @@ export default defineRule({
   description:
     'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +
     'After the change, the node will not start, or will start without its data.',
-  rationale:
-    'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins. At every ' +
-    'start, the node compares the saved values with its configuration. If they differ, the node will not start. ' +
-    'There are two exceptions. In Cassandra ' +
-    '5.0, a node with a different partitioner skips all its SSTables and acts as a new, empty node. In 6.0, a ' +
-    'node ignores a new datacenter, rack or number of tokens.',
+  rationale: joinSentences(
+    'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins.',
+    'If you later change one of these values in its configuration, the node usually will not start.',
+    'In Cassandra 5.0, a node with a changed partitioner does start, but it skips all its SSTables and acts as a new,',
+    'empty node.',
+    'In 6.0, a node starts with its saved datacenter, rack and number of tokens, even if you have edited those three',
+    'values.',
+  ),
   remedy: joinSentences(
     'Restore the old value.',
     'To change the number of tokens, the datacenter or the rack, you need new nodes.',

@@ -12,12 +12,14 @@ export default defineRule({
   effects: ['loses-data'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace moved away from all of its data',
+  title: 'replication change that drops every existing replica of a keyspace',
   description: 'Reports an edit that takes a keyspace out of every datacenter that has its data.',
-  rationale:
-    'Changing the replication streams no data. If no old replica remains, reads find none of the existing rows. A ' +
-    'rebuild or repair cannot help, because both stream only from current replicas. A cleanup or decommission of ' +
-    'the old nodes then deletes the only copy.',
+  rationale: joinSentences(
+    'When you change the replication of a keyspace, Cassandra does not copy any data to the new replicas.',
+    'If the change drops every existing replica, reads find none of the existing rows.',
+    'A rebuild or repair cannot help, because both copy data only from the new, empty replicas.',
+    'A cleanup or decommission of the old nodes then deletes the only copy of the data.',
+  ),
   remedy: joinSentences(
     'Use two edits.',
     'In the first edit, add the new datacenter to the keyspace and keep the old one.',
@@ -59,11 +61,12 @@ function* checkEdit({ keyspaces, after: cluster }: ClusterEdit): Iterable<Violat
       span: pair.after.replication.span,
       message: joinSentences(
         `Keyspace ${code(pair.after)} will lose access to all its data,`,
-        msg`because it will have no replicas in [datacenter|datacenters] ${oldNames}.`,
+        msg`because this edit removes [datacenter|datacenters] ${oldNames} from its replication.`,
         newNames.length > 0
           ? joinSentences(
-              msg`The replicas in ${newNames} will be empty, and a rebuild will find no source.`,
-              msg`First add ${newNames} and keep ${oldNames}. Then ${describeRebuild(cluster, oldNames[0]!)}.`,
+              msg`The new replicas in ${newNames} will be empty, and a rebuild will find no source.`,
+              msg`Instead, keep ${oldNames} in the replication when you add ${newNames}.`,
+              `Then ${describeRebuild(cluster, oldNames[0]!)}.`,
               msg`Remove ${oldNames} in a later edit.`,
             )
           : 'Restore the old replication.',

@@ -52,10 +52,11 @@ authenticator: AllowAllAuthenticator
       yield {
         span: getSettingSpan(after, 'authenticator'),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} will reject clients without credentials after its restart.`,
-          'First replicate keyspace `system_auth` to every datacenter and repair it.',
-          'Then enable the authenticator on one node that no client uses, and create the roles there.',
-          'Configure all clients with credentials before you change the other nodes.',
+          `${describeNodeCapitalized(after)} will reject clients without credentials after its restart,`,
+          'because this edit enables authentication.',
+          'Postpone the edit until you have replicated keyspace `system_auth` to every datacenter and repaired it.',
+          'Then apply the edit to one node that no client uses, and create the roles there.',
+          'Next, give all clients their credentials. Finally, apply the edit to the other nodes.',
         ),
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],

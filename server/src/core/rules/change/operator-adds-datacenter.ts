@@ -28,7 +28,8 @@ export default defineRule({
     'That annotation must list all your keyspaces, or the operator stops with an error.',
   ),
   remedy: joinSentences(
-    'Add the annotation in the same edit, with an RF for every keyspace, such as `{"west": {"shop": 3, "audit": 0}}`.',
+    `Add the annotation ${annotation} to the K8ssandraCluster in the edit that adds the datacenter.`,
+    'In the annotation, give every keyspace a replication factor, such as `{"west": {"shop": 3, "audit": 0}}`.',
     'Until the rebuild is done, keep the clients in the old datacenters and use LOCAL_QUORUM or LOCAL_ONE.',
   ),
   errorMessages: ['the k8ssandra.io/dc-replication annotation must include all user keyspaces for each specified DC'],
@@ -119,9 +120,10 @@ function describeAddition(
   const missing = keyspaces.filter(({ name }) => !requestedReplication.value.has(name))
   if (missing.length > 0) {
     const message = joinSentences(
-      `The operator will stop with an error before it rebuilds datacenter ${datacenter},`,
-      msg`because this annotation leaves out [keyspace|keyspaces] ${missing.map(code)}.`,
-      'List every keyspace in the annotation. Use RF 0 for a keyspace that needs no replicas in the new datacenter.',
+      `K8ssandra will stop with an error before it rebuilds datacenter ${datacenter},`,
+      msg`because the annotation ${annotation} leaves out [keyspace|keyspaces] ${missing.map(code)}.`,
+      'In that annotation, give every keyspace a replication factor (RF) for the new datacenter.',
+      'Use RF 0 for a keyspace that needs no replicas there.',
     )
     return { effect: 'breaks-later', message }
   }

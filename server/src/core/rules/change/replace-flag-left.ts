@@ -52,8 +52,9 @@ export default defineRule({
         span: property.span,
         message: joinSentences(
           `${describeNodeCapitalized(after)} will not start,`,
-          `because it has already joined the cluster and cannot replace ${property.value}.`,
-          `Remove ${code(`-D${propertyName}`)}.`,
+          `because its JVM options contain ${code(`-D${propertyName}=${property.value}`)}.`,
+          'A node that has already joined the cluster cannot replace another node.',
+          'Remove the option from this file.',
         ),
         entities: [after],
         fixes: () => [{ title: 'Remove the line', safe: false, edits: [deleteLines(property.span)] }],

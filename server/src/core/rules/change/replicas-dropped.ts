@@ -23,9 +23,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'lowered replication factor',
-  description:
-    'Reports a keyspace whose replication factor is lowered but stays above zero. The finding is informational if ' +
-    'every node stays a replica, for example when you lower RF 5 to RF 3 on three nodes.',
+  description: joinSentences(
+    'Reports an edit that lowers the replication factor (RF) of a keyspace but keeps it above zero.',
+    'The finding is only informational if the new RF is at least the number of nodes, because every node then keeps',
+    'all the data.',
+  ),
   rationale:
     'Some writes may exist only on the replicas that you remove. Reads can then miss those writes, and a cleanup ' +
     'can delete them permanently. The keyspace may also tolerate fewer node failures.',

@@ -34,11 +34,14 @@ export default defineRule({
     'A change of replication or rack immediately affects which nodes are replicas, but it streams no data. Until ' +
     'a full repair, the new replicas answer as if the existing rows had never been written. If there are enough ' +
     'new replicas to form a quorum, even quorum reads can miss data.',
-  remedy:
-    'If you raise the replication factor, raise it by 1 at a time. After each step, run `nodetool repair --full` ' +
-    'for the keyspace on every node of the datacenter, and wait until it finishes. If you change the strategy, ' +
-    'use `foretell plan change-strategy` for a safe order. If you change a rack, run a full repair on each node ' +
-    'of the datacenter, and then run `nodetool cleanup`.',
+  remedy: joinSentences(
+    'To raise the replication factor in a datacenter, raise it by 1 at a time.',
+    'After each step, run `nodetool repair --full` for the keyspace on every node in that datacenter, and wait until',
+    'it finishes.',
+    'To change the replication strategy, follow `foretell plan change-strategy`.',
+    'If you change the rack name of a node, run a full repair and then `nodetool cleanup` on every node in that',
+    "node's datacenter.",
+  ),
   errorMessages: ['When increasing replication factor you need to run a full (-full) repair to distribute the data'],
   sources: [
     'Cassandra: AlterKeyspaceStatement',

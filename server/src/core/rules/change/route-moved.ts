@@ -25,10 +25,13 @@ export default defineRule({
     'A prefix belongs to only one peer. As soon as the new peer gets it, the old peer loses it. The new peer may ' +
     'not be ready to forward the packets yet. WireGuard also drops any replies that still arrive through the old ' +
     'peer.',
-  remedy:
-    'Suppose that host A moves a prefix from peer B to peer C. First configure C to forward traffic to that ' +
-    'prefix. On C, also add the addresses of A to the AllowedIPs of peer A. Then move the prefix on A. Finally, ' +
-    'remove the route on B.',
+  remedy: joinSentences(
+    'Suppose that host A reaches a prefix through host B, and you want host A to use host C instead.',
+    '(1) On host C, set up forwarding to the prefix.',
+    '(2) On host C, add the addresses of host A to AllowedIPs in the [Peer] section for host A.',
+    '(3) On host A, move the prefix to the [Peer] section for host C.',
+    '(4) On host B, remove the route that forwarded this traffic.',
+  ),
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },

@@ -18,11 +18,13 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'schema edit that never reaches a running cluster',
-  description:
-    'Reports a schema edit that an existing cluster will never apply. One case is a changed `CREATE … IF NOT ' +
-    'EXISTS` for an existing object. Another is a change to an existing numbered migration script. A third is a ' +
-    'changed primary key, clustering order or column type in a CREATE statement. If you also add an ALTER statement ' +
-    'that makes the same change, the rule does not report the changed CREATE statement.',
+  description: joinSentences(
+    'Reports a schema edit that a running cluster will never apply.',
+    'For example, you add a column to an existing `CREATE TABLE IF NOT EXISTS` statement, without a matching ALTER',
+    'statement.',
+    'The rule also reports an edit of an existing numbered migration script.',
+    'It also reports a changed primary key, clustering order or column type, which no ALTER statement can apply.',
+  ),
   rationale: joinSentences(
     'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',
     'once, and many stop with an error if its checksum changes. New clusters get the edited schema while existing',

@@ -20,14 +20,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed list with every seed replaced',
-  description:
-    'Reports a node whose new seed list keeps none of the old seeds. Before Cassandra 6.0, also reports a seed ' +
-    'list that no longer contains any known node. That case is an error if the cluster has only one node.',
-  rationale:
-    'After every seed is replaced, a restarting node depends on the new seeds. A node that is not in its own seed ' +
-    'list contacts its seeds at every start, even if it already has data. If no seed responds, the node tries the ' +
-    'peers that it knew before the restart. Before Cassandra 6.0, the node will not start if none of those peers ' +
-    'responds either.',
+  description: joinSentences(
+    'Reports an edit that replaces every seed in the seed list of a node.',
+    'For versions before Cassandra 6.0, the rule also reports a new seed list whose addresses match no node in the',
+    'checked files.',
+    'In a one-node cluster, such a list is an error, because the node has no peer to contact and will not start.',
+  ),
+  rationale: joinSentences(
+    'The new seeds may be down, or may not have joined the cluster yet.',
+    'A node that is not a seed contacts its seeds at every start, even if it already has data.',
+    'If the seeds do not respond, the node tries the peers that it knew before the restart.',
+    'Before Cassandra 6.0, the node starts only if a seed or one of those peers responds.',
+  ),
   remedy:
     'First add the new seeds to every seed list, and restart the nodes or run `nodetool reloadseeds` (4.0 and ' +
     'later). Then remove the old seeds.',

@@ -9,7 +9,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'edit that skips or combines steps of a procedure',
+  title: 'multi-step change, such as adding a datacenter, with steps skipped or combined',
   description: joinSentences(
     'Reports an edit that does not follow the order of a `foretell plan` procedure.',
     'Either it skips a step, or it combines steps that must be rolled out separately.',
@@ -48,7 +48,7 @@ client_encryption_options: { enabled: true, optional: true, keystore: /etc/cassa
       yield {
         span,
         message: joinSentences(
-          `The steps of the procedure "${title}" are out of order.`,
+          `This edit does not follow the procedure "${title}".`,
           explanation,
           `Run ${code(`foretell plan ${name}`)} on the files as they were before this edit. Then make one edit for`,
           'each step.',

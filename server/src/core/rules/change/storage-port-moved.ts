@@ -21,10 +21,12 @@ export default defineRule({
     'During a rolling restart, restarted nodes listen on the new port while the others still connect to the old ' +
     'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
-  remedy:
-    'Stop all nodes for this change. In Cassandra 4.0 and later, you can instead migrate to a new datacenter that ' +
-    'uses the new port. In 4.0 and later, both methods also need a change to the seed lists. If a seed uses the new ' +
-    'port, write that seed as `address:port`.',
+  remedy: joinSentences(
+    'Stop all nodes, change storage_port on every node, and then start the nodes again.',
+    'In Cassandra 4.0 and later, also write each seed that uses the new port as `address:port` in the seed lists.',
+    'To avoid the outage in those versions, migrate to a new datacenter that uses the new port, and write its seeds',
+    'as `address:port`.',
+  ),
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
   invalid: `

@@ -19,17 +19,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'data volume that is removed, renamed or made ephemeral',
-  description:
-    'Reports a container that will no longer find its data or commit log, because its volume changes or is ' +
-    'removed. Changing the Compose project name, StatefulSet name or mount path has the same effect. The finding ' +
-    'is a warning if only the commit log moves, or if the old storage was not persistent. It is also a warning ' +
-    'for a single development node. Otherwise, it is an error.',
+  description: joinSentences(
+    'Reports a container that will no longer find its data or commit log, because its volume changes or is removed.',
+    'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
+    'The finding is an error if the container loses the data files on a persistent volume.',
+    'Other cases are warnings, and so is any case in a cluster of only one node.',
+  ),
   rationale: joinSentences(
     'Neither Docker nor Kubernetes copies data to a new volume. A node without its data counts as a new node, and will',
     'not start while other nodes know its address. If all containers are recreated together, the cluster starts empty.',
   ),
   remedy: joinSentences(
-    'Restore the old volume.',
+    'Mount the old volume as before.',
     'In Compose, you can rename the project or a volume and keep the data.',
     'To do so, set `name:` in the top-level `volumes` section to the name of the existing volume.',
     'To move to new storage, work on one node at a time.',
@@ -113,8 +114,11 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
       : `The files are in ${oldStorage}, but ${after.directory} will be in ${newStorage}.`,
     !isPersistent(after) && `Anything that the node writes there will be lost with the ${unit}.`,
     isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
-    isPersistent(before) && 'Restore the old volume.',
+    isPersistent(before) && 'Revert this edit, so that the node keeps using the old volume.',
     isPersistent(after) &&
-      `To move the files, work on one node at a time: drain it, stop it, copy the files, then recreate its ${unit}.`,
+      joinSentences(
+        `If you want to move the files${isPersistent(before) ? ' instead' : ''}, work on one node at a time.`,
+        `Drain and stop the node, copy the files, and then recreate its ${unit}.`,
+      ),
   )
 }

@@ -18,13 +18,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'changed WireGuard listen port',
-  description:
-    'Reports a WireGuard interface whose ListenPort changes. Applies only if at least one peer has the new port in ' +
-    'its Endpoint for this interface.',
-  rationale:
-    'Until both ends have loaded the new WireGuard configuration, peers send to a port on which nothing listens. ' +
-    'If the host with the new port has PersistentKeepalive set, its peers learn the new port from its next ' +
-    'keepalive.',
+  description: joinSentences(
+    'Reports an edit that changes the ListenPort of a WireGuard host, when at least one peer has its Endpoint updated',
+    'to match.',
+    'The files then agree, but the tunnel is still interrupted while the two hosts load the new files.',
+  ),
+  rationale: joinSentences(
+    'Suppose that host A changes its port, and host B is its peer.',
+    'While only one of the two hosts has loaded its new configuration, host B sends to a port on which nothing',
+    'listens.',
+    'However, the outage can be short if host A loads its configuration first and has PersistentKeepalive set.',
+    'Host B then learns the new port from the next keepalive.',
+  ),
   remedy:
     'Open the new port in the firewall. Then apply the new WireGuard configuration, starting with the host whose ' +
     'port changes.',
@@ -76,11 +81,12 @@ PersistentKeepalive = 25
         span: port.span ?? after.span,
         message: joinSentences(
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
-          'Its tunnels will be down until both ends have loaded the new WireGuard configuration.',
-          keepalive > 0
-            ? `A tunnel on which this host sends keepalives can recover sooner (within ${keepalive} s).`
-            : 'A tunnel recovers sooner if this host sends a packet, which tells the peer the new port.',
           'Open the new port in the firewall first.',
+          'After this host loads the new configuration, each tunnel will be down until the peer has the new port.',
+          keepalive > 0
+            ? `A peer that receives keepalives from this host learns the port within ${keepalive} s.`
+            : 'A peer learns the port from the next packet that this host sends.',
+          'You can also give a peer the port by loading its new configuration.',
         ),
         entities: [hostEntity(after)],
       }

@@ -72,7 +72,8 @@ PersistentKeepalive = 25
         message: joinSentences(
           `Host ${name} gets a new WireGuard key.`,
           'Once one end of a tunnel loads the new configuration, the tunnel will be down until the other end does too.',
-          'Apply the new configuration on all hosts within the hint window, so that hints cover the interruption.',
+          'Keep the time between the first and the last host update shorter than max_hint_window,',
+          'so that hints cover the interruption.',
           `Choose a time when the cluster can tolerate ${name} being down.`,
         ),
         entities: [hostEntity(after)],
