@@ -1,5 +1,6 @@
 /** Changes to the replication of keyspaces in a plan: the migration to add, and the ALTER KEYSPACE statement to run. */
 
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
@@ -115,5 +116,7 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
         `If clients have used the new replicas in datacenter ${raised},`,
         'first move those clients away and run a full repair of the keyspace.',
         `To remove the new replicas, run ${statement}`,
+        name === authKeyspaceName &&
+          `Cassandra 4.1 and later reject this statement until the nodes of ${raised} have left the cluster.`,
       )
 }

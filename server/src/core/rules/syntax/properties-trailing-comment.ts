@@ -29,7 +29,7 @@ export default defineRule({
     'Check whether `nodetool status` shows the comment as part of the datacenter or rack name of the node.',
     'If the name has no comment, or the node is new, move the comment to its own line.',
     'If the name includes the comment, the node has saved that name and will not start with a corrected name.',
-    'In that case, decommission the node, move the comment, and add the node again as a new node.',
+    'In that case, keep the line. To get a clean name, migrate to a new datacenter.',
   ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `
@@ -91,7 +91,7 @@ rack=r3
 
 const locationRemedy = joinSentences(
   'Move the comment to its own line, unless the node has already joined the cluster with this name.',
-  'Such a node will not start with a corrected name, so decommission it first and add it again as a new node.',
+  'Such a node will not start with a corrected name, so keep the line on that node.',
 )
 
 const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
