@@ -55,7 +55,7 @@ describe('a plan for dead nodes', () => {
   test('claims no failure tolerance while the node is down', () => {
     const text = planText(twoDatacenters, 'replace-node', '--node a1')
     expect(text).toContain('Do not stop or restart another node until node a1 has been replaced (step 2).')
-    expect(text).not.toContain('the same failures as before')
+    expect(text).not.toContain('as resilient as before')
     expect(getStep(text, 'from the seed lists')).not.toContain('tolerate')
     expect(getStep(text, 'Start an empty node')).toMatch(/tolerate .*1 node down/)
     expect(text).toContain('Every node except a1 is up (UN).')
@@ -127,7 +127,7 @@ describe('switch-clients', () => {
     const text = plan(3600)
     expect(getStep(text, 'Do the maintenance')).toContain('Down for more than 1 h: Do not restart')
     expect(text).not.toContain('Down for longer:')
-    expect(getStep(text, 'Move the clients back')).toMatch(/do not start its nodes yet.*is up \(UN\)/s)
+    expect(getStep(text, 'Move the clients back')).toMatch(/do not start any node.*is up \(UN\)/s)
   })
 
   test('does not wipe the only replicas of a keyspace', () => {
@@ -140,9 +140,7 @@ describe('switch-clients', () => {
 test('a plan mentions remote datacenters only if there are any', () => {
   const oneDatacenter = buildCluster({ nodes: [3], keyspaces: { shop: [3] } })
   expect(planText(oneDatacenter, 'rolling-restart')).toContain('tolerate 1 node down.')
-  expect(planText(twoDatacenters, 'rolling-restart')).toContain(
-    "1 node down, or all datacenters down except the client's.",
-  )
+  expect(planText(twoDatacenters, 'rolling-restart')).toContain('1 node down, or all remote datacenters down.')
 })
 
 test('change-snitch keeps what a cloud snitch needs', () => {

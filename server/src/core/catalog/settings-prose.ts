@@ -399,8 +399,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   counter_write_request_timeout: ['How long a coordinator waits for the replicas to acknowledge a counter write.'],
   cas_contention_timeout: [
     'How long a lightweight transaction retries while other transactions are updating the same partition.',
-    'With paxos_variant `v1`, this limit applies, and the transaction must also finish within write_request_timeout.',
-    'With paxos_variant `v2`, this limit covers the retries and also the prepare and propose phases.',
+    'With paxos_variant `v2`, the prepare and propose phases also count toward this time.',
+    'With paxos_variant `v1`, write_request_timeout is a second limit on the whole transaction.',
   ],
   truncate_request_timeout: ['How long a coordinator waits for `TRUNCATE`, which needs a response from every node.'],
   request_timeout: ['How long a coordinator waits for requests that have no timeout setting of their own.'],

@@ -47,7 +47,7 @@ export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
   verify: joinSentences(
-    'Check the repair schedule of each table.',
-    'The time from the start of the last repair to the end of the next repair must be less than gc_grace_seconds.',
+    'For each table, look up when its previous repair started.',
+    'The next repair must finish within gc_grace_seconds of that time.',
   ),
 }

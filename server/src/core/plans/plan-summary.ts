@@ -122,7 +122,7 @@ function describeSuccess(plan: Plan): string {
   if (findRecoveryStep(plan)) return `When this plan is finished, no node of the cluster is down. ${tolerance}`
   const prefix = steps.length === 1 ? 'After this step' : `After each of the ${steps.length} steps`
   return steps.every(({ result }) => result.isUnchanged)
-    ? `${prefix}, the cluster tolerates the same failures as before the plan. ${tolerance}`
+    ? `${prefix}, the cluster is as resilient as before the plan. ${tolerance}`
     : joinSentences(
         `${prefix}, the requests that succeeded before the plan will still succeed.`,
         'Requests that tolerated 1 node down before the plan will still tolerate 1 node down.',

@@ -115,8 +115,8 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
     : joinSentences(
         `If clients have used the new replicas in datacenter ${raised},`,
         'first move those clients away and run a full repair of the keyspace.',
-        `To remove the new replicas, run ${statement}`,
         name === authKeyspaceName &&
-          `Cassandra 4.1 and later reject this statement until the nodes of ${raised} have left the cluster.`,
+          `On Cassandra 4.1 and later, you must keep the new replicas until ${raised} has no nodes in the cluster.`,
+        `Finally, remove the new replicas with ${statement}`,
       )
 }

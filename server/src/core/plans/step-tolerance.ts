@@ -95,11 +95,11 @@ function describeTolerance(row: ResilienceRow, units: readonly FailureUnitKind[]
     .map(({ unit, amount }) => describeUnitsDown(unit, amount))
   if (phrases.length === 0) return 'tolerate no failures'
   if (phrases.length === 1) return `tolerate ${phrases[0]}`
-  return `tolerate one of these failures at a time: ${phrases.slice(0, -1).join(', ')}, or ${phrases.at(-1)}`
+  return `tolerate any one of these cases: ${phrases.slice(0, -1).join(', ')}, or ${phrases.at(-1)}`
 }
 
 function describeUnitsDown(unit: FailureUnitKind, amount: string): string {
-  if (amount === 'any') return unit === 'datacenters' ? "all datacenters down except the client's" : `all ${unit} down`
+  if (amount === 'any') return unit === 'datacenters' ? 'all remote datacenters down' : `all ${unit} down`
   const singular = unit === 'datacenters' ? 'remote datacenter' : unit.slice(0, -1)
   if (amount === '0+') return `an unknown number of ${singular}s down`
   return `${amount.endsWith('+') ? 'at least ' : ''}${pluralize(Number.parseInt(amount, 10), singular)} down`

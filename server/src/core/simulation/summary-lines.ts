@@ -243,6 +243,7 @@ function describeCounts(
 function describeHealthyResult({ healthyVerdict, outcome, hasNoCoordinator, login }: WorkloadResult): string | false {
   if (healthyVerdict === 'survives' || hasNoCoordinator) return false
   if (healthyVerdict === outcome.verdict && healthyVerdict === 'fails') return 'They fail even with all nodes up.'
-  if (healthyVerdict === 'partial') return `Some ${login ? 'logins' : 'requests'} fail even with all nodes up.`
+  if (healthyVerdict === 'partial')
+    return `The problem is not limited to outages: some ${login ? 'logins' : 'requests'} fail even with all nodes up.`
   return 'They may fail even with all nodes up.'
 }

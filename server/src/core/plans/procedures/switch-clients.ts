@@ -122,9 +122,9 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
   preconditions: state => [
     {
       description: joinSentences(
-        `Before the clients move back, check how long datacenter ${from} was down.`,
-        'If it was down for longer than gc_grace_seconds, do not start its nodes yet. Deleted data could come back.',
-        'In that case, first follow the instruction that starts with "Down for more than" in the maintenance step.',
+        `If datacenter ${from} was down for longer than gc_grace_seconds, deleted data can come back.`,
+        'In that case, do not move the clients yet, and do not start any node that is still stopped.',
+        'First recover the datacenter as the maintenance step describes for such a long outage.',
       ),
     },
     { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },

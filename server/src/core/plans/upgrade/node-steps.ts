@@ -124,15 +124,15 @@ function buildUpgradeAction(
       nodes.every(runsFromImage)
         ? `Start each node from the image of Cassandra ${version}, with the same data volume.`
         : joinSentences(
-            `While a node is stopped, install Cassandra ${version} and its configuration files.`,
-            'A Debian package starts Cassandra as soon as it is installed, so put the files in place first.',
+            `After you stop a node, put the new configuration files in place. Then install Cassandra ${version}.`,
+            'Keep this order, because a Debian package starts Cassandra as soon as it is installed.',
           ),
-      settings.size > 0 && `From its first start on the new version, the node needs ${formatList([...settings], 4)}.`,
+      settings.size > 0 && `The node must have ${formatList([...settings], 4)} before the new version starts.`,
     ),
     verify: joinSentences(
       describeRestartCheck(batches),
       joinSentences(
-        `Finally, ${code('nodetool version')} on each restarted node must print`,
+        `To confirm the upgrade of a node, check that its ${code('nodetool version')} prints`,
         `${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
       ),
     ),
@@ -148,9 +148,9 @@ function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequireme
   )
   if (canRollBackInPlace)
     return joinSentences(
-      `${reinstall} Start the node with its current data.`,
-      `If the node fails to start, restore snapshot ${snapshot},`,
-      'and repair the node once all nodes run the old version.',
+      `${reinstall} Leave the data directories as they are, and start the node.`,
+      `Restore snapshot ${snapshot} only if the node fails to start.`,
+      'A restored node needs a repair once all nodes run the old version.',
     )
   return joinSentences(
     reinstall,

@@ -20,8 +20,9 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'no hints for a second outage',
   description: joinSentences(
-    'Reports a cluster in which hints become older than max_hint_window before they are delivered.',
-    'Such old hints stop Cassandra from storing new hints, so a datacenter that goes down again will miss writes.',
+    'Reports a datacenter that may miss writes if it goes down twice.',
+    'After the first outage, the stored hints take time to deliver.',
+    'While an undelivered hint is older than max_hint_window, Cassandra stores no hints for a second outage.',
     'Foretell estimates the delivery time from `longestOutage` and the write load in foretell.yaml.',
   ),
   rationale: joinSentences(
@@ -74,10 +75,10 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `Datacenter ${datacenter} may miss writes if it goes down twice in a short time.`,
-        `After a first outage of ${formatDuration(outage.value)}, the hints keep aging while they wait for delivery.`,
-        `Some will be older than max_hint_window ${gapStart} after that outage began.`,
-        `Cassandra then stores no new hints for ${datacenter} until the old hints are delivered.`,
+        `Datacenter ${datacenter} may miss writes in a second outage.`,
+        `After a first outage of ${formatDuration(outage.value)} (longestOutage), its hints will be slow to deliver.`,
+        'Cassandra stores no new hints for a node while an undelivered hint is older than max_hint_window.',
+        `Foretell estimates that new hints stop ${gapStart} after the first outage begins.`,
         `Run a repair if ${datacenter} goes down again before all hints are delivered.`,
       ),
       entities: [cluster],

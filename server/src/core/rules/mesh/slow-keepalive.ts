@@ -17,8 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'missing or slow WireGuard keepalive',
   description: joinSentences(
-    'Reports a PersistentKeepalive of 30 seconds or more on host A, if the file of host B has no Endpoint for host A.',
-    'Also reports a missing keepalive between two Cassandra nodes.',
+    'Reports a PersistentKeepalive of 30 seconds or more on a host that may be behind NAT.',
+    'Foretell suspects NAT when a peer has no Endpoint for that host.',
+    'The rule also reports a missing keepalive between two Cassandra nodes.',
   ),
   rationale: joinSentences(
     'A NAT router can forget a connection that is idle for 30 s.',

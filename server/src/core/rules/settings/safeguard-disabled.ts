@@ -19,9 +19,9 @@ export default defineRule({
     'Authentication caches are reported if their entries stay valid for more than 1 hour.',
   ),
   rationale: joinSentences(
-    'Most of these limits keep one request or task from overloading the node.',
-    'Authentication caches are a security risk, because revoked access keeps working until the cache entry expires.',
     'Limits are often raised during an incident to silence an error, and then forgotten.',
+    'If an overload limit such as tombstone_failure_threshold is too high, one request or task can overload the node.',
+    'If a security limit such as permissions_validity is too high, revoked access keeps working for too long.',
   ),
   remedy: joinSentences(
     'First find out why the limit was raised, and fix that cause.',
