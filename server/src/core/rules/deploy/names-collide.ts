@@ -12,8 +12,8 @@ export default defineRule({
   title: 'two clusters that share a seed service',
   description: joinSentences(
     'Reports two clusters in one Kubernetes namespace whose seed services get the same name.',
-    'The Kubernetes operator names each seed service after a simplified form of the cluster name.',
-    'For example, both "Ring 8" and "Ring 9" give `ring-seed-service`.',
+    'The Kubernetes operator builds that name from the cluster name, but removes some characters.',
+    'For example, it removes the space and the digit from "Ring 8" and "Ring 9", so both get `ring-seed-service`.',
   ),
   rationale: joinSentences(
     'The Kubernetes operator names the seed service after the cluster.',
@@ -62,11 +62,10 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`This cluster and cluster "${otherName.value}" will share a seed service.`,
-          msg`The Kubernetes operator simplifies both cluster names to "${sharedName}",`,
-          'because it uses lowercase and drops parts such as spaces and digits that start a word.',
+          msg`This cluster will share a seed service with cluster "${otherName.value}",`,
+          msg`because the Kubernetes operator converts both cluster names to "${sharedName}".`,
           'A node that finds only seeds of the other cluster will not start.',
-          'Use another namespace, or a different name that has only lowercase letters.',
+          'Use another namespace, or a different cluster name that has only lowercase letters.',
         ),
         related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }

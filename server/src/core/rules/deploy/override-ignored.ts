@@ -63,9 +63,9 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`${setting} will keep the cluster-level value ${clusterValue.value}.`,
-          'The Kubernetes operator accepts `false`, `0` or an empty string in a datacenter only if there is no',
-          'cluster-level value.',
+          'The Kubernetes operator will ignore this datacenter value,',
+          msg`so ${setting} will keep the cluster-level value ${clusterValue.value}.`,
+          'A datacenter cannot override a cluster-level value with `false`, `0` or an empty string.',
           msg`Remove the cluster-level value, and set ${setting} in each datacenter instead.`,
         ),
         related: [{ span: clusterValue.span, message: 'cluster-level value' }],

@@ -10,7 +10,7 @@ export default defineRule({
   effects: ['exposes'],
   certainty: 'proven',
   versions: 'all',
-  title: 'Bitnami user or password that no container creates',
+  title: 'Cassandra login that the Bitnami image will not set up',
   description: joinSentences(
     'Reports CASSANDRA_USER or CASSANDRA_PASSWORD in a cluster of Bitnami containers',
     'if no container has CASSANDRA_PASSWORD_SEEDER=yes.',
@@ -63,10 +63,10 @@ services:
       span: variables[0]!.span,
       message: joinSentences(
         msg`${variables.map(({ value }) => value)} [has|have] no effect,`,
-        'because only a container with CASSANDRA_PASSWORD_SEEDER=yes creates the user and sets its password.',
+        'because no container has CASSANDRA_PASSWORD_SEEDER set to `yes`.',
         'The first start will fail ("Could not access CQL server"),',
         'and the default user `cassandra` will keep its default password.',
-        'Set CASSANDRA_PASSWORD_SEEDER=yes on one node before its first start.',
+        'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start, so that it sets up your login.',
         'If the cluster already has data, set the password with `ALTER ROLE` instead.',
       ),
       relatedEntities: [node],

@@ -16,8 +16,8 @@ export default defineRule({
   description: joinSentences(
     'Reports an environment variable that the Cassandra image ignores.',
     'The name may be misspelled, have a space before `=`, or belong to another Cassandra image.',
-    'A correct variable is also reported if you mount your own configuration file and the image will not copy the',
-    'value into your file.',
+    'The rule also reports a correctly named variable that has no effect because of a mounted file.',
+    'For example, the Bitnami image does not apply variables to a mounted cassandra.yaml.',
   ),
   rationale: joinSentences(
     'The official image and the Bitnami image use different variable names, such as CASSANDRA_DC and',
@@ -88,7 +88,11 @@ services:
         effect: 'never-works',
         message: joinSentences(
           describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
-          identityVariablePattern.test(alternative ?? '') && identityWarning,
+          identityVariablePattern.test(alternative ?? '') &&
+            joinSentences(
+              msg`If the node already has data, set ${alternative} to the value that the node currently uses.`,
+              'With a different value, the node might not start.',
+            ),
         ),
         cause: variable,
         relatedEntities: alternative === 'CASSANDRA_SEEDS' ? [nodeSettingEntity(node, 'seed_provider')] : [],

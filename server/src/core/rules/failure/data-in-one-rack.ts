@@ -140,9 +140,8 @@ function* checkSimpleStrategy(
     yield createViolation(
       keyspace,
       joinSentences(
-        msg`In keyspace ${code(keyspace)}, ${portion} of the rows are each stored in only one rack.`,
-        msg`For example, some rows have all their replicas in ${rackLabel}.`,
-        msg`If rack ${rack.name} is destroyed, those rows will be lost.`,
+        msg`In keyspace ${code(keyspace)}, ${portion} of the rows have no replica in a second rack.`,
+        msg`For example, if ${rackLabel} is destroyed, the rows that are stored only there will be lost.`,
         strategyAdvice,
       ),
       'breaks-later',

@@ -170,8 +170,9 @@ function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Viol
       span: entry.key.span,
       effect: 'tidies',
       message: joinSentences(
-        `Cassandra ${target} will still accept this old setting name, and will only log a warning at every start.`,
-        `The new name is ${property.name}. Renaming the setting is optional.`,
+        `In Cassandra ${target}, the new name of ${entry.key.text} is ${property.name}.`,
+        'The old name will still work after the upgrade, but Cassandra will log a warning at every start.',
+        'Renaming the setting is optional.',
       ),
       entities: [nodeSettingEntity(node, entry.key.text)],
       fixes: () =>

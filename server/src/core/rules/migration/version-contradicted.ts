@@ -17,9 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'cassandra.yaml that does not match the configured Cassandra version',
   description: joinSentences(
-    'Reports a cassandra.yaml with three or more settings that do not exist in the configured Cassandra version.',
-    'The file is reported only if a different version accepts every setting name in the file.',
-    'For example, foretell.yaml specifies Cassandra 3.11, but cassandra.yaml uses the setting names of 4.1.',
+    'Reports a cassandra.yaml that seems to be written for another Cassandra version than the one you specified.',
+    'For example, foretell.yaml specifies Cassandra 3.11, but all setting names in cassandra.yaml fit 4.1.',
+    'The rule applies if the version that you specified rejects three or more of the names.',
   ),
   rationale: joinSentences(
     'The Cassandra version that you specified rejects several setting names in cassandra.yaml.',

@@ -17,9 +17,9 @@ export default defineRule({
   versions: 'all',
   title: 'TCP MSS clamp that is too large for the network',
   description: joinSentences(
-    'Reports an iptables `--set-mss` value, in a line such as PostUp, that is too large for the network.',
-    'This value clamps (limits) the TCP maximum segment size (MSS).',
-    'The rule checks only WireGuard interfaces that need a clamp because their MTU setting allows oversized packets.',
+    'Reports an iptables `--set-mss` value that is too large, in a WireGuard line such as PostUp.',
+    'This value, called the MSS clamp, limits the size of TCP packets.',
+    'The value is too large if the packets, after encryption, exceed the MTU of the network between the hosts.',
   ),
   rationale: joinSentences(
     'If the tunnel MTU is too large for the path, clamping the TCP maximum segment size (MSS) can help.',
@@ -28,8 +28,8 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set the MTU of the WireGuard interface to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'If you prefer to fix the clamp, set `network.underlayMtu` in foretell.yaml to the path MTU.',
-    'The finding then shows the correct value for `--set-mss`.',
+    'Alternatively, lower the `--set-mss` value in the iptables command.',
+    'To get the correct value, set `network.underlayMtu` in foretell.yaml to the path MTU and run Foretell again.',
   ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',

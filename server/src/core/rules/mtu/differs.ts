@@ -17,15 +17,15 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard tunnel with a different MTU at each end',
   description: joinSentences(
-    'Reports a tunnel with a different MTU at each end, because its packets might not fit the network.',
-    'If foretell.yaml gives the MTU of that network, Foretell can calculate whether the packets fit.',
-    'The rule mtu/above-underlay then checks the tunnel instead of this rule.',
+    'Reports a WireGuard tunnel whose two hosts set different MTUs.',
+    'The rule applies only if foretell.yaml does not give the MTU of the physical network between the hosts.',
+    'If foretell.yaml gives that MTU, the rule mtu/above-underlay checks whether the packets fit.',
   ),
   rationale: joinSentences(
-    'Suppose that host A has MTU 1420 and host B has MTU 1340, so TCP uses 1340-byte packets in both directions.',
-    'WireGuard on host A pads these packets to 1344 bytes, the next multiple of 16.',
-    'Host B adds no padding, because its packets already fill its MTU.',
-    'A network that barely fits the packets from host B will fragment or drop the packets from host A.',
+    'TCP uses the smaller MTU in both directions.',
+    "WireGuard then pads each packet to a multiple of 16 bytes, but never beyond the sender's own MTU.",
+    'The host with the larger MTU has room for this padding, so its packets can be a few bytes larger.',
+    'If the network has no room for those extra bytes, it will fragment or drop the packets from that host.',
   ),
   remedy: joinSentences(
     'Find the smallest MTU in the mesh, and set it on all hosts.',
@@ -106,9 +106,9 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      'After WireGuard adds padding and headers,',
-      msg`TCP packets from the host with the larger MTU can reach ${String(pathMtu)} bytes.`,
-      'The network may drop packets of that size.',
+      msg`The smaller MTU limits TCP packets to ${String(smaller)} bytes,`,
+      msg`but WireGuard's padding and headers increase them to as much as ${String(pathMtu)} bytes.`,
+      msg`If the network between the hosts has an MTU below ${String(pathMtu)}, it may drop these packets.`,
       msg`Set \`MTU = ${String(smaller)}\` on each host that has a larger MTU.`,
     ),
     related: remotes

@@ -49,9 +49,7 @@ export default defineRule({
   title: 'system_auth with too few replicas for logins',
   description: joinSentences(
     'Reports keyspace `system_auth` if one node failure can block logins, or if logins depend on another datacenter.',
-    'The rule assumes the default replication unless your files change it.',
-    'The default can be reported even while authentication is disabled, so that you can fix it before you enable',
-    'authentication.',
+    "If your files do not set the replication of `system_auth`, the rule assumes Cassandra's default replication.",
   ),
   rationale: joinSentences(
     'With authentication enabled, every login reads its role from `system_auth`.',
