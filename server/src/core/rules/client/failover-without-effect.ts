@@ -31,8 +31,8 @@ export default defineRule({
   rationale: joinSentences(
     'Failover needs `max-nodes-per-remote-dc` above 0.',
     'At LOCAL_ONE and LOCAL_QUORUM, failover also needs `allow-for-local-consistency-levels`.',
-    'The driver ignores both options in an execution profile that has the same `basic.load-balancing-policy` as the',
-    'default profile.',
+    'An execution profile normally takes both options from the default profile, and ignores its own values.',
+    'To use its own values, the execution profile must also change a setting under `basic.load-balancing-policy`.',
   ),
   remedy: joinSentences(
     'Decide whether the application can tolerate stale reads after a failover.',

@@ -19,10 +19,11 @@ export default defineRule({
   versions: 'all',
   title: 'contact points that can all be down at once',
   description: joinSentences(
-    'Reports a client that has only one contact point, or has contact points only in remote datacenters.',
-    'A client that can fail over to a remote datacenter also needs a remote contact point, to start during a local',
-    'outage.',
-    'The rule reports such a client if all of its contact points are local.',
+    'Reports a client that will be unable to start if one node or one datacenter is down.',
+    'There are three cases.',
+    '(1) The client has only one contact point.',
+    '(2) The client has no contact point in its local datacenter.',
+    '(3) The client is configured to fail over to a remote datacenter, but has no remote contact point.',
   ),
   rationale: joinSentences(
     'The driver needs one contact point to open a session, and then discovers the other nodes. A running',

@@ -30,10 +30,9 @@ export default defineRule({
   versions: 'all',
   title: 'default TTL beyond the maximum expiration date',
   description: joinSentences(
-    'Reports a default_time_to_live so long that the time of a write plus the TTL is later than 2038-01-19.',
-    'Cassandra rejects such writes before version 5.0, and in later versions with',
-    '`storage_compatibility_mode: CASSANDRA_4`.',
-    `The rule reports the TTL only if writes will be failing by the end of ${firstDistantYear - 1}.`,
+    'Reports a default_time_to_live that makes data expire after 2038-01-19, if the cluster cannot store later dates.',
+    'For example, with a TTL of 10 years, writes start to fail in January 2028.',
+    `The rule skips shorter TTLs whose writes will keep working until at least ${firstDistantYear}.`,
   ),
   rationale: joinSentences(
     'Before Cassandra 5.0, data cannot expire later than 2038-01-19.',

@@ -19,15 +19,15 @@ export default defineRule({
   versions: 'all',
   title: 'running node that will fail its next restart',
   description: joinSentences(
-    'Reports a running node whose cluster name, partitioner, number of tokens, datacenter or rack',
-    'is different in its configuration files.',
-    'The rule compares the configuration files with output that you saved from the node, such as `nodetool status`.',
+    'Reports a running node that uses one value for a setting, while its configuration files have another value.',
+    'The rule checks the cluster name, partitioner, number of tokens, datacenter and rack.',
+    'The running values come from output that you saved, such as `nodetool status`.',
   ),
   rationale: joinSentences(
     'When a node joins, it saves its cluster name, partitioner, number of tokens, datacenter and rack.',
-    'If you then change one of these settings, the node keeps running but fails its next restart, maybe months later.',
-    'A few versions and startup options let the node start, but the result is still wrong.',
-    'The node then ignores the change, starts without its data, or changes its rack or datacenter without moving data.',
+    'If you then change one of these settings, the next restart usually fails, maybe months later.',
+    'On Cassandra 5.0, a changed partitioner is worse, because the node starts without its data.',
+    'Do not force a node to start in another rack or datacenter, because Cassandra will not move the data.',
   ),
   remedy: joinSentences(
     'Change the reported setting back to the value that the running node uses.',

@@ -12,8 +12,7 @@ export default defineRule({
   title: 'running node without configuration files',
   description: joinSentences(
     'Reports nodes of the running cluster whose configuration files are missing from the folder that you check.',
-    'The rule applies when the folder has the files of other nodes in the same cluster.',
-    'The finding is a warning if the folder covers most nodes, and informational if it covers half or fewer.',
+    'The rule applies only if the folder has the files of at least one other node in the same cluster.',
   ),
   rationale: joinSentences(
     'The settings of such a node are not checked, and a change that is rolled out from these files will miss it.',

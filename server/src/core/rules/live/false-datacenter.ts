@@ -18,9 +18,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a down node that `nodetool status` shows in the wrong datacenter.',
     'The rule checks only down nodes that have `?` in the Load column.',
-    'A datacenter counts as wrong if it is a default that Cassandra uses for unknown nodes,',
-    'such as `UNKNOWN_DC`, or `DC1` together with rack `r1`.',
-    'It also counts as wrong if nodetool output from another node shows the down node in a different datacenter.',
+    'Such a node typically appears in a default datacenter, `UNKNOWN_DC` or `DC1`, instead of its real datacenter.',
   ),
   rationale: joinSentences(
     'After a restart of the whole cluster, a node has no gossip information about the nodes that are still down.',
@@ -65,9 +63,8 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
       yield {
         span: group[0]!.datacenter.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${members} [is|are] down and listed in datacenter ${name}, which is probably wrong.`,
-          'The node where you ran nodetool has no gossip information about down nodes,',
-          'so it assumes a default datacenter for them and chooses the wrong replicas.',
+          msg`[Node|Nodes] ${members} [is|are] down, and nodetool probably shows the wrong datacenter (${name}).`,
+          'The node where you ran nodetool assumes a default datacenter, so it can send requests to the wrong nodes.',
           'Start each down node.',
           'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties,',
           'because that file sets the default datacenter.',

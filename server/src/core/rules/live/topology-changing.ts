@@ -20,8 +20,8 @@ export default defineRule({
   rationale: joinSentences(
     'A topology change streams data between nodes, and it fails if one of those nodes restarts.',
     'If the joining, leaving or moving node dies, you must finish or abort its change before you can start another.',
-    'Replacing a dead node has one more risk.',
-    'The cluster has one node down until the replacement ends, even if `nodetool status` shows every node as up.',
+    'A node that replaces a dead node serves no reads until the replacement ends.',
+    'During that time, `nodetool status` can omit the dead node, so the cluster looks healthier than it is.',
   ),
   remedy: joinSentences(
     'Do not restart or add nodes until the change has finished.',

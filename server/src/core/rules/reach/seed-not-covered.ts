@@ -23,8 +23,10 @@ export default defineRule({
   title: 'seed that is unreachable through the tunnel',
   description: joinSentences(
     'Reports a seed that a node cannot reach through WireGuard.',
-    'The seed address is in the tunnel network, but is missing from AllowedIPs in the WireGuard file of that node.',
-    'If your repository has the configuration of the seed, the rule reach/missing-path reports the seed instead.',
+    'For example, host A uses the tunnel address of host B as a seed.',
+    'That address is missing from AllowedIPs in the WireGuard file of host A.',
+    'If your repository also has the Cassandra files of host B, the rule reach/missing-path reports the problem',
+    'instead.',
   ),
   rationale: joinSentences(
     'A node contacts its seeds when it starts.',

@@ -26,10 +26,10 @@ export default defineRule({
     'That name does not match `dc1` in the replication settings of a keyspace.',
   ),
   remedy: joinSentences(
-    'Check whether `nodetool status` shows the comment as part of the datacenter or rack name of the node.',
-    'If the name has no comment, or the node is new, move the comment to its own line.',
-    'If the name includes the comment, the node has saved that name and will not start with a corrected name.',
-    'In that case, keep the line. To get a clean name, migrate to a new datacenter.',
+    'First look up the datacenter and rack names of the node in `nodetool status`.',
+    'If a name there already includes the comment, keep the line, because the node will not start with another name.',
+    'To correct such a name, migrate to a new datacenter.',
+    'If the node is new, or joined the cluster before the comment was added, move the comment to its own line.',
   ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `
@@ -90,8 +90,8 @@ rack=r3
 })
 
 const locationRemedy = joinSentences(
-  'Move the comment to its own line, unless the node has already joined the cluster with this name.',
-  'Such a node will not start with a corrected name, so keep the line on that node.',
+  'If the node joined the cluster with this comment, keep the line, because the node will not start with another name.',
+  'If the node is new, or joined before the comment was added, move the comment to its own line.',
 )
 
 const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }

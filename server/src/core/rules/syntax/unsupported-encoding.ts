@@ -82,9 +82,8 @@ export default defineRule({
   title: 'file saved as UTF-16 or with a byte order mark',
   description: joinSentences(
     'Reports a file that Cassandra, cqlsh or WireGuard will misread because of its encoding.',
-    'Most files must not use UTF-16 or start with a byte order mark.',
-    'The exceptions are cassandra.yaml and CQL scripts.',
-    'A byte order mark is allowed in those files, and is required if they use UTF-16.',
+    'UTF-8 without a byte order mark (BOM) works for every file.',
+    'For cassandra.yaml and CQL scripts, UTF-8 with a BOM and UTF-16 with a BOM also work.',
   ),
   rationale: joinSentences(
     'Some Windows editors and PowerShell 5 save files this way, and the file looks normal in an editor.',

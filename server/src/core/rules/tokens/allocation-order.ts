@@ -23,8 +23,9 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'new nodes that must join in a certain order',
   description: joinSentences(
-    'Reports a datacenter where one node of each new rack must join before the other new nodes.',
-    'In another order, token allocation can fail, because it needs as many racks as the replication factor.',
+    'Reports new nodes that can fail to join if they start in the wrong order.',
+    'For example, a new datacenter has replication factor 3 and three racks.',
+    'The safe order is one node in rack r1, one in r2, one in r3, and then the remaining nodes.',
     'A node counts as new if foretell.yaml marks the node or its datacenter with `state: new`.',
   ),
   rationale: joinSentences(

@@ -20,9 +20,9 @@ export default defineRule({
   title: 'datacenters with the same replication factor but different topologies',
   description: joinSentences(
     'Reports two datacenters that have the same replication factor for a keyspace but different topologies.',
-    'Topologies differ if the numbers of racks differ, or if one datacenter has more than twice as many nodes.',
-    'The rule skips datacenters that foretell.yaml marks as still being added (`state: new` or `state: joining`).',
-    'It also skips datacenters with `role: analytics` or `role: search`.',
+    'This means that datacenter A has more racks than datacenter B, or more than twice as many nodes as B.',
+    'The rule skips a datacenter that has `state: new`, `state: joining`, `role: analytics` or `role: search`',
+    'in foretell.yaml.',
   ),
   rationale: joinSentences(
     'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',

@@ -16,9 +16,8 @@ export default defineRule({
   title: 'racks with different numbers of nodes',
   description: joinSentences(
     'Reports a datacenter whose racks have different numbers of nodes.',
-    'The rule applies if the replication factor (RF) of a keyspace is at least the number of racks,',
-    'and less than the number of nodes.',
-    'An example is RF 3 with 3 racks and 4 nodes.',
+    'For example, racks r1 and r2 have one node each, but rack r3 has two nodes.',
+    'The rule applies only if a keyspace has a replica in every rack, as with replication factor 3 and three racks.',
   ),
   rationale: joinSentences(
     'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
