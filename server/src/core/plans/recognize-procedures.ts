@@ -158,8 +158,8 @@ function explainMatch(
     )
   if (isOutOfOrder)
     return joinSentences(
-      `This edit combines ${doneSteps} of ${total}, which need separate edits.`,
-      `Before ${describeStep(done.at(-1)!)}, finish ${describeStep(done[0]!)}.`,
+      `This edit combines ${doneSteps} of ${total}.`,
+      `Finish ${describeStep(done[0]!)} before you start ${describeStep(done.at(-1)!)}.`,
       done[0]!.step.outOfOrder,
     )
   const nextHint = next && `The next step is "${next.step.title}".`

@@ -161,8 +161,8 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
     },
   ],
   outOfOrder: joinSentences(
-    `In 4.0 and later, a node must be up in datacenter ${datacenter} before you add that datacenter to a keyspace.`,
-    'Until then, ALTER KEYSPACE fails with "Unrecognized strategy option".',
+    `In 4.0 and later, adding datacenter ${datacenter} to a keyspace fails with "Unrecognized strategy option"`,
+    'until a node in that datacenter is up.',
   ),
 })
 

@@ -31,11 +31,12 @@ export default defineRule({
   versions: 'all',
   title: 'storage compatibility mode that skips UPGRADING',
   description: joinSentences(
-    'Reports an edit that moves storage_compatibility_mode forward too early in a cluster of two or more nodes.',
-    'The safe order is to upgrade Cassandra in the old mode (such as `CASSANDRA_4`), then set `UPGRADING`, and then',
-    'set `NONE`.',
-    'An upgrade can also break this order if you leave the mode unset.',
-    'The default is already `NONE` in Cassandra 6.0, and in 5.0 with cass-operator or K8ssandra.',
+    'Reports an edit that skips a step of an upgrade in a cluster of two or more nodes.',
+    'The first step is to upgrade Cassandra with storage_compatibility_mode set to the old mode, such as',
+    '`CASSANDRA_4`.',
+    'The second step is to set `UPGRADING`, and the third is to set `NONE`.',
+    'If you leave the mode unset, Cassandra 6.0 goes directly to `NONE`.',
+    'Cassandra 5.0 does the same when cass-operator or K8ssandra manages it.',
   ),
   rationale: joinSentences(
     'After an upgrade from 4.x, storage_compatibility_mode goes from `CASSANDRA_4` to `UPGRADING` to `NONE`.',
@@ -92,7 +93,7 @@ function checkModeChange({ before, after }: BeforeAfter<Node>): Violation | unde
     message: joinSentences(
       `${describeNodeCapitalized(after)} will restart with storage_compatibility_mode NONE`,
       `and use features that nodes in mode ${oldMode} do not support.`,
-      'After any change of the mode, you cannot roll back to the previous Cassandra version.',
+      'Revert this edit before the restart, because a new mode also prevents a rollback of the Cassandra upgrade.',
       'When you no longer need a rollback, set `UPGRADING` on every node and do a rolling restart. Then set `NONE`.',
     ),
     fixes: () => [...createModeFixes(span, 'UPGRADING'), ...createSettingRevertFixes(before, after, settingName)],

@@ -54,9 +54,10 @@ authenticator: AllowAllAuthenticator
         message: joinSentences(
           `${describeNodeCapitalized(after)} will reject clients without credentials after its restart,`,
           'because this edit enables authentication.',
-          'Postpone the edit until you have replicated keyspace `system_auth` to every datacenter and repaired it.',
-          'Then apply the edit to one node that no client uses, and create the roles there.',
-          'Next, give all clients their credentials. Finally, apply the edit to the other nodes.',
+          'Finish three steps before you roll out the edit.',
+          '(1) Replicate keyspace `system_auth` to every datacenter and repair it.',
+          '(2) Choose any node that no client uses, enable authentication only there, and create the roles.',
+          '(3) Give all clients their credentials.',
         ),
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],

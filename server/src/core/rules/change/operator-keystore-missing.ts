@@ -20,9 +20,9 @@ export default defineRule({
   versions: 'all',
   title: 'internode TLS keystore that K8ssandra does not mount',
   description: joinSentences(
-    'Reports an edit of a K8ssandraCluster after which Cassandra needs a keystore that K8ssandra does not mount.',
-    'The cause is `optional: true` together with `internode_encryption: none` in server_encryption_options.',
-    'With these settings, a node still accepts incoming TLS connections, so it needs a keystore to start.',
+    'Reports an edit of a K8ssandraCluster that leaves a node without a keystore.',
+    'With `optional: true` in server_encryption_options, a node accepts TLS connections and needs a keystore to start.',
+    'But if you also set `internode_encryption: none`, K8ssandra treats TLS as off and mounts no keystore.',
     'If you set the path of your own keystore, the rule reports nothing.',
   ),
   rationale: joinSentences(

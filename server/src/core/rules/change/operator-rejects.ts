@@ -27,9 +27,8 @@ export default defineRule({
     'Examples are renaming or removing a rack, changing the data volume claim, and renaming the cluster or a',
     'datacenter.',
     'K8ssandra also rejects a change of num_tokens.',
-    `If you turn off a check with the annotation ${code(bypassAnnotation)},`,
-    'the edit is accepted but still unsupported, so the finding is a warning.',
-    "The annotation cannot turn off K8ssandra's own checks, such as the check of num_tokens.",
+    'The finding is normally an error.',
+    `It is a warning if the annotation ${code(bypassAnnotation)} makes cass-operator accept the unsupported edit.`,
   ),
   rationale: joinSentences(
     'The Kubernetes operator rejects the whole update, so no node joins, leaves or restarts.',
@@ -40,11 +39,11 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Revert the edit.',
-    'To change existing racks, storage, the datacenter name or num_tokens, add a new datacenter with the new values.',
-    'Move the clients there.',
+    'A datacenter must keep its name, its existing racks, its storage and its num_tokens.',
+    'If you need other values, add a new datacenter and move the clients there.',
     'Then remove the old datacenter through its Kubernetes resource, never with `nodetool decommission`.',
-    'If you only need larger volumes, cass-operator may be able to expand the existing volumes, as the finding',
-    'explains.',
+    'If you only need larger volumes, cass-operator can expand the existing volumes instead.',
+    `This requires the annotation ${code(`${storageAnnotation}: "true"`)} and a storage class that allows expansion.`,
   ),
   errorMessages: [
     'CassandraDatacenter write rejected, attempted to …',

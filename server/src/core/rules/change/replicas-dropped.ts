@@ -108,12 +108,12 @@ function describeDrop(pair: BeforeAfter<Keyspace>, oldRf: number, newRf: number)
   const risks = listReplicationRisks(pair).filter(({ kind }) => kind === 'writes-lost' || kind === 'stale-read')
   const { name, cluster } = pair.after
   return joinSentences(
+    `Before this change, run ${code(`nodetool repair --full ${name}`)} on each node.`,
     describeDataRisks(risks)[0] ?? 'Some writes may be only on the replicas that are dropped.',
     getTolerance(newRf) < getTolerance(oldRf) &&
       `A quorum will tolerate ${pluralize(getTolerance(newRf), 'replica')} down instead of ${getTolerance(oldRf)}.`,
-    `Run ${code(`nodetool repair --full ${name}`)} on each node before this change.`,
     cluster?.nodes.every(isOperatorManaged)
-      ? 'Afterward, free the disk space with a cleanup CassandraTask.'
-      : `Afterward, run ${code(`nodetool cleanup ${name}`)} to free disk space.`,
+      ? 'After the change, free the disk space with a cleanup CassandraTask.'
+      : `After the change, run ${code(`nodetool cleanup ${name}`)} to free disk space.`,
   )
 }

@@ -26,11 +26,10 @@ export default defineRule({
     'not be ready to forward the packets yet. WireGuard also drops any replies that still arrive through the old ' +
     'peer.',
   remedy: joinSentences(
-    'Suppose that host A reaches a prefix through host B, and you want host A to use host C instead.',
-    '(1) On host C, set up forwarding to the prefix.',
-    '(2) On host C, add the addresses of host A to AllowedIPs in the [Peer] section for host A.',
-    '(3) On host A, move the prefix to the [Peer] section for host C.',
-    '(4) On host B, remove the route that forwarded this traffic.',
+    'Prepare the new peer before you move the prefix.',
+    'The new peer must forward traffic to the prefix.',
+    "In the new peer's own file, AllowedIPs must also include the addresses of the host that sends this traffic.",
+    "After the move, remove the old peer's route to the prefix if nothing else uses that route.",
   ),
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [

@@ -22,15 +22,15 @@ export default defineRule({
   title: 'seed list with every seed replaced',
   description: joinSentences(
     'Reports an edit that replaces every seed in the seed list of a node.',
-    'For versions before Cassandra 6.0, the rule also reports a new seed list whose addresses match no node in the',
-    'checked files.',
-    'In a one-node cluster, such a list is an error, because the node has no peer to contact and will not start.',
+    'For Cassandra 5.0 and earlier, the rule also reports a new seed list that has only unknown seeds.',
+    'A seed is unknown if no node in the checked files has its address.',
+    'If a one-node cluster has only unknown seeds, the finding is an error.',
+    'That node will wait for a seed to respond and will fail to start.',
   ),
   rationale: joinSentences(
-    'The new seeds may be down, or may not have joined the cluster yet.',
-    'A node that is not a seed contacts its seeds at every start, even if it already has data.',
-    'If the seeds do not respond, the node tries the peers that it knew before the restart.',
-    'Before Cassandra 6.0, the node starts only if a seed or one of those peers responds.',
+    'A node may fail to start if its new seeds are down or have not joined the cluster yet.',
+    'In Cassandra 5.0 and earlier, a node that is not a seed needs a response from another node at every start.',
+    'In Cassandra 6.0, a restarted node reads the ring from its own metadata log instead.',
   ),
   remedy:
     'First add the new seeds to every seed list, and restart the nodes or run `nodetool reloadseeds` (4.0 and ' +

@@ -48,10 +48,9 @@ client_encryption_options: { enabled: true, optional: true, keystore: /etc/cassa
       yield {
         span,
         message: joinSentences(
-          `This edit does not follow the procedure "${title}".`,
+          `The procedure "${title}" must be done in order, one step at a time.`,
           explanation,
-          `Run ${code(`foretell plan ${name}`)} on the files as they were before this edit. Then make one edit for`,
-          'each step.',
+          `Revert the edit, and then run ${code(`foretell plan ${name}`)} and follow its steps.`,
         ),
         entities: [cluster],
         relatedEntities: [...cluster.nodes, ...removed, ...cluster.keyspaces],

@@ -22,10 +22,10 @@ export default defineRule({
     'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
     'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
   remedy: joinSentences(
-    'Stop all nodes, change storage_port on every node, and then start the nodes again.',
-    'In Cassandra 4.0 and later, also write each seed that uses the new port as `address:port` in the seed lists.',
-    'To avoid the outage in those versions, migrate to a new datacenter that uses the new port, and write its seeds',
-    'as `address:port`.',
+    'Plan an outage, because you must stop all nodes, change storage_port on every node, and start them again.',
+    'In Cassandra 4.0 and later, also write every seed as `address:port`, with the new port.',
+    'If you cannot accept an outage, migrate to a new datacenter that uses the new port (4.0 and later only).',
+    'Write the seeds of the new datacenter as `address:port`.',
   ),
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],

@@ -22,8 +22,8 @@ export default defineRule({
   description: joinSentences(
     'Reports a container that will no longer find its data or commit log, because its volume changes or is removed.',
     'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
-    'The finding is an error if the container loses the data files on a persistent volume.',
-    'Other cases are warnings, and so is any case in a cluster of only one node.',
+    'In a cluster of two or more nodes, losing the data files on a persistent volume is an error.',
+    'All other cases are warnings.',
   ),
   rationale: joinSentences(
     'Neither Docker nor Kubernetes copies data to a new volume. A node without its data counts as a new node, and will',

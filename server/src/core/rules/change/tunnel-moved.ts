@@ -19,16 +19,14 @@ export default defineRule({
   versions: 'all',
   title: 'changed WireGuard listen port',
   description: joinSentences(
-    'Reports an edit that changes the ListenPort of a WireGuard host, when at least one peer has its Endpoint updated',
-    'to match.',
-    'The files then agree, but the tunnel is still interrupted while the two hosts load the new files.',
+    'Reports an edit that sets a new port both in ListenPort on a WireGuard host and in Endpoint on one of its peers.',
+    'The edit is correct, but it still interrupts the tunnel, because the two hosts do not reload at the same moment.',
   ),
   rationale: joinSentences(
-    'Suppose that host A changes its port, and host B is its peer.',
-    'While only one of the two hosts has loaded its new configuration, host B sends to a port on which nothing',
-    'listens.',
-    'However, the outage can be short if host A loads its configuration first and has PersistentKeepalive set.',
-    'Host B then learns the new port from the next keepalive.',
+    'Suppose that you change ListenPort on host A and the matching Endpoint on host B.',
+    'The two hosts reload WireGuard at different times.',
+    'Between the two reloads, host B sends to the wrong port, so the tunnel is down.',
+    'If host A reloads first and has PersistentKeepalive set, host B learns the new port from the next keepalive.',
   ),
   remedy:
     'Open the new port in the firewall. Then apply the new WireGuard configuration, starting with the host whose ' +
@@ -81,12 +79,12 @@ PersistentKeepalive = 25
         span: port.span ?? after.span,
         message: joinSentences(
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
-          'Open the new port in the firewall first.',
-          'After this host loads the new configuration, each tunnel will be down until the peer has the new port.',
+          'Each tunnel will be down until the peer has the new port.',
           keepalive > 0
             ? `A peer that receives keepalives from this host learns the port within ${keepalive} s.`
             : 'A peer learns the port from the next packet that this host sends.',
-          'You can also give a peer the port by loading its new configuration.',
+          'First open the new port in the firewall, and then reload WireGuard on this host.',
+          'On each peer, set the new port in Endpoint and reload WireGuard.',
         ),
         entities: [hostEntity(after)],
       }
