@@ -110,7 +110,7 @@ function describeAddition(
     msg`Keyspace ${keyspace} gets ${newRf} new [replica|replicas] in datacenter ${datacenter},`,
     `and ${newRf === 1 ? 'that replica starts' : 'those replicas start'} empty.`,
     level !== undefined &&
-      `Your clients read at consistency level ${level}, so they can reach an empty replica and miss existing data.`,
+      `Clients that read at consistency level ${level} can reach an empty replica and miss existing data.`,
     level !== undefined && 'Before you alter the keyspace, switch the clients in every datacenter to LOCAL_QUORUM.',
     `${rebuild} before you send clients to ${datacenter}.`,
   )
