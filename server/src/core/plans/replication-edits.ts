@@ -1,8 +1,8 @@
 /** Changes to the replication of keyspaces in a plan: the migration to add, and the ALTER KEYSPACE statement to run. */
 
-import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { formatNetworkTopologyMap } from '../rules/replication/replication-messages.ts'
