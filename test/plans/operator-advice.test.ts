@@ -45,7 +45,7 @@ describe('the undo of ALTER KEYSPACE', () => {
       '--dc dc2 --new b1=10.20.2.1,r1',
     )
     const step = getStep(text, 'Replicate the keyspaces')
-    expect(step).toContain(`run ${alter('shop', "'dc1': 3")}`)
+    expect(step).toContain(`remove the new replicas with ${alter('shop', "'dc1': 3")}`)
     expect(step).toContain('Reads in keyspace `shop` at LOCAL_QUORUM from dc2 fail even with all nodes up.')
     expect(step).not.toContain('Requests to keyspace `shop` at LOCAL_QUORUM from dc2')
   })

@@ -39,10 +39,10 @@ export default defineRule({
     'Cassandra 5.0 does the same when cass-operator or K8ssandra manages it.',
   ),
   rationale: joinSentences(
-    'After an upgrade from 4.x, storage_compatibility_mode goes from `CASSANDRA_4` to `UPGRADING` to `NONE`.',
+    'After an upgrade from 4.x, change storage_compatibility_mode from `CASSANDRA_4` to `UPGRADING`, then to `NONE`.',
     'In `UPGRADING`, a node writes the new formats to disk but stays compatible with the other nodes.',
     'A node that goes directly to `NONE` uses features that nodes in `CASSANDRA_4` do not support.',
-    'Once a node has written an SSTable in the new format, you cannot roll back to Cassandra 4.x.',
+    'Both `UPGRADING` and `NONE` prevent a rollback to Cassandra 4.x once a node has written a new SSTable.',
   ),
   remedy:
     'While you upgrade the nodes, keep storage_compatibility_mode at the mode of the old version, such as ' +

@@ -25,8 +25,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'A private address or a container bridge address is usually reachable only from within the same network.',
-    'From another datacenter, the handshake is dropped or reaches a different host with the same address.',
-    'The tunnel comes up only if the peer connects first.',
+    'A handshake that is sent from another datacenter is dropped, or reaches a different host with the same address.',
+    'The tunnel can still come up if the host with the private address starts the handshake.',
   ),
   remedy: 'Set Endpoint to the public address of the peer.',
   sources: ['RFC 1918, section 3', 'Measured with two nodes: Endpoint on one side only'],

@@ -23,13 +23,13 @@ export default defineRule({
   effects: ['tidies'],
   certainty: 'advice',
   versions: 'all',
-  title: 'WireGuard prefixes that one prefix can replace',
+  title: 'AllowedIPs entries that can be merged',
   description: joinSentences(
     'Reports a [Peer] section where one wider prefix can replace 8 or more prefixes in AllowedIPs.',
     'For example, `10.30.0.0/21` covers exactly the 8 prefixes from `10.30.0.0/24` to `10.30.7.0/24`.',
   ),
   rationale: joinSentences(
-    'A long list of prefixes works, but it is harder to read and to keep the same in every file.',
+    'A long AllowedIPs list works, but it is hard to read and to maintain.',
     'wg-quick also adds a separate route for each prefix outside the subnet of the interface.',
     'One wider prefix covers the same addresses with one entry and one route.',
   ),

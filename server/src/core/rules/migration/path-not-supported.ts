@@ -17,8 +17,8 @@ export default defineRule({
     'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'During a rolling upgrade, old and new nodes must communicate. Cassandra 5.0 and later can communicate only with',
-    '4.0 and later, so the first upgraded node would not find the cluster.',
+    'During a rolling upgrade, old and new nodes must communicate.',
+    'Cassandra 5.0 and later cannot communicate with 3.x, so the first upgraded node would not find the cluster.',
   ),
   remedy: 'Upgrade all nodes to the intermediate version first, and then to the target version.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: MessagingService.accept_messaging'],

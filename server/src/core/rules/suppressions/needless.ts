@@ -15,7 +15,7 @@ export default defineRule({
   effects: ['tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'unused suppression',
+  title: 'unused or ambiguous suppression',
   description: joinSentences(
     'Reports a suppression that is unused, because there is no finding for it to hide.',
     'A suppression is a `suppress` entry in foretell.yaml, or a `foretell: ignore` comment.',
@@ -26,10 +26,9 @@ export default defineRule({
     'If you keep the suppression, it will silently hide any new finding of the same rule in this place.',
   ),
   remedy: joinSentences(
-    'Delete the unused `foretell: ignore` comment or `suppress` entry.',
-    'This rule also reports a `suppress` entry in foretell.yaml that names several objects at once.',
-    'For example, `entity: db1` can match a node in two clusters.',
-    'In that case, replace `db1` with a full name from the message, such as `node:prod/db1`.',
+    'If the suppression is unused, delete it.',
+    'If it is ambiguous, use one of the full names that the message lists.',
+    'For example, if two clusters each have a node db1, change `entity: db1` to `entity: node:prod/db1`.',
   ),
   sources: ['Foretell: suppressions'],
   invalid: `

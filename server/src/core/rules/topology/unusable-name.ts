@@ -18,10 +18,10 @@ export default defineRule({
     'a comma or a character outside printable ASCII.',
   ),
   rationale: joinSentences(
+    'A datacenter name with special characters probably does not match the name in your replication settings.',
     'In a properties file, quotes become part of the name.',
-    'Java reads the file as ISO-8859-1, so a UTF-8 character such as an umlaut becomes two characters.',
-    'Colons and commas separate names in topology files and in tools.',
-    'A datacenter name with these characters probably does not match the name in your replication settings.',
+    'Java reads that file as ISO-8859-1, so a UTF-8 character such as an umlaut becomes two characters.',
+    'Topology files and tools treat a colon or comma as the end of a name.',
   ),
   remedy: joinSentences(
     'Use only ASCII letters, digits, `-` and `_`, without quotes.',

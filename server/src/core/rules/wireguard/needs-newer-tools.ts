@@ -111,9 +111,8 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           span: setting.keySpan,
           effect: 'breaks-later',
           message: joinSentences(
-            'With wireguard-tools before 1.0.20260223, a private key that is set in PreUp is lost.',
-            'These versions either run PreUp before the interface exists, or clear the key when they load the file.',
-            'Use PostUp instead.',
+            'A PreUp command cannot set the private key if wireguard-tools is older than 1.0.20260223.',
+            'Move the command to PostUp.',
           ),
           entities: [settingEntity(parsed, 'PreUp')],
           fixes: () => [
