@@ -112,7 +112,7 @@ async function removeDatacenter(lab: DataLab): Promise<void> {
 }
 
 export interface DataLabOptions extends Pick<PlanLab, 'skippedOperation'> {
-  /** Omits the replacement at a new address. */
+  /** Omits the replacement at the same address, which can fail because of a race in Cassandra's gossip. */
   readonly isSmall: boolean
 }
 
@@ -125,8 +125,8 @@ export async function runDataLab(version: string, observe: ExperimentReporter, o
     written: { shop: 0, archive: 0 },
   }
   for (const keyspace of ['shop', 'archive'] as const) await writeRows(lab, 'db3', keyspace, 'ALL')
-  await replaceNode(lab, shrinkingPlans.replaceNode)
-  if (!options.isSmall) await replaceNode(lab, shrinkingPlans.replaceAtNewAddress)
+  if (!options.isSmall) await replaceNode(lab, shrinkingPlans.replaceNode)
+  await replaceNode(lab, shrinkingPlans.replaceAtNewAddress)
   await lowerFactor(lab)
   await removeDatacenter(lab)
 }
