@@ -23,8 +23,8 @@ export default defineRule({
     'Cassandra does not move files to a new directory. Without its data, a node acts like a new node. It will not ' +
     'start if another running node already knows its address. If no running node knows the address, the node can ' +
     'start with no data. ' +
-    'Without its commit log, a node loses its unflushed writes, unless it was shut down cleanly. Hints in the old ' +
-    'directory are never delivered.',
+    'Without its commit log, a node loses the writes that it has not flushed, unless it was shut down cleanly. ' +
+    'Hints in the old directory are never delivered.',
   remedy:
     'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
     'node.',
