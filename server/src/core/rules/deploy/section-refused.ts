@@ -1,4 +1,4 @@
-/** Reports a section of an operator resource that is meant for other Cassandra versions or for another server type. */
+/** Reports a section of an operator resource that applies only to other Cassandra versions or server types. */
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
@@ -12,7 +12,7 @@ export default defineRule({
   title: 'config section that the Kubernetes operator rejects for this version',
   description: joinSentences(
     'Checks the sections under `config` in a Kubernetes operator resource.',
-    'Reports a section that is meant for another Cassandra version or another `serverType`.',
+    'Reports a section that applies only to another Cassandra version or another `serverType`.',
   ),
   rationale: joinSentences(
     'JVM options belong in jvm-options up to Cassandra 3.11, and in jvm-server-options from 4.0 on.',

@@ -1,4 +1,4 @@
-/** Reports a [Peer] section that is meant for a known host but does not have that host's public key. */
+/** Reports a [Peer] section that describes a known host but does not have that host's public key. */
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
@@ -15,7 +15,7 @@ export default defineRule({
   title: 'WireGuard peer with the wrong public key',
   description: joinSentences(
     'Reports a [Peer] section with the wrong PublicKey for its host.',
-    'The section is reported only if Foretell can tell which host the section is meant for.',
+    'The section is reported only if Foretell can tell which host the section describes.',
   ),
   rationale: joinSentences(
     'A handshake is encrypted for the key in the [Peer] section.',
