@@ -1,7 +1,9 @@
 /**
  * Checks that every rule must pass. rules.test.ts runs them on all rules, and `npm run test:rule` on selected rules.
  */
+
 import { expandOccurrences } from '../server/src/core/findings/finding.ts'
+import { parseProse } from '../server/src/core/help/page-blocks.ts'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
 import { type AnyRule, severityByEffect } from '../server/src/core/rules/rule.ts'
 import { applyEdits } from '../server/src/core/source/text-edit.ts'
@@ -55,7 +57,7 @@ export function selectRules(selectors: readonly string[]): {
   }
 }
 
-function checkMetadata({ id, title, rationale, remedy, sources, effects, certainty }: AnyRule): string[] {
+function checkMetadata({ id, title, description, rationale, remedy, sources, effects, certainty }: AnyRule): string[] {
   const problems: string[] = []
   const expectThat = (condition: boolean, problem: string) => {
     if (!condition) problems.push(problem)
@@ -64,6 +66,8 @@ function checkMetadata({ id, title, rationale, remedy, sources, effects, certain
   expectThat(/^\S.{5,}[^.]$/.test(title), 'title: a phrase without a full stop')
   expectThat(rationale.length > 30, 'rationale: more than 30 characters')
   expectThat(remedy.length > 10, 'remedy: more than 10 characters')
+  const paragraphs = [description, rationale, remedy].flatMap(parseProse).filter(block => block.kind === 'text')
+  expectThat(!paragraphs.some(({ text }) => text.includes('\n')), 'text: lists are arguments of joinParagraphs')
   expectThat(sources.length > 0, 'sources: at least one')
   expectThat(new Set(effects).size === effects.length, 'effects: each once')
   const isError = effects.some(effect => severityByEffect[effect] === 'error')

@@ -1,8 +1,11 @@
 /** Tests `foretell explain`: rule pages in the terminal and in Markdown, and the search for error messages. */
+
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { bulletList, joinParagraphs, numberedList } from '../../server/src/core/format/message-template.ts'
 import { findRulesByError } from '../../server/src/core/help/error-search.ts'
 import { findRuleById } from '../../server/src/core/help/rule-page.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
+import type { AnyRule } from '../../server/src/core/rules/rule.ts'
 import { parseFixture } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
@@ -10,7 +13,7 @@ const explain = (...args: string[]) => runCommand(['explain', ...args], [])
 const headings = ['What it checks', 'Why it matters', 'How to fix', 'Example', 'Sources']
 
 /** Replaces fields of a rule until the end of the test, so that the test does not depend on the rule's wording. */
-function overrideRule(id: string, fields: { description?: string; errorMessages?: readonly string[] }): void {
+function overrideRule(id: string, fields: Partial<AnyRule>): void {
   const rule = findRuleById(id)!
   const original = { ...rule }
   Object.assign(rule, fields)
@@ -42,6 +45,53 @@ test('every terminal page has the five headings, no Markdown, and carets under t
 test('text is wrapped to the width of the terminal', async () => {
   const { output } = await runCommand(['explain', 'seeds/too-few'], [], { columns: 50 })
   expect(output.split('\n').filter(line => line.length > 50 && !line.includes('│'))).toEqual([])
+})
+
+describe('paragraphs and lists in the text of a rule', () => {
+  const remedy = joinParagraphs(
+    'Add a seed:',
+    numberedList('Choose a node in another rack, and add its address to `seeds`.', 'Restart the nodes.'),
+    'Avoid these nodes:',
+    bulletList('A node that is joining.', 'A node that matches <name>.'),
+  )
+
+  test('have hanging indents in the terminal', async () => {
+    overrideRule('seeds/too-few', { remedy })
+    const { output } = await runCommand(['explain', 'seeds/too-few'], [], { columns: 50 })
+    expect(output).toContain(`How to fix
+  Add a seed:
+  1. Choose a node in another rack, and add its
+     address to \`seeds\`.
+  2. Restart the nodes.
+
+  Avoid these nodes:
+  - A node that is joining.
+  - A node that matches <name>.
+
+  To ignore`)
+  })
+
+  test('are lists in Markdown', async () => {
+    overrideRule('seeds/too-few', { remedy })
+    const { output } = await explain('seeds/too-few', '--format', 'markdown')
+    expect(output).toContain(remedy.replace('<', '\\<'))
+  })
+
+  test('keep their lines below a finding', async () => {
+    const rule = findRuleById('seeds/too-few')!
+    overrideRule(rule.id, { remedy })
+    const files = parseFixture(rule.invalid).files.map(({ path, text }) => [path, text] as const)
+    const { output } = await runCommand(['check', '--select', rule.id], files, {
+      columns: 60,
+    })
+    expect(output).toContain(`  Solution   Add a seed:
+             1. Choose a node in another rack, and add its
+                address to \`seeds\`.
+             2. Restart the nodes.
+             Avoid these nodes:
+             - A node that is joining.
+`)
+  })
 })
 
 test('a long example is shortened to the marked line and the lines that it conflicts with', async () => {

@@ -63,12 +63,17 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
   }
 }
 
-function printWithHangingIndent(label: string, labelWidth: number, text: string, width: number): readonly string[] {
+export function printWithHangingIndent(
+  label: string,
+  labelWidth: number,
+  text: string,
+  width: number,
+): readonly string[] {
   const lines = wrapText(text, Math.max(minWrappedWidth, width - labelWidth))
   return lines.map((line, index) => `${index === 0 ? label : ' '.repeat(labelWidth)}${line}`)
 }
 
-export function printItems(items: readonly string[], width: number): readonly string[] {
+function printItems(items: readonly string[], width: number): readonly string[] {
   return items.flatMap(item => printWithHangingIndent(`${indent}- `, indent.length + 2, item, width))
 }
 

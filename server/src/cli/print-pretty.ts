@@ -6,6 +6,7 @@
 import { addToGroup } from '../core/collections/group-by.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
 import { pluralize } from '../core/format/text-format.ts'
+import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
 import { formatAllClear, formatSnapshotNotes } from '../core/reports/coverage-text.ts'
 import type { Severity } from '../core/rules/rule.ts'
@@ -15,9 +16,11 @@ import type { Span } from '../core/source/span.ts'
 import { printCoverage } from './coverage.ts'
 import { summarizeFixes } from './fix-files.ts'
 import { type CheckSummary, describeCheckScope, describeEmptyCheck } from './print-json.ts'
+import { printProseBlock } from './print-prose.ts'
 import { printSourceExcerpt } from './source-excerpt.ts'
 import {
   createTerminalLayout,
+  formatLabeledBlock,
   formatLabeledLines,
   replaceControlCharacters,
   type TerminalLayout,
@@ -94,10 +97,14 @@ function printNotes(finding: Finding, explain: boolean, report: PrettyReport, la
   const column = { width: layout.width, labelWidth: 11, paint: layout.paint.faint }
   const addNote = (label: string, text: string) =>
     notes.push(...formatLabeledLines(label, replaceControlCharacters(text), column))
+  const addProse = (label: string, text: string) => {
+    const print = (width: number) => parseProse(text).flatMap(block => printProseBlock(block, width))
+    notes.push(...formatLabeledBlock(label, print, column))
+  }
   const rule = explain ? findRuleById(finding.rule) : undefined
   if (rule) {
-    addNote('Why', rule.rationale)
-    addNote('Solution', rule.remedy)
+    addProse('Why', rule.rationale)
+    addProse('Solution', rule.remedy)
   }
   for (const { span, message } of finding.related.slice(0, maxListedLocations))
     addNote('Related', `${formatLocation(span, report)} ${message}`)

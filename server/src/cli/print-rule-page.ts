@@ -1,18 +1,17 @@
 /** Terminal output of `foretell explain`: a rule's page with wrapped text, and carets under the reported text. */
-import type { CodeLine, PageBlock } from '../core/help/page-blocks.ts'
+import { type CodeLine, createTextBlock, type PageBlock, type ProseBlock } from '../core/help/page-blocks.ts'
 import type { RulePage } from '../core/help/rule-page.ts'
-import { printItems, wrapText } from './print-document.ts'
+import { wrapText } from './print-document.ts'
+import { printProseBlock } from './print-prose.ts'
 import { getTextWidth, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 const indent = '  '
 
 export function printRulePage({ id, summary, sections }: RulePage, layout: TerminalLayout): string {
   const { paint, width } = layout
-  const printBlocks = (blocks: readonly PageBlock[], separator: string) =>
-    blocks.map(block => printBlock(block, layout).join('\n')).join(separator)
   const paragraphs = [
-    `${paint.bold(id)}\n${printBlocks(summary, '\n')}`,
-    ...sections.map(({ heading, blocks }) => `${paint.bold(heading)}\n${printBlocks(blocks, '\n\n')}`),
+    `${paint.bold(id)}\n${printBlocks(summary, layout)}`,
+    ...sections.map(({ heading, blocks }) => `${paint.bold(heading)}\n${printBlocks(blocks, layout)}`),
     wrapText('Add `--format markdown` to see the complete example and a counterexample.', width)
       .map(paint.faint)
       .join('\n'),
@@ -20,16 +19,19 @@ export function printRulePage({ id, summary, sections }: RulePage, layout: Termi
   return `${paragraphs.join('\n\n')}\n`
 }
 
+/** Separates blocks with a blank line. A list directly follows the text that introduces it. */
+function printBlocks(blocks: readonly PageBlock[], layout: TerminalLayout): string {
+  return blocks
+    .flatMap((block, index) => [...(index === 0 || block.kind === 'list' ? [] : ['']), ...printBlock(block, layout)])
+    .join('\n')
+}
+
 function printBlock(block: PageBlock, layout: TerminalLayout): readonly string[] {
-  const printText = (text: string) => wrapText(text, layout.width - indent.length).map(line => indent + line)
-  switch (block.kind) {
-    case 'text':
-      return printText(block.text)
-    case 'list':
-      return printItems(block.items, layout.width)
-    case 'code':
-      return [...printText(block.caption.replaceAll('`', '')), ...block.lines.flatMap(line => printCode(line, layout))]
-  }
+  const printProse = (prose: ProseBlock) =>
+    printProseBlock(prose, layout.width - indent.length).map(line => indent + line)
+  if (block.kind !== 'code') return printProse(block)
+  const caption = createTextBlock(block.caption.replaceAll('`', ''))
+  return [...printProse(caption), ...block.lines.flatMap(line => printCode(line, layout))]
 }
 
 /** Prints a line of code. A marked line is never wrapped, so that the carets stay under the reported text. */

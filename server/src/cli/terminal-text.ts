@@ -114,10 +114,19 @@ export interface LabelColumn {
 const indent = 2
 
 /** Formats a label in its own column, with the text wrapped beside it. */
-export function formatLabeledLines(label: string, text: string, { width, labelWidth, paint }: LabelColumn): string[] {
+export function formatLabeledLines(label: string, text: string, column: LabelColumn): string[] {
+  return formatLabeledBlock(label, width => wordWrap(text, width), column)
+}
+
+/** Formats a label in its own column, beside the lines that `print` returns for the remaining width. */
+export function formatLabeledBlock(
+  label: string,
+  print: (width: number) => readonly string[],
+  { width, labelWidth, paint }: LabelColumn,
+): string[] {
   const paddedLabel = paint(label) + ' '.repeat(Math.max(1, labelWidth - getTextWidth(label)))
   const padding = ' '.repeat(labelWidth)
-  return wordWrap(text, Math.max(20, width - indent - labelWidth)).map((line, i) =>
+  return print(Math.max(20, width - indent - labelWidth)).map((line, i) =>
     `${' '.repeat(indent)}${i === 0 ? paddedLabel : padding}${line}`.trimEnd(),
   )
 }

@@ -45,6 +45,21 @@ export function joinSentences(...sentences: readonly (string | false | undefined
   return sentences.filter(Boolean).join(' ')
 }
 
+/** Joins the paragraphs and lists of a rule's documentation. Diagnostics are a single line and cannot use this. */
+export function joinParagraphs(...paragraphs: readonly string[]): string {
+  return paragraphs.join('\n\n')
+}
+
+/** Formats cases or alternatives as a list for `joinParagraphs`. */
+export function bulletList(...items: readonly string[]): string {
+  return items.map(item => `- ${item}`).join('\n')
+}
+
+/** Formats steps whose order matters as a list for `joinParagraphs`. */
+export function numberedList(...steps: readonly string[]): string {
+  return steps.map((step, index) => `${index + 1}. ${step}`).join('\n')
+}
+
 function getCount(value: TemplateValue): number | undefined {
   if (typeof value === 'number') return value
   return Array.isArray(value) ? value.length : undefined

@@ -1,4 +1,5 @@
 /** The blocks of a rule page, from which both its Markdown and its terminal output are rendered. */
+import { bulletList, numberedList } from '../format/message-template.ts'
 
 /** The part of a line that a finding points to. */
 export interface LineMark {
@@ -18,13 +19,25 @@ export interface CodeBlock {
   readonly lines: readonly CodeLine[]
 }
 
-/** In texts, items and captions, backticks mark code. Everything else is plain text. */
-export type PageBlock =
+export type ProseBlock =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'list'; readonly items: readonly string[] }
-  | CodeBlock
+  | { readonly kind: 'list'; readonly items: readonly string[]; readonly isNumbered?: boolean }
 
-export const createTextBlock = (text: string): PageBlock => ({ kind: 'text', text })
+/** In texts, items and captions, backticks mark code. Everything else is plain text. */
+export type PageBlock = ProseBlock | CodeBlock
+
+export const createTextBlock = (text: string): ProseBlock => ({ kind: 'text', text })
+
+const listMarker = /^(?:-|\d{1,2}\.) /
+
+/** Splits a rule's text into the paragraphs and lists that `joinParagraphs` joined. */
+export function parseProse(text: string): readonly ProseBlock[] {
+  return text.split('\n\n').map(paragraph => {
+    if (!listMarker.test(paragraph)) return createTextBlock(paragraph)
+    const items = paragraph.split('\n').map(line => line.replace(listMarker, ''))
+    return { kind: 'list', items, isNumbered: !paragraph.startsWith('-') }
+  })
+}
 
 export function createPlainCodeBlock(caption: string, lines: readonly string[]): CodeBlock {
   return { kind: 'code', caption, language: 'text', lines: lines.map(text => ({ text, marks: [] })) }
@@ -39,7 +52,7 @@ function renderBlock(block: PageBlock): string {
     case 'text':
       return escapeOutsideCode(block.text)
     case 'list':
-      return block.items.map(item => `- ${escapeOutsideCode(item)}`).join('\n')
+      return (block.isNumbered ? numberedList : bulletList)(...block.items.map(escapeOutsideCode))
     case 'code': {
       const code = block.lines.map(({ text }) => text.replaceAll('```', "'''")).join('\n')
       return `${escapeOutsideCode(block.caption)}\n\n\`\`\`${block.language}\n${code}\n\`\`\``

@@ -6,7 +6,7 @@ import { capitalize } from '../format/text-format.ts'
 import { allRules } from '../rules/all-rules.ts'
 import { type AnyRule, type FindingEffect, type RuleCertainty, type Severity, severityByEffect } from '../rules/rule.ts'
 import { shortenExample } from './example-excerpt.ts'
-import { createPlainCodeBlock, createTextBlock, type PageBlock, renderBlocks } from './page-blocks.ts'
+import { createPlainCodeBlock, createTextBlock, type PageBlock, parseProse, renderBlocks } from './page-blocks.ts'
 import { buildRuleExample } from './rule-example.ts'
 
 export function findRuleById(id: string): AnyRule | undefined {
@@ -74,8 +74,8 @@ export function buildRulePage(rule: AnyRule, options: RulePageOptions = {}): Rul
     summary: [createTextBlock(capitalize(rule.title)), { kind: 'list', items: facts }],
     sections: [
       { heading: 'What it checks', blocks: describeCheck(rule) },
-      { heading: 'Why it matters', blocks: [createTextBlock(rule.rationale)] },
-      { heading: 'How to fix', blocks: [rule.remedy, ...suppression].map(createTextBlock) },
+      { heading: 'Why it matters', blocks: parseProse(rule.rationale) },
+      { heading: 'How to fix', blocks: [rule.remedy, ...suppression].flatMap(parseProse) },
       { heading: 'Example', blocks: buildExampleSection(rule, options) },
       { heading: 'Sources', blocks: [{ kind: 'list', items: rule.sources }] },
     ],
@@ -101,15 +101,15 @@ export function describeSuppression(ruleId: string): string {
 }
 
 function describeCheck({ description, scope, appliesTo, errorMessages = [] }: AnyRule): readonly PageBlock[] {
-  const sentences = [
+  const paragraphs = [
     description,
     ...(scope === 'change' ? ['This rule runs only when two revisions are compared, as in `foretell diff`.'] : []),
     ...exemptionNotes[appliesTo ?? 'all'],
   ]
-  const text = createTextBlock(sentences.join(' '))
-  if (errorMessages.length === 0) return [text]
+  const prose = paragraphs.flatMap(parseProse)
+  if (errorMessages.length === 0) return prose
   const wildcardNote = errorMessages.some(message => message.includes('…')) ? ' (… stands for any text)' : ''
-  return [text, createPlainCodeBlock(`Error messages that you may see${wildcardNote}:`, errorMessages)]
+  return [...prose, createPlainCodeBlock(`Error messages that you may see${wildcardNote}:`, errorMessages)]
 }
 
 function buildExampleSection(rule: AnyRule, { shortExample, exampleOutput }: RulePageOptions): readonly PageBlock[] {

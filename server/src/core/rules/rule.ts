@@ -169,7 +169,10 @@ export interface Rule<S extends RuleScope> {
   readonly appliesTo?: RuleApplicability
   /** A noun phrase that reads well after "allow", such as `datacenter with a single seed`. */
   readonly title: string
-  /** States what the rule reports, in a sentence that starts with "Reports". */
+  /**
+   * States what the rule reports, and starts with "Reports". Like `rationale` and `remedy`, it can have paragraphs and
+   * lists (see `joinParagraphs`).
+   */
   readonly description: string
   /** Explains why the problem matters. */
   readonly rationale: string
