@@ -137,7 +137,7 @@ describe('a K8ssandraCluster', () => {
       'config: { cassandraYaml: { storage_compatibility_mode: CASSANDRA_4, sstable: { selected_format: big } } }'
     const review = reviewReplacement(k8ssandra, ['4.1.8', `5.0.4\n    ${settings}`])
     expect(review.findings).toEqual([])
-    expect(review.text).toContain('The operator restarts the nodes itself.')
+    expect(review.text).toContain('The Kubernetes operator restarts the nodes itself.')
   })
 
   test('rebuilds a new datacenter itself', () => {

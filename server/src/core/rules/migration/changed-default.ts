@@ -17,8 +17,8 @@ import { defineRule, type Violation } from '../rule.ts'
 /** Settings whose changed default an operator would notice, with the effect of the new default. */
 const notableSettings: { readonly [setting: string]: string } = {
   internode_timeout: joinSentences(
-    "Nodes will then use the sender's timestamp to decide whether to drop a request as timed out.",
-    'Keep all clocks in sync, or add this setting to cassandra.yaml with its old default.',
+    "Nodes will then use the sender's timestamp to drop requests that have timed out.",
+    'Keep all clocks in sync, or set the old default in cassandra.yaml.',
   ),
   compaction_throughput: 'Compaction may then use more disk bandwidth.',
   materialized_views_enabled: 'Cassandra will then reject new materialized views. Existing views keep working.',
@@ -37,19 +37,18 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'default that changes in the planned upgrade',
+  title: 'setting whose default changes in the planned upgrade',
   description: joinSentences(
-    'Reports a notable setting whose default changes when you upgrade.',
-    'Only settings that are not set in cassandra.yaml are reported.',
+    'Reports a notable setting that is not in cassandra.yaml and gets a new default when you upgrade.',
     'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'If a setting is not in cassandra.yaml, the node uses the default of its Cassandra version. After the upgrade,',
-    'the node will behave differently although the file has not changed.',
+    'The node will behave differently after the upgrade, even with the same cassandra.yaml.',
+    'Settings that are not in that file get the defaults of the new version.',
   ),
   remedy: joinSentences(
-    'To keep the current behavior, set the old value in the file before the upgrade. Otherwise, accept the new',
-    'default.',
+    'To keep the current behavior, add the setting with its old default to cassandra.yaml before the upgrade.',
+    'Otherwise, accept the new default.',
   ),
   sources: ['Cassandra: Config of each release', 'Apache Cassandra NEWS'],
   invalid: `
@@ -130,7 +129,7 @@ function createViolation(
         ? []
         : [
             {
-              title: `Keep the old default, ${formatValue(setting, oldValue)}`,
+              title: `Set ${name} to its old default, ${formatValue(setting, oldValue)}`,
               safe: false,
               edits: [appendLines(span, `${name}: ${yamlValue}`)],
             },

@@ -2,7 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { isSeriesBetween, listSeriesBetween } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
@@ -24,13 +24,15 @@ export default defineRule({
   description:
     'Reports a cluster in which all nodes run Cassandra 5.0 and storage_compatibility_mode is still `CASSANDRA_4`.',
   rationale: joinSentences(
-    'By default, storage_compatibility_mode is `CASSANDRA_4`.',
-    'In this mode, Cassandra 5.0 writes only data that 4.x can read.',
-    'As a result, you cannot use TTLs that extend past 2038, or the BTI SSTable format.',
+    'You cannot use TTLs that end after 2038, or the BTI SSTable format.',
+    'With `storage_compatibility_mode: CASSANDRA_4`, the default, Cassandra 5.0 writes only data that 4.x can read.',
   ),
-  remedy: joinSentences(
-    'When you no longer need to roll back to 4.x, set storage_compatibility_mode to `UPGRADING` on all nodes.',
-    'Do a rolling restart. Then set the mode to `NONE` and do another rolling restart.',
+  remedy: joinParagraphs(
+    'Wait until you no longer need to roll back to 4.x. Then:',
+    numberedList(
+      'Set `storage_compatibility_mode: UPGRADING` on all nodes, and do a rolling restart.',
+      'Change the value to `NONE`, and do another rolling restart.',
+    ),
   ),
   errorMessages: [
     'Request on table … exceeds maximum supported expiration date of …',
@@ -66,9 +68,9 @@ storage_compatibility_mode: NONE
       span: spans[0] ?? nodes[0]!.span,
       message: joinSentences(
         msg`All ${nodes.length} nodes run Cassandra 5.0, but storage_compatibility_mode is still \`CASSANDRA_4\`.`,
-        'In this mode, TTLs cannot extend past 2038, and the BTI SSTable format is not allowed.',
-        'When you no longer need to roll back to 4.x, set the mode to `UPGRADING` on all nodes.',
-        'Do a rolling restart. Then set the mode to `NONE` and do another rolling restart.',
+        'This prevents TTLs past 2038 and the BTI SSTable format.',
+        'When you no longer need to roll back to 4.x, change the setting in two rolling restarts:',
+        'first to `UPGRADING` on all nodes, then to `NONE`.',
       ),
       entities: [cluster],
     }

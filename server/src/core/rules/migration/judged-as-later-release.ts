@@ -3,7 +3,7 @@
  * 3.0.
  */
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -13,17 +13,14 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesBefore('4.0'),
   title: 'Cassandra 3.0 checked with the rules for 3.11',
-  description: joinSentences(
-    'Reports a cluster that runs Cassandra 3.0.',
-    'Also reports container images of other Cassandra versions before 3.11, such as Cassandra 2.2.',
+  description: joinParagraphs(
+    'Reports a cluster that runs Cassandra 3.0, or a container image of an older version such as 2.2.',
     'Foretell checks these versions with the rules for 3.11, so some findings about settings may be wrong.',
   ),
-  rationale: joinSentences(
-    'The rules are based on Cassandra 3.11 and later. Cassandra 3.0 accepts almost the same configuration, but it',
-    'rejects the settings that were added in 3.11.',
-  ),
+  rationale:
+    'Foretell may accept a setting that Cassandra 3.0 rejects. The rules are based on 3.11, which added some settings.',
   remedy: joinSentences(
-    'Compare each finding about a setting with the documentation of 3.0 before you act on it.',
+    'Before you act on a finding about a setting, check the Cassandra 3.0 documentation.',
     'For exact findings, upgrade to 3.11, which can read the data of 3.0.',
   ),
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],

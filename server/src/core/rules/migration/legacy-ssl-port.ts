@@ -4,7 +4,7 @@
  * Since Cassandra 4.0, one port accepts both plain and TLS connections, but 3.x nodes still connect to the separate TLS
  * port.
  */
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { defineRule } from '../rule.ts'
@@ -20,17 +20,19 @@ export default defineRule({
   versions: 'all',
   title: 'legacy_ssl_storage_port_enabled not set for an upgrade from 3.x',
   description: joinSentences(
-    'Reports a cluster that needs the legacy TLS port for a planned upgrade, but has not enabled that port.',
-    'An upgrade from Cassandra 3.x to 4.x needs the port if the cluster uses internode encryption.',
-    'The setting is legacy_ssl_storage_port_enabled in server_encryption_options.',
+    'Reports a planned upgrade from Cassandra 3.x to 4.x that needs the legacy TLS port but does not enable it.',
+    'The port is needed if the cluster uses internode encryption.',
   ),
   rationale: joinSentences(
-    'Cassandra 3.x nodes connect to ssl_storage_port for TLS. Since 4.0, a node listens on that port only if the',
-    'legacy TLS port is enabled. Otherwise, old nodes cannot connect to upgraded nodes.',
+    'During the upgrade, old nodes cannot connect to upgraded nodes.',
+    'Cassandra 3.x connects to ssl_storage_port for TLS.',
+    'By default, 4.0 and later do not listen on that port.',
   ),
-  remedy: joinSentences(
-    'On each upgraded node, set `legacy_ssl_storage_port_enabled: true` in server_encryption_options.',
-    'Keep this setting until the last node is upgraded.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'On each upgraded node, set `legacy_ssl_storage_port_enabled: true` in server_encryption_options.',
+      'Keep this setting until the last node is upgraded.',
+    ),
     'In Cassandra 4.0, the setting is called enable_legacy_ssl_storage_port.',
   ),
   sources: ['Cassandra: InboundSockets (legacy_ssl_storage_port_enabled)'],
@@ -85,8 +87,8 @@ upgradeTo: "4.1"
     yield {
       span: (encryption.kind === 'known' && encryption.span) || first.span,
       message: joinSentences(
-        `Nodes that still run Cassandra ${first.version.series} will not be able to connect to upgraded nodes.`,
-        `The old nodes use ssl_storage_port for TLS, and ${target} does not listen on that port by default.`,
+        `Cassandra ${first.version.series} nodes will not be able to connect to upgraded nodes,`,
+        `because ${target} does not listen on ssl_storage_port by default.`,
         `On each upgraded node, set \`${legacyPortKey}: true\` in server_encryption_options.`,
         'Keep this setting until the last node is upgraded.',
       ),

@@ -2,7 +2,7 @@
 import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -15,22 +15,24 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'nodes of one cluster on different Cassandra versions',
-  description: joinSentences(
-    'Reports a cluster whose nodes run different Cassandra versions.',
-    'The versions come from your files, such as foretell.yaml.',
-    'The finding is usually informational.',
-    'It is a warning if some nodes are older than 5.0 and an upgraded node already has',
-    '`storage_compatibility_mode: NONE`.',
+  description: joinParagraphs(
+    'Reports a cluster whose nodes have different Cassandra versions in your files, such as foretell.yaml.',
+    joinSentences(
+      'The finding is usually informational.',
+      'It is a warning if an upgraded node already has `storage_compatibility_mode: NONE` and other nodes are older',
+      'than 5.0.',
+    ),
   ),
   rationale: joinSentences(
-    'While nodes run different versions, a schema change, a repair or the bootstrap of a new node may fail.',
-    'Postpone these operations until all nodes run the same version.',
+    'Schema changes, repairs and adding nodes may fail until all nodes run the same version.',
+    'Postpone these operations.',
   ),
-  remedy: joinSentences(
-    'Finish the upgrade.',
-    'Until then, keep `storage_compatibility_mode: CASSANDRA_4` on the 5.0 nodes.',
-    'However, if a node has already run with `UPGRADING` or `NONE`, do not go back to `CASSANDRA_4` on that node.',
-    'The node would not start.',
+  remedy: joinParagraphs(
+    'Finish the upgrade. Until then, keep `storage_compatibility_mode: CASSANDRA_4` on the 5.0 nodes.',
+    joinSentences(
+      'If a node has already run with `UPGRADING` or `NONE`, do not switch it back to `CASSANDRA_4`.',
+      'The node would not start.',
+    ),
   ),
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
   supersededBy: [{ rule: 'live/mixed-versions', sharing: 'cluster' }],
@@ -82,10 +84,10 @@ storage_compatibility_mode: NONE
       message:
         incompatible && hasPre50Nodes
           ? joinSentences(
-              `Node ${incompatible.name} has Cassandra ${incompatible.version.series} and is configured with`,
-              '`storage_compatibility_mode: NONE`, so older nodes cannot read the data that it streams.',
+              `Older nodes cannot read the data that node ${incompatible.name} streams,`,
+              `because it has Cassandra ${incompatible.version.series} with \`storage_compatibility_mode: NONE\`.`,
               'If the node has never been started with `UPGRADING` or `NONE`,',
-              'set the mode to `CASSANDRA_4` until all nodes are upgraded.',
+              'use `CASSANDRA_4` until all nodes are upgraded.',
               'Otherwise, finish the upgrade, because the node will not start if you switch back to `CASSANDRA_4`.',
             )
           : joinSentences(

@@ -1,7 +1,7 @@
 /** Reports a planned upgrade that skips a required intermediate version. */
 
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -11,16 +11,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'upgrade that skips a required version',
-  description: joinSentences(
-    'Reports a planned upgrade that skips a required version.',
-    'A rolling upgrade cannot go directly from 3.x to 5.0 or later, or from 3.0.12 or earlier to 4.x.',
-    'The target version is `upgradeTo` in foretell.yaml.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a planned upgrade (`upgradeTo` in foretell.yaml) that skips a required version.',
+      'These rolling upgrades need an intermediate version:',
+    ),
+    bulletList('From 3.x to 5.0 or later', 'From 3.0.12 or earlier to 4.x'),
   ),
   rationale: joinSentences(
-    'During a rolling upgrade, old and new nodes must communicate.',
-    'Cassandra 5.0 and later cannot communicate with 3.x, so the first upgraded node would not find the cluster.',
+    'In a rolling upgrade from 3.x to 5.0 or later, the first upgraded node will not find the cluster.',
+    'These versions cannot communicate with each other.',
   ),
-  remedy: 'Upgrade all nodes to the intermediate version first, and then to the target version.',
+  remedy: 'First upgrade all nodes to the version that the finding names. Then upgrade to the target version.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: MessagingService.accept_messaging'],
   invalid: `
 #- foretell.yaml

@@ -2,7 +2,7 @@
 import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { findConfigClassProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -25,21 +25,23 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'configuration that needs a change for the planned upgrade',
-  description: joinSentences(
-    'Reports configuration that works now, but will be rejected or ignored after an upgrade.',
-    'The rule checks settings, CQL statements and JVM options against the `upgradeTo` version in foretell.yaml.',
-    'It also reports renamed settings, although their old names will still work.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a setting, CQL statement or JVM option that works now, but will be rejected or ignored after an',
+      'upgrade.',
+      'The target version is `upgradeTo` in foretell.yaml.',
+    ),
+    'Also reports renamed settings, although their old names will still work.',
   ),
   rationale: joinSentences(
-    'An upgraded node starts with the old files and the old schema.',
-    'The node will not start if the new version rejects a setting or a JVM option.',
-    'In the schema, a rejected compaction class also prevents the start.',
+    'An upgraded node will not start if the new version rejects a setting, a JVM option or the compaction class of a',
+    'table.',
     'Other CQL problems cause an error only when you run the statement.',
   ),
   remedy: joinSentences(
     'Change the reported setting, statement or JVM option.',
-    'If both Cassandra versions accept the new form, change it before the upgrade.',
-    'Otherwise, change it as part of the upgrade.',
+    'If both Cassandra versions accept the change, make it before the upgrade.',
+    'Otherwise, make it as part of the upgrade.',
   ),
   errorMessages: [
     'Invalid yaml. Please remove properties […] from your cassandra.yaml',

@@ -1,6 +1,6 @@
 /** Reports a configuration file of a product that shares Cassandra's file names but not its settings. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
@@ -15,15 +15,17 @@ export default defineRule({
   title: 'unsupported product or Cassandra version',
   description: joinSentences(
     'Reports a cassandra.yaml that belongs to DataStax Enterprise, ScyllaDB, or Cassandra 2 or older.',
-    'The file is not reported if you specify a Cassandra version, for example with `cassandra` in foretell.yaml.',
+    'The rule does not apply if you specify a Cassandra version, for example with `cassandra` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'Other products and older versions have different settings than Apache Cassandra 3.11 and later.',
-    'Foretell cannot tell which settings they would reject, so it does not check the settings in this cassandra.yaml.',
+    'Foretell does not check the settings in this cassandra.yaml.',
+    'It knows only the settings of Apache Cassandra 3.11 and later.',
   ),
-  remedy: joinSentences(
-    'Specify the closest supported Cassandra version in foretell.yaml, such as `cassandra: "4.0"`.',
-    'Foretell will then check the whole cassandra.yaml against that version.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Specify the closest supported Cassandra version in foretell.yaml, such as `cassandra: "4.0"`.',
+      'Foretell will then check the whole cassandra.yaml against that version.',
+    ),
     'Addresses, seeds, topology and tunnels are checked even without a version.',
   ),
   sources: [

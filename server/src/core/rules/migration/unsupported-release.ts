@@ -1,7 +1,7 @@
 /** Reports a Cassandra version that has reached its end of life and no longer receives fixes. */
 import { endOfSupport } from '../../catalog/end-of-support.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -12,17 +12,18 @@ export default defineRule({
   versions: allVersionSeries.filter(series => endOfSupport[series] !== undefined),
   appliesTo: 'production',
   title: 'end-of-life Cassandra version',
-  description: joinSentences(
-    'Reports a cluster whose Cassandra version has reached its end of life.',
-    'The version must be specified, for example with `cassandra` in foretell.yaml.',
-    'The cluster is not reported if `upgradeTo` in foretell.yaml already plans an upgrade.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a cluster whose Cassandra version has reached its end of life.',
+      'You must specify the version, for example with `cassandra` in foretell.yaml.',
+    ),
+    'The rule does not apply if you already plan an upgrade with `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'The Apache Cassandra project maintains three version series at a time. In older versions, newly found bugs and',
-    'vulnerabilities may never be fixed.',
+    'Bugs and vulnerabilities in an end-of-life version may never be fixed.',
+    'The Apache Cassandra project maintains only three version series at a time.',
   ),
-  remedy:
-    'Plan the upgrade. If you set upgradeTo in foretell.yaml, Foretell also checks the files against the new version.',
+  remedy: 'Plan an upgrade. To check your files against the new version, set `upgradeTo` in foretell.yaml.',
   sources: [
     'Foretell: catalog/end-of-support.ts, the dates',
     'Apache Cassandra: End-of-Life Announcement for 3.0.x and 3.11.x',

@@ -49,7 +49,7 @@ function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iter
             isCompactionClass
               ? joinSentences(
                   'A node with this table will not start after the upgrade.',
-                  `Alter the table while all nodes run ${current}.`,
+                  `Alter the table before the upgrade, when all nodes still run ${current}.`,
                 )
               : `Change the statement before you run it on that version. ${notBlockingNote}`,
           ),

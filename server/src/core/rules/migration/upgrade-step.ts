@@ -2,7 +2,7 @@
  * Reports the steps that a planned upgrade needs in addition to file changes, in the order in which to perform them.
  */
 import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listUpgradeSteps } from './upgrade-steps-table.ts'
 
@@ -14,15 +14,18 @@ export default defineRule({
   versions: 'all',
   title: 'manual steps of a major upgrade',
   description: joinSentences(
-    'Reports the manual steps of an upgrade to a new major version.',
-    'You need these steps in addition to any changes in the configuration files.',
+    'Reports the manual steps that a major upgrade needs in addition to configuration changes.',
     'The target version is `upgradeTo` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'An upgrade takes more than new binaries and edited files. It may need another Java version, and new storage',
-    'formats are enabled in stages. Since Cassandra 6.0, you must also initialize the Cluster Metadata Service (CMS).',
+  rationale: joinParagraphs(
+    'New binaries and edited files are not enough for a major upgrade:',
+    bulletList(
+      'You may need another Java version.',
+      'You must enable new storage formats in stages.',
+      'For Cassandra 6.0 and later, you must initialize the Cluster Metadata Service (CMS).',
+    ),
   ),
-  remedy: 'Add the steps to your upgrade plan, in the order given.',
+  remedy: 'Add the reported steps to your upgrade plan, in the same order.',
   sources: [
     'Cassandra: StorageCompatibilityMode (Use this during rolling upgrades to a new major Cassandra version)',
     'Cassandra: CMSAdmin (Upgrade from gossip and initialize CMS)',

@@ -151,7 +151,7 @@ export function describeRollbackLimit(upgrade: UpgradeRequirements): string {
     return `You can roll back to ${from} until you set storage_compatibility_mode to \`UPGRADING\`.`
   return joinSentences(
     `An upgraded node can return to ${from} only by restoring its snapshot.`,
-    'Once every replica of some data is upgraded, a rollback loses the writes since the snapshot.',
+    'If all replicas of a row are already upgraded, a rollback loses the writes to that row after the snapshot.',
   )
 }
 
@@ -180,7 +180,7 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
       ),
     legacySslPortKey !== undefined && `When all nodes run ${target.series}, set ${code(legacySslPortKey)} to false.`,
     compatibilityMode !== undefined &&
-      'Set storage_compatibility_mode to `UPGRADING` and do a rolling restart. Then repeat with `NONE`.',
+      'Set storage_compatibility_mode to `UPGRADING` and do a rolling restart. Then do the same with `NONE`.',
     upgrade.changesSstableFormat
       ? 'Run `nodetool upgradesstables` on each node, and resume repairs.'
       : 'Resume repairs.',
@@ -190,7 +190,8 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
 
 function describeRollout({ nodes, datacenters }: Cluster): string | undefined {
   if (nodes.every(({ deployed }) => deployed?.operator))
-    return 'Apply the edit. The operator restarts the nodes itself.'
+    return 'Apply the edit. The Kubernetes operator restarts the nodes itself.'
   if (nodes.length === 1) return undefined
-  return `Upgrade one node and check it, then the others${datacenters.length > 1 ? ', one datacenter at a time' : ''}.`
+  const order = datacenters.length > 1 ? ', one datacenter at a time' : ''
+  return `Upgrade one node and check it. Then upgrade the other nodes${order}.`
 }

@@ -2,7 +2,7 @@
 
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import { toAnchorSpan } from '../../source/span.ts'
@@ -16,17 +16,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'cassandra.yaml that does not match the configured Cassandra version',
-  description: joinSentences(
-    'Reports a cassandra.yaml that seems to be written for another Cassandra version than the one you specified.',
-    'For example, foretell.yaml specifies Cassandra 3.11, but all setting names in cassandra.yaml fit 4.1.',
-    'The rule applies if the version that you specified rejects three or more of the names.',
+  description: joinParagraphs(
+    'Reports a cassandra.yaml that seems to be written for a different Cassandra version than you specified.',
+    joinSentences(
+      'For example, foretell.yaml specifies 3.11, which rejects three or more setting names in cassandra.yaml.',
+      'Cassandra 4.1 accepts all of the names.',
+    ),
   ),
   rationale: joinSentences(
-    'The Cassandra version that you specified rejects several setting names in cassandra.yaml.',
-    'Another version accepts all of them.',
-    'Either the specified version is wrong, or the file belongs to another node.',
+    'The Cassandra version that you specified will reject this cassandra.yaml.',
+    'Either that version is wrong, or the file belongs to another node.',
   ),
-  remedy: 'Specify the version that the node runs, with `cassandra` in foretell.yaml or with the `--cassandra` flag.',
+  remedy: 'Set `cassandra` in foretell.yaml to the version that the node runs, or use the `--cassandra` flag.',
   errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: ['Cassandra: Config of each release'],
   invalid: `
@@ -67,8 +68,8 @@ seed_provider:
       message: joinSentences(
         msg`The configured version, Cassandra ${version.series},`,
         msg`rejects ${rejected.length} settings in this file (${rejected}).`,
-        msg`The configured version may be wrong, because the setting names fit Cassandra ${matchingSeries}.`,
-        'Specify the version that the node runs, in foretell.yaml or with `--cassandra`.',
+        msg`All setting names in the file are valid in Cassandra ${matchingSeries}.`,
+        'If the configured version is wrong, correct it in foretell.yaml or with `--cassandra`.',
       ),
       entities: [fileEntity(yaml.file)],
       relatedEntities: rejected.map(name => nodeSettingEntity(node, name)),
