@@ -1,6 +1,6 @@
 /** Reports a tunnel MTU whose encrypted packets do not fit the underlay. */
 import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import { findExplicitMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
@@ -14,21 +14,32 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard MTU that is too large for the network',
-  description: joinSentences(
-    'Reports a tunnel MTU that makes encrypted packets too large for the underlying network.',
-    'Uses the network MTU from foretell.yaml. If none is set, assumes 1500 bytes for tunnels over the internet.',
+  description: joinParagraphs(
+    'Reports a WireGuard MTU that makes encrypted packets too large for the network between the hosts.',
+    joinSentences(
+      'Foretell takes the network MTU from foretell.yaml.',
+      'If it is not set there, Foretell assumes 1500 bytes for tunnels over the internet.',
+    ),
   ),
-  rationale: joinSentences(
-    'WireGuard adds 60 bytes to each packet, or 80 bytes over IPv6.',
-    'Packets that no longer fit the network are fragmented or dropped.',
-    'Gossip messages are small and get through, so every node appears to be up.',
-    'If the network drops the large packets, then large reads, repair and streaming hang until their sockets time out.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Large reads, repair and streaming may hang until they time out.',
+      'All nodes still appear to be up, because gossip messages are small.',
+    ),
+    joinSentences(
+      'WireGuard adds 60 bytes to each packet, or 80 over IPv6.',
+      'The network fragments or drops packets that are then too large.',
+    ),
   ),
-  remedy: joinSentences(
-    'Find the path MTU, for example with `tracepath`.',
-    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'On the internet, the path MTU is at most 1500 bytes.',
-    'It is lower with PPPoE, DS-Lite, VXLAN and some cloud networks.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Find the path MTU (the largest packet size between the hosts), for example with `tracepath`.',
+      'Set MTU in the WireGuard file to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    ),
+    joinSentences(
+      'On the internet, the path MTU is at most 1500 bytes.',
+      'It is lower with PPPoE, DS-Lite, VXLAN and some cloud networks.',
+    ),
   ),
   sources: [
     'wireguard list, 2016-December/000787: overhead of 60 and 80 bytes',

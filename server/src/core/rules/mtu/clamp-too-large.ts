@@ -1,6 +1,6 @@
 /** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
 import { computeSafeTcpSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { findExplicitMtu, findTightestMtuBudget, type MtuBudget } from '../../model/mesh/mesh-mtu.ts'
@@ -16,20 +16,23 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'TCP MSS clamp that is too large for the network',
-  description: joinSentences(
-    'Reports an iptables `--set-mss` value that is too large, in a WireGuard line such as PostUp.',
-    'This value, called the MSS clamp, limits the size of TCP packets.',
-    'The value is too large if the packets, after encryption, exceed the MTU of the network between the hosts.',
+  description: joinParagraphs(
+    'Reports an iptables `--set-mss` value that is too large, in a WireGuard hook such as PostUp.',
+    joinSentences(
+      'This value (the MSS clamp) limits the size of TCP packets.',
+      'After encryption, the packets must fit the MTU of the network between the hosts.',
+    ),
   ),
   rationale: joinSentences(
-    'If the tunnel MTU is too large for the path, clamping the TCP maximum segment size (MSS) can help.',
-    'However, WireGuard pads packets to a multiple of 16 bytes.',
-    'If the clamp leaves no room for that padding, full-size segments still do not fit.',
+    'Full-size TCP packets are still too large for the network, even with `--set-mss`.',
+    'WireGuard pads each packet to a multiple of 16 bytes, so the value must allow for that padding.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Set the MTU of the WireGuard interface to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-    'Alternatively, lower the `--set-mss` value in the iptables command.',
-    'To get the correct value, set `network.underlayMtu` in foretell.yaml to the path MTU and run Foretell again.',
+    joinSentences(
+      'Alternatively, lower the `--set-mss` value.',
+      'Foretell calculates the correct value if you set `network.underlayMtu` in foretell.yaml to the path MTU.',
+    ),
   ),
   sources: [
     'wireguard-go: device/send.go, calculatePaddingSize',
@@ -117,7 +120,7 @@ function* checkClamps(
         relatedEntities: [hostEntity(iface)],
         fixes: () =>
           isConfigured
-            ? [{ title: `Clamp the MSS to ${maxMss}`, safe: true, edits: [replaceSpan(span, String(maxMss))] }]
+            ? [{ title: `Lower --set-mss to ${maxMss}`, safe: true, edits: [replaceSpan(span, String(maxMss))] }]
             : [],
       }
     }

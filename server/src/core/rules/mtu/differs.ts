@@ -1,7 +1,7 @@
 /** Reports a tunnel whose two interfaces have different MTUs. */
 import { computePathMtuForUnequalEnds } from '../../analysis/network/tunnel-mtu.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, interfaceTunnelEntity, settingEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { findConfiguredUnderlayMtu, findExplicitMtu } from '../../model/mesh/mesh-mtu.ts'
@@ -16,19 +16,23 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard tunnel with a different MTU at each end',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports a WireGuard tunnel whose two hosts set different MTUs.',
-    'The rule applies only if foretell.yaml does not give the MTU of the physical network between the hosts.',
-    'If foretell.yaml gives that MTU, the rule mtu/above-underlay checks whether the packets fit.',
+    joinSentences(
+      'The rule does not apply if foretell.yaml gives the MTU of the network between the hosts.',
+      'In that case, the rule mtu/above-underlay checks whether the packets fit.',
+    ),
   ),
-  rationale: joinSentences(
-    'TCP uses the smaller MTU in both directions.',
-    "WireGuard then pads each packet to a multiple of 16 bytes, but never beyond the sender's own MTU.",
-    'The host with the larger MTU has room for this padding, so its packets can be a few bytes larger.',
-    'If the network has no room for those extra bytes, it will fragment or drop the packets from that host.',
+  rationale: joinParagraphs(
+    'The network may fragment or drop packets from the host with the larger MTU.',
+    joinSentences(
+      'TCP uses the smaller MTU in both directions.',
+      "But WireGuard then pads each packet to a multiple of 16 bytes, up to the sender's own MTU.",
+      'So the host with the larger MTU can send slightly larger packets.',
+    ),
   ),
-  remedy: joinSentences(
-    'Find the smallest MTU in the mesh, and set it on all hosts.',
+  remedy: joinParagraphs(
+    'Find the smallest MTU in your WireGuard files, and set it on all hosts.',
     'Alternatively, set `network.underlayMtu` in foretell.yaml, so that Foretell can check whether the packets fit.',
   ),
   sources: [
@@ -106,9 +110,8 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      msg`The smaller MTU limits TCP packets to ${String(smaller)} bytes,`,
-      msg`but WireGuard's padding and headers increase them to as much as ${String(pathMtu)} bytes.`,
-      msg`If the network between the hosts has an MTU below ${String(pathMtu)}, it may drop these packets.`,
+      msg`With WireGuard's padding and headers, TCP packets will be up to ${String(pathMtu)} bytes.`,
+      msg`A network with an MTU below ${String(pathMtu)} may drop them.`,
       msg`Set \`MTU = ${String(smaller)}\` on each host that has a larger MTU.`,
     ),
     related: remotes
@@ -119,7 +122,7 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     fixes: () => {
       const oversized = [iface, ...remotes].filter(candidate => findExplicitMtu(candidate)! > smaller)
       const edits = oversized.map(candidate => replaceSpan(getMtuSpan(candidate), String(smaller)))
-      return [{ title: `Lower the larger MTUs to ${smaller}`, safe: false, edits }]
+      return [{ title: `Set MTU to ${smaller} on the hosts with a larger MTU`, safe: false, edits }]
     },
   }
 }

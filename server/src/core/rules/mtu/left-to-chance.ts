@@ -2,7 +2,7 @@
  * Reports a Cassandra node's WireGuard interface that sets no MTU, so that wg-quick guesses one from the local link.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import { computeInterfaceAutoMtu, findConfiguredUnderlayMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
@@ -18,18 +18,27 @@ export default defineRule({
   versions: 'all',
   title: 'missing MTU setting in the WireGuard file of a Cassandra node',
   description: joinSentences(
-    'Reports a WireGuard interface that has no MTU setting, if its host is a Cassandra node.',
-    'The interface is not reported if a hook, such as PostUp, sets the MTU.',
+    'Reports a Cassandra node whose WireGuard interface has no MTU setting.',
+    'The rule does not apply if a hook, such as PostUp, sets the MTU.',
   ),
-  rationale: joinSentences(
-    'If MTU is not set, wg-quick guesses a value from a local network card.',
-    'The guess can be too large for the rest of the network path, so large packets are fragmented or dropped.',
-    'On a host with several cards, an upgrade of wg-quick can also change the guess.',
-    'systemd-networkd and netplan default to 1420, which is also too large for some networks.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The default MTU may be too large for the network path, so large packets are fragmented or dropped.',
+      'The default depends on the tool:',
+    ),
+    bulletList(
+      joinSentences(
+        'wg-quick guesses the MTU from a local network card only.',
+        'If the host has several cards, an upgrade of wg-quick may change the guess.',
+      ),
+      'systemd-networkd and netplan use 1420.',
+    ),
   ),
-  remedy: joinSentences(
-    'Find the path MTU, for example with `tracepath`.',
-    'Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Find the path MTU (the largest packet size between the hosts), for example with `tracepath`.',
+      'Set MTU in the WireGuard file to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+    ),
     'An MTU of 1420 is too large for DS-Lite, VXLAN, some cloud networks, and PPPoE with IPv6 endpoints.',
   ),
   sources: [
@@ -100,12 +109,8 @@ function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
     effect: underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
     message: joinSentences(
       msg`MTU is not set on node ${formatInterfaceName(iface)},`,
-      ...(managed
-        ? [`so the interface will use the default of ${autoMtu}. That may be too large for the path.`]
-        : [
-            `so wg-quick will probably use ${autoMtu}.`,
-            'That may be too large for the path to the peers, because wg-quick checks only the local network card.',
-          ]),
+      managed ? `so the interface will use the default of ${autoMtu}.` : `so wg-quick will probably use ${autoMtu}.`,
+      'That may be too large for the network path to the peers.',
       safeMtu === undefined
         ? 'Find the path MTU with `tracepath`. Set MTU to the path MTU minus 60, or minus 80 with IPv6 endpoints.'
         : msg`Set \`MTU = ${String(safeMtu)}\`, the largest value that fits the network MTU in foretell.yaml.`,

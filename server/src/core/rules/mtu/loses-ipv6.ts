@@ -1,7 +1,7 @@
 /** Reports an MTU so small that the kernel removes IPv6 from the interface. */
 
 import { computeAutomaticMtu, minIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { replaceSpan } from '../line-edits.ts'
@@ -14,19 +14,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard MTU below 1280 with an IPv6 address',
-  description: joinSentences(
-    'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280.',
-    'If the WireGuard file sets no MTU, Foretell checks the MTU that wg-quick would choose.',
-    'Foretell calculates this value from the network MTU in foretell.yaml.',
-    'netplan tunnels are not reported.',
+  description: joinParagraphs(
+    'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280. The rule skips netplan tunnels.',
+    joinSentences(
+      'If the WireGuard file sets no MTU, Foretell checks the MTU that wg-quick would choose.',
+      'This needs the network MTU in foretell.yaml.',
+    ),
   ),
   rationale: joinSentences(
-    'IPv6 needs an MTU of at least 1280. Below that, the kernel removes IPv6 from the interface.',
-    'The interface comes up, but the IPv6 address is missing.',
+    'The interface comes up without its IPv6 address, because IPv6 needs an MTU of at least 1280.',
     'If the interface also needs an IPv6 route, `wg-quick up` fails.',
   ),
   remedy:
-    'Set MTU to 1280 or more, if the encrypted packets still fit the path. Otherwise, do not use IPv6 in the tunnel.',
+    'If the network can carry the larger packets, set MTU to 1280 or more. Otherwise, do not use IPv6 in the tunnel.',
   errorMessages: ['RTNETLINK answers: No such device'],
   sources: [
     'RFC 8200, section 5',
