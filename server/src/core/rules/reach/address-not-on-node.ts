@@ -17,17 +17,16 @@ export default defineRule({
   versions: 'all',
   title: 'listen address that the node does not have',
   description: joinSentences(
-    'Reports a listen_address or rpc_address that is in the tunnel network but does not belong to this node.',
-    "Foretell compares the address with the Address setting in the node's WireGuard files.",
+    'Reports a listen_address or rpc_address that is in the WireGuard network but does not belong to this node.',
+    "The node's own addresses are the `Address` values in its WireGuard files.",
   ),
   rationale: joinSentences(
-    'A process can only bind to addresses of its own host.',
-    "A tunnel address belongs to a node only if it is in the node's WireGuard file.",
-    'With any other tunnel address, Cassandra will not start.',
+    'Cassandra will not start, because it can listen only on addresses of its own host.',
+    'The host has only the tunnel addresses that are in its WireGuard files.',
   ),
   remedy: joinSentences(
-    'Change the Cassandra setting to the Address in the WireGuard file of the node.',
-    'Alternatively, add the missing address to the WireGuard interface.',
+    "Set listen_address or rpc_address to the `Address` in the node's WireGuard file.",
+    'Alternatively, add the missing address to that file.',
   ),
   errorMessages: [
     'Unable to bind to address …. Set listen_address in cassandra.yaml to an interface you can bind to',
@@ -74,7 +73,7 @@ rpc_address: 10.20.1.12
             return replacement && span
               ? [
                   {
-                    title: msg`Change the address to ${replacement}`,
+                    title: msg`Set ${setting} to ${replacement}`,
                     safe: false,
                     edits: [replaceSpan(span, replacement)],
                   },

@@ -1,6 +1,6 @@
 /** Reports a node in a WireGuard mesh whose broadcast address sends internode traffic outside the tunnel. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh } from '../../model/mesh/mesh.ts'
@@ -25,19 +25,22 @@ export default defineRule({
   versions: 'all',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports a node that broadcasts a public address or its WireGuard endpoint instead of its tunnel address.',
+    'Reports a node whose broadcast address is a public address or its WireGuard endpoint, instead of its tunnel',
+    'address.',
     'Only meshes with several datacenters are checked.',
   ),
-  rationale: joinSentences(
-    'Other nodes connect to the broadcast address of a node.',
-    'If that is a public address or the endpoint of the tunnel, traffic between datacenters bypasses the tunnel.',
-    'The traffic is unencrypted unless internode encryption is enabled,',
-    'and any firewall that allows only the tunnel will block it.',
+  rationale: joinParagraphs(
+    'Traffic between datacenters bypasses the tunnel, because other nodes connect to the broadcast address.',
+    'Without internode encryption, this traffic is unencrypted. A firewall that allows only the tunnel will block it.',
   ),
-  remedy: joinSentences(
-    'Set broadcast_address to the tunnel address of the node.',
-    'If listen_address is a different address, also set `listen_on_broadcast_address: true`.',
-    'Without that setting, the node will refuse connections at the tunnel address.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Set broadcast_address to the tunnel address of the node.',
+      joinSentences(
+        'If listen_address is a different address, also set `listen_on_broadcast_address: true`.',
+        'Otherwise, the node will refuse connections at the tunnel address.',
+      ),
+    ),
   ),
   sources: [
     'cassandra.yaml: broadcast_address',
@@ -125,7 +128,7 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
       const edits = listensOnBroadcast ? [] : [insertLinesBelow(span, 'listen_on_broadcast_address: true')]
       return [
         {
-          title: msg`Change the address to ${replacement}`,
+          title: msg`Replace with the tunnel address ${replacement}`,
           safe: false,
           edits: [replaceSpan(span, replacement), ...edits],
         },

@@ -20,11 +20,11 @@ export default defineRule({
     '`-Djava.net.preferIPv4Stack=true`.',
   ),
   rationale: joinSentences(
-    'With `-Djava.net.preferIPv4Stack=true`, Java opens only IPv4 sockets.',
-    'It cannot listen on an IPv6 address or connect to one.',
-    'The default JVM options of every Cassandra version set this flag.',
+    'The node cannot listen on an IPv6 address or connect to one.',
+    'The flag `-Djava.net.preferIPv4Stack=true` limits Java to IPv4.',
+    'Every Cassandra version sets this flag in its default JVM options.',
   ),
-  remedy: 'Remove the flag from the JVM options, or use IPv4 addresses.',
+  remedy: 'Remove `-Djava.net.preferIPv4Stack=true` from the JVM options, or use IPv4 addresses.',
   sources: [
     'Java: Networking Properties, java.net.preferIPv4Stack',
     'jvm-server.options of Cassandra: -Djava.net.preferIPv4Stack=true',

@@ -2,7 +2,7 @@
  * Reports a node that cannot reach another node because the AllowedIPs of its peers do not cover that node's address.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { tunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -22,15 +22,19 @@ export default defineRule({
   title: 'Cassandra node that cannot reach another node through the tunnel',
   description: joinSentences(
     'Reports a node that cannot reach another node of its cluster through WireGuard.',
-    'The broadcast address of the other node is in the tunnel network, but no peer has that address in AllowedIPs.',
+    'For example, db2 broadcasts a tunnel address, but no [Peer] section on db1 has that address in AllowedIPs.',
   ),
   rationale: joinSentences(
-    'A node connects to the other nodes at their broadcast addresses.',
-    'An address in the tunnel network must be in the AllowedIPs of a peer.',
-    'Otherwise, packets for it are dropped before they leave the host.',
     'The two nodes see each other as down, even if the rest of the cluster is healthy.',
+    'WireGuard sends a packet only if a peer has the destination address in AllowedIPs.',
   ),
-  remedy: 'Add the address to AllowedIPs in the [Peer] section for the other node, or add that section.',
+  remedy: joinParagraphs(
+    'In the WireGuard file of the node that cannot connect:',
+    numberedList(
+      'Find the [Peer] section for the other node, or add one.',
+      "Add the other node's broadcast address to AllowedIPs in that section.",
+    ),
+  ),
   sources: ['Linux: drivers/net/wireguard/device.c, ENOKEY', 'Measured with three nodes: a peer without the prefix'],
   supersededBy: [
     supersededByLoopback,

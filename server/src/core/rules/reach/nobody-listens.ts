@@ -1,6 +1,6 @@
 /** Reports nodes that broadcast a tunnel address that Cassandra does not listen on. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findUnboundBroadcastAddress } from '../../model/mesh/node-faults.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -16,17 +16,23 @@ export default defineRule({
   versions: 'all',
   title: 'node that does not listen on its WireGuard broadcast address',
   description: joinSentences(
-    'Reports a node that tells other nodes to connect to its WireGuard address (broadcast_address), but listens',
-    'only on another address (listen_address).',
+    'Reports a node whose broadcast_address is its WireGuard address, but which listens only on a different',
+    'listen_address.',
   ),
-  rationale: joinSentences(
-    'Cassandra listens only on listen_address, unless listen_on_broadcast_address is true.',
-    'Other nodes connect to the broadcast address.',
-    'If Cassandra does not listen on that address, every connection is refused.',
-    'Behind NAT, the two addresses can differ, because the router forwards connections to listen_address.',
-    'A WireGuard tunnel does not do that.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The node refuses every connection from other nodes.',
+      'They connect to its broadcast_address, but by default Cassandra listens only on listen_address.',
+    ),
+    joinSentences(
+      'Different addresses work behind NAT, where the router forwards the connections.',
+      'A WireGuard tunnel does not forward them.',
+    ),
   ),
-  remedy: 'Set `listen_on_broadcast_address: true`, or set listen_address to the tunnel address.',
+  remedy: joinSentences(
+    'In cassandra.yaml, set `listen_on_broadcast_address: true`.',
+    "Alternatively, set listen_address to the node's WireGuard address.",
+  ),
   sources: [
     'Cassandra: InboundSockets.withDefaultBindAddresses',
     'Cassandra: DatabaseDescriptor.shouldListenOnBroadcastAddress',

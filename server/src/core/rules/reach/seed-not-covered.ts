@@ -1,6 +1,6 @@
 /** Reports a seed in the tunnel network that the AllowedIPs of the node's peers do not cover. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import {
@@ -21,20 +21,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed that is unreachable through the tunnel',
-  description: joinSentences(
-    'Reports a seed that a node cannot reach through WireGuard.',
-    'For example, host A uses the tunnel address of host B as a seed.',
-    'That address is missing from AllowedIPs in the WireGuard file of host A.',
-    'If your repository also has the Cassandra files of host B, the rule reach/missing-path reports the problem',
-    'instead.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a seed that a node cannot reach through WireGuard.',
+      'For example, db1 uses the tunnel address of db2 as a seed, but no [Peer] section on db1 has that address in',
+      'AllowedIPs.',
+    ),
+    'If Foretell also finds the Cassandra files of db2, the rule reach/missing-path reports the problem instead.',
   ),
   rationale: joinSentences(
-    'A node contacts its seeds when it starts.',
-    'It can reach a seed in the tunnel network only if a peer has the seed address in AllowedIPs.',
-    'A node that cannot reach any seed may fail to start.',
+    'A node may fail to start if it cannot reach any seed.',
+    'WireGuard sends packets to a seed only if a peer has the seed address in AllowedIPs.',
   ),
   remedy: joinSentences(
-    'Add the seed address to the AllowedIPs of the peer that leads to the seed.',
+    'Add the seed address to AllowedIPs in the [Peer] section that leads to the seed.',
     'Alternatively, remove the address from the seed list.',
   ),
   errorMessages: ['Unable to gossip with any peers'],

@@ -15,15 +15,17 @@ export default defineRule({
   versions: 'all',
   title: 'firewall rule in a WireGuard hook that blocks the storage port',
   description: joinSentences(
-    "Reports a firewall command in a WireGuard hook, such as PostUp, that blocks Cassandra's storage port.",
-    'The command drops traffic that arrives for this port on the tunnel interface.',
+    "Reports a firewall command in a WireGuard hook, such as PostUp, that blocks Cassandra's storage port on the",
+    'tunnel interface.',
   ),
   rationale: joinSentences(
+    'Other nodes cannot connect to the node, although the tunnel looks healthy.',
     'Gossip, writes and streaming all arrive on the storage port.',
-    'A hook that blocks this port on the tunnel interface isolates the node, while the tunnel itself looks healthy.',
   ),
-  remedy:
-    'Add a firewall rule that accepts the storage port on the interface, before the rule that drops other traffic.',
+  remedy: joinSentences(
+    'Add a firewall rule that accepts the storage port on the WireGuard interface.',
+    'Put it before the rule that drops other traffic.',
+  ),
   sources: ['cassandra.yaml: storage_port, ssl_storage_port', 'iptables(8): the first rule that matches decides'],
   supersededBy: [supersededByLoopback],
   invalid: `
@@ -74,7 +76,9 @@ PersistentKeepalive = 25
         message: joinSentences(
           msg`This ${hook.setting.key} command blocks TCP port ${String(port)} on interface ${iface.interfaceName},`,
           msg`so other nodes will see node ${node} as down.`,
-          port === 7000 && opensLegacyTlsPort(iface) && 'Since Cassandra 4.0, TLS also uses this port instead of 7001.',
+          port === 7000 &&
+            opensLegacyTlsPort(iface) &&
+            'In Cassandra 4.0 and later, TLS also uses this port, not 7001.',
           'At the top of the INPUT chain, insert a firewall rule that accepts the port.',
         ),
         entities: [node],
