@@ -12,7 +12,7 @@ import {
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { tableEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -28,23 +28,33 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'repair cycle that exceeds gc_grace_seconds',
-  description: joinSentences(
-    'Reports tables whose gc_grace_seconds is shorter than one repair cycle.',
-    'A cycle is the time between repairs (`repair.interval`) plus the duration of one repair.',
-    'The rule estimates the shortest possible duration from the data size per node (the `load` of the datacenter).',
-    'You must set `repair.interval` and `load` in foretell.yaml.',
-    'The rule skips tables whose gc_grace_seconds is `0`.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports tables whose gc_grace_seconds is shorter than one repair cycle.',
+      'A cycle is the time between repairs plus the duration of one repair.',
+      'Tables with `gc_grace_seconds = 0` are skipped.',
+    ),
+    'The rule needs two values in foretell.yaml:',
+    bulletList(
+      '`repair.interval`: the time between repairs.',
+      joinSentences(
+        '`load` of the datacenter: the data size per node.',
+        'Foretell uses it to estimate the shortest possible duration of a repair.',
+      ),
+    ),
   ),
-  rationale: joinSentences(
-    'A row can be deleted just after a repair has checked its token range.',
-    'The tombstone must then wait for the next repair of that range.',
-    'That wait can be as long as the repair interval plus the duration of a whole repair.',
-    'If the wait exceeds gc_grace_seconds, the tombstone can be purged before that repair.',
-    'The deleted row can then come back.',
+  rationale: joinParagraphs(
+    'Deleted rows can come back if their tombstones are purged before a repair reaches them.',
+    joinSentences(
+      'Suppose that a row is deleted just after its token range was repaired.',
+      'Its tombstone must wait up to one repair interval plus one whole repair.',
+      'But Cassandra may purge the tombstone after gc_grace_seconds.',
+    ),
   ),
-  remedy:
-    'Repair more often, or raise gc_grace_seconds. The repair interval plus the repair duration must stay below ' +
-    'gc_grace_seconds.',
+  remedy: joinSentences(
+    'Repair more often, or raise gc_grace_seconds.',
+    'That value must be longer than the time between repairs plus the duration of one repair.',
+  ),
   sources: ['Cassandra: TableParams.gcGraceSeconds', 'Apache Cassandra documentation: Repair, and Tombstones'],
   supersededBy: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
   invalid: `

@@ -2,7 +2,7 @@
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { tableEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -15,19 +15,25 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'repair interval too long for gc_grace_seconds',
-  description: joinSentences(
-    'Reports tables whose gc_grace_seconds is shorter than or equal to the time between repairs.',
-    'Uses `repair.interval` in foretell.yaml. Skips tables whose gc_grace_seconds is `0`.',
-    'For a keyspace with no known tables, Foretell assumes the default gc_grace_seconds of 10 days.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports tables whose gc_grace_seconds is shorter than or equal to the time between repairs (`repair.interval`',
+      'in foretell.yaml).',
+    ),
+    joinSentences(
+      'Tables with `gc_grace_seconds = 0` are skipped.',
+      'If Foretell finds no tables for a keyspace, it assumes the default gc_grace_seconds of 10 days.',
+    ),
   ),
   rationale: joinSentences(
-    'A deletion leaves a tombstone, which is kept for gc_grace_seconds.',
-    'If a replica missed the deletion and is not repaired in that time,',
-    'the deleted row can spread from that replica back to all other replicas.',
+    'Deleted rows can come back.',
+    'A tombstone marks a row as deleted, but is kept only for gc_grace_seconds.',
+    'If a replica misses the deletion and is not repaired in that time, it can spread the row again.',
   ),
-  remedy:
-    'Repair more often, or raise gc_grace_seconds. The repair interval plus the repair duration must stay below ' +
-    'gc_grace_seconds.',
+  remedy: joinSentences(
+    'Repair more often, or raise gc_grace_seconds.',
+    'That value must be longer than the time between repairs plus the duration of one repair.',
+  ),
   sources: ['Apache Cassandra documentation: Repair, and Tombstones', 'Cassandra: TableParams.gcGraceSeconds'],
   invalid: `
 #- cluster: 1x3

@@ -2,7 +2,7 @@
 
 import { acceptsTableOption, listTableOptionNames } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
@@ -21,21 +21,30 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'table option that Cassandra rejects',
-  description: joinSentences(
-    'Reports a table or materialized view option that your Cassandra version rejects because of its name or value.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports an option of a table or materialized view whose name or value your Cassandra version rejects.',
+      'This includes the options inside `compaction`, `compression` and `caching`.',
+    ),
     'Also reports an invalid primary key, clustering order, static column or table name.',
   ),
-  rationale: joinSentences(
-    'Cassandra rejects a table statement with an unknown option or an invalid value.',
-    'It also checks the options inside compaction, compression and caching.',
-    'The table is then not created, or keeps its old options.',
-    'The valid options depend on the version.',
-    'Cassandra 4.0 removed read_repair_chance and dclocal_read_repair_chance,',
-    'and 5.0 removed the old option names in compression.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Cassandra rejects the statement, so the table is not created or keeps its old options.',
+      'The valid options depend on the version:',
+    ),
+    bulletList(
+      'Cassandra 4.0 removed read_repair_chance and dclocal_read_repair_chance.',
+      'Cassandra 5.0 removed the old option names in `compression`.',
+    ),
   ),
-  remedy:
-    'Use an option and value that your version accepts, or remove the option. If you remove read_repair_chance or ' +
-    'dclocal_read_repair_chance, run repair regularly. These two options have no replacement.',
+  remedy: joinParagraphs(
+    'Use an option and value that your Cassandra version accepts, or remove the option.',
+    joinSentences(
+      'If you remove read_repair_chance or dclocal_read_repair_chance, run repair regularly.',
+      'These two options have no replacement.',
+    ),
+  ),
   errorMessages: [
     "Unknown property '…'",
     'Unknown compression options …',

@@ -22,13 +22,13 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'overlapping repair windows of two datacenters',
-  description: 'Reports two datacenters whose repair windows in foretell.yaml overlap.',
+  description: 'Reports two datacenters whose scheduled repair times (`repair.windows` in foretell.yaml) overlap.',
   rationale: joinSentences(
-    'A repair compares and streams data between all replicas, including those in other datacenters.',
-    'Two repairs at the same time compete for the link between the datacenters.',
-    'Each repair also checks data while the other one is changing it.',
+    'The two repairs compete for the link between the datacenters, because each repair includes the replicas in all',
+    'datacenters.',
+    'One repair also checks data that the other is changing.',
   ),
-  remedy: 'Schedule the repair windows of the datacenters one after another.',
+  remedy: 'Schedule the repairs so that only one datacenter runs a repair at a time.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter', 'Apache Cassandra documentation: Repair, best practices'],
   invalid: `
 #- cluster: 2x3
