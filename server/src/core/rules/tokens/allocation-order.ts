@@ -3,7 +3,7 @@
  */
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
@@ -22,16 +22,23 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
   title: 'new nodes that must join in a certain order',
-  description: joinSentences(
-    'Reports new nodes that can fail to join if they start in the wrong order.',
-    'For example, a new datacenter has replication factor 3 and three racks.',
-    'The safe order is one node in rack r1, one in r2, one in r3, and then the remaining nodes.',
-    'A node counts as new if foretell.yaml marks the node or its datacenter with `state: new`.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports new nodes that can fail to join if they start in the wrong order.',
+      'A node is new if it or its datacenter has `state: new` in foretell.yaml.',
+    ),
+    joinSentences(
+      'For example, a new datacenter has replication factor 3 and three racks.',
+      'The safe order is one node in each rack, and then the remaining nodes.',
+    ),
   ),
-  rationale: joinSentences(
-    'With `allocate_tokens_for_local_replication_factor: 3`, token allocation fails in a ring with two racks.',
-    'Suppose that the ring has nodes only in racks r1 and r2. Another node in r1 or r2 will fail to join.',
-    'A node in a new rack r3 can join, and after that, nodes can join all three racks.',
+  rationale: joinParagraphs(
+    'A node can fail to join if the ring does not have enough racks yet.',
+    joinSentences(
+      'For example, with `allocate_tokens_for_local_replication_factor: 3` and nodes only in racks r1 and r2, the next',
+      'node must join a third rack.',
+      'After that, nodes can join any of the three racks.',
+    ),
   ),
   remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
   errorMessages: [
@@ -86,14 +93,12 @@ nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
     if (!first) return
     const rf = findTokenAllocationRf(first)!
     const rfSetting = getNumberSetting(first, tokenAllocationRfSetting)
-    const rackRange = rf === 3 ? '2 racks' : `2 to ${rf - 1} racks`
     const firstNodes = pickFirstNodesOfNewRacks(datacenter).map(node => node.name)
     yield {
       span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
       message: joinSentences(
         msg`New nodes of datacenter ${datacenter.name} can fail to join if they start in the wrong order.`,
-        msg`Token allocation for RF ${rf} needs ${rf} racks.`,
-        msg`If the ring has only ${rackRange}, adding another node to one of those racks fails.`,
+        msg`Token allocation for RF ${rf} needs ${rf} racks in the ring.`,
         msg`Start ${formatList(firstNodes, maxListedNodes)} first (one node from each new rack), one at a time.`,
         'Then start the other nodes.',
       ),

@@ -5,7 +5,7 @@
  */
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -25,19 +25,21 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'token allocation for more replicas than there are racks',
   description: joinSentences(
-    'Reports a datacenter with too few racks for allocate_tokens_for_local_replication_factor, such as 2 racks for',
-    'a value of 3.',
+    'Reports a datacenter with fewer racks than the value of allocate_tokens_for_local_replication_factor, such as 2',
+    'racks for a value of 3.',
     'A datacenter with one rack is not affected.',
   ),
   rationale: joinSentences(
-    'With allocate_tokens_for_local_replication_factor, Cassandra allocates tokens rack by rack.',
-    'If the value is 3 and there are only two racks, allocation fails.',
-    'No further node can then join either of these racks.',
+    'New nodes cannot join the existing racks.',
+    'Token allocation needs either a single rack, or at least as many racks as',
+    'allocate_tokens_for_local_replication_factor.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Add racks to the datacenter. With `allocate_tokens_for_local_replication_factor: 3`, you need three racks.',
-    'You can instead lower this setting to the number of racks, but only if your keyspaces allow it.',
-    'For example, with two racks, set it to 2 only if every keyspace has RF 2 or less in this datacenter.',
+    joinSentences(
+      'Alternatively, lower that setting to the number of racks.',
+      'Do this only if no keyspace has more replicas than racks in this datacenter.',
+    ),
   ),
   errorMessages: [
     'Token allocation failed: the number of racks … in datacenter … is lower than its replication factor …',

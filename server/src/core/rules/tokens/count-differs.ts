@@ -1,6 +1,6 @@
 /** Reports nodes of one datacenter with different num_tokens, which gives them different shares of the data. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatDecimal } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { groupNodesByValue } from '../../model/node/value-groups.ts'
@@ -16,13 +16,13 @@ export default defineRule({
   title: 'nodes of one datacenter with different num_tokens',
   description: 'Reports a node whose num_tokens differs from the most common value in its datacenter.',
   rationale: joinSentences(
-    'The share of the data that a node owns depends on its number of tokens.',
+    'Data and requests are spread unevenly.',
     'A node with four times as many tokens gets about four times as much data and four times as many requests.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Give nodes with the same hardware the same num_tokens before they join the cluster.',
-    'A node cannot change num_tokens after it has joined.',
-    'Instead, add a new node with the right value, and then decommission the old node.',
+    'A node that has already joined cannot change num_tokens. For such a node:',
+    numberedList('Add a new node with the right value.', 'Decommission the old node.'),
   ),
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
   supersededBy: [supersededByOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
@@ -49,9 +49,8 @@ num_tokens: 64
             ratio < 0.1
               ? msg`so ${node.name} gets about 1/${Math.round(1 / ratio)} as much data.`
               : msg`so ${node.name} gets about ${formatDecimal(ratio)} times as much data.`,
-            'Use the same num_tokens on all nodes of the datacenter.',
-            'A node that has joined cannot change num_tokens.',
-            'If the node has joined, add a new node with the right value, and then decommission the old node.',
+            'Use the same num_tokens in the whole datacenter.',
+            'A node that has joined cannot change num_tokens, so add a new node and then decommission the old one.',
           ),
           related: reference.span
             ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]

@@ -1,6 +1,6 @@
 /** Reports an initial token that is not valid for the partitioner. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
@@ -15,9 +15,9 @@ export default defineRule({
   versions: 'all',
   title: 'initial_token that is invalid for the partitioner',
   description: 'Reports a value in initial_token that is not a valid token for the configured partitioner.',
-  rationale: joinSentences(
-    'A Murmur3Partitioner token is a signed 64-bit integer. A RandomPartitioner token is an integer from 0 to 2^127.',
-    'Cassandra will not start with any other value.',
+  rationale: joinParagraphs(
+    'Cassandra will not start with an invalid token. The valid tokens are:',
+    bulletList('Murmur3Partitioner: signed 64-bit integers', 'RandomPartitioner: integers from 0 to 2^127'),
   ),
   remedy: 'Use a valid token for the partitioner, or remove initial_token so that the node chooses its own tokens.',
   errorMessages: [

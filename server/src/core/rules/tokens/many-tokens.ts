@@ -1,7 +1,7 @@
 /** Reports nodes with many tokens, which makes each node share token ranges with many others. */
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
@@ -17,16 +17,20 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'high num_tokens',
   description: 'Reports nodes with more than 32 tokens in a cluster that runs Cassandra 4.0 or later.',
-  rationale: joinSentences(
-    'Each token makes a node share token ranges with its neighbors on the ring.',
-    'With 256 tokens, a node shares ranges with every node in the other racks.',
-    'With RF 3, some data then loses its local quorum whenever two nodes in different racks are down.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Two failed nodes are more likely to make data unavailable.',
+      'With 256 tokens, a node shares data with every node in the other racks.',
+      'With RF 3, any two failed nodes in different racks then break LOCAL_QUORUM for some data.',
+    ),
     'Repair and streaming are also split into many small ranges.',
   ),
-  remedy: joinSentences(
-    'In a new datacenter, use token allocation and give each node 4 or 16 tokens.',
-    'If your datacenter already has data, you cannot change its num_tokens.',
-    'In that case, add a new datacenter and migrate to it.',
+  remedy: joinParagraphs(
+    'In a new datacenter, use token allocation and set num_tokens to 4 or 16.',
+    joinSentences(
+      'You cannot change num_tokens in a datacenter that already has data.',
+      'Instead, add a new datacenter and migrate to it.',
+    ),
   ),
   sources: [
     'cassandra.yaml: num_tokens',
@@ -54,10 +58,10 @@ cassandra: "4.1"
     yield {
       span: first.span,
       message: joinSentences(
-        msg`With ${tokens} tokens per node, each node will share data with many others as the cluster grows.`,
-        'Two failed nodes are then more likely to hold replicas of the same data.',
-        'To use fewer tokens, migrate to a new datacenter with token allocation and 4 or 16 tokens per node.',
+        msg`As the cluster grows, ${tokens} tokens per node make it more likely`,
+        'that two failed nodes hold the same data.',
         'A node that has already joined cannot change num_tokens.',
+        'To use fewer tokens, migrate to a new datacenter with token allocation and 4 or 16 tokens per node.',
       ),
       related: rest
         .slice(0, 20)

@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -19,20 +19,23 @@ export default defineRule({
   effects: ['breaks-later', 'costs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'few tokens without token allocation',
+  title: 'small number of random tokens per node',
   description: joinSentences(
-    'Reports nodes that pick 32 or fewer tokens at random.',
-    'These nodes use neither initial_token nor token allocation.',
-    'A node is not reported if Foretell knows its actual tokens.',
+    'Reports nodes that pick 32 or fewer tokens at random, because they use neither initial_token nor token',
+    'allocation.',
+    'The rule skips a node if Foretell knows its actual tokens.',
   ),
   rationale: joinSentences(
-    'Without initial_token or token allocation, a node picks its tokens at random.',
-    'With 256 random tokens per node, all nodes get a similar share of the data.',
-    'With 1 or 16 random tokens, one node can get several times as much data as another.',
+    'With 1 or 16 random tokens per node, one node may get several times as much data as another.',
+    'Random tokens spread the data evenly only in large numbers, such as 256 per node.',
   ),
-  remedy: joinSentences(
-    'Before nodes join, set allocate_tokens_for_local_replication_factor (Cassandra 4.0 and later) or',
-    'allocate_tokens_for_keyspace. Alternatively, set initial_token on each node.',
+  remedy: joinParagraphs(
+    'Before a node joins, add one of these settings to its cassandra.yaml:',
+    bulletList(
+      'allocate_tokens_for_local_replication_factor (Cassandra 4.0 and later)',
+      'allocate_tokens_for_keyspace',
+      'initial_token',
+    ),
   ),
   sources: [
     'Cassandra: BootStrapper.getBootstrapTokens',

@@ -13,14 +13,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'same token on two nodes',
-  description: 'Reports a token that two nodes of a cluster both have, even if they are in different datacenters.',
+  description: 'Reports two nodes of a cluster that have the same token, even if they are in different datacenters.',
   rationale: joinSentences(
+    'The second node with the same token will fail to join.',
     'Tokens must be unique in the whole cluster, across all datacenters.',
-    'The second node that claims a token fails to bootstrap.',
   ),
   remedy: joinSentences(
     'Give each node unique tokens.',
-    'For a new datacenter, add a small offset to its tokens, so that no existing datacenter has the same ones.',
+    'If a new datacenter has the same tokens as an existing one, add a small offset to the new tokens.',
   ),
   errorMessages: ['Bootstrapping to existing token … is not allowed (decommission/removenode the old node first).'],
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],

@@ -1,6 +1,6 @@
 /** Reports a datacenter whose tokens are all known and divide the ring unevenly. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatDecimal } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -16,19 +16,17 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'uneven token ownership',
-  description: joinSentences(
-    'Reports a datacenter in which one node owns more than 1.2 times the average share of the token ring.',
-    'The rule applies only to clusters that use Murmur3Partitioner,',
-    'and only if Foretell knows the tokens of every node in the datacenter.',
+  description: joinParagraphs(
+    'Reports a node that owns more than 1.2 times the average share of the token ring in its datacenter.',
+    'The rule applies only with Murmur3Partitioner. Foretell must know the tokens of every node in the datacenter.',
   ),
   rationale: joinSentences(
-    'For each of its tokens, a node owns the range that ends at that token.',
-    'If the tokens are unevenly spaced, one node stores more data and serves more requests than the others,',
-    'and its disk fills up first.',
+    'One node stores more data and serves more requests than the others, and its disk fills up first.',
+    'The spacing of the tokens decides how much data each node owns.',
   ),
-  remedy: joinSentences(
-    'Space the tokens evenly before the nodes join. `foretell tokens` calculates evenly spaced tokens.',
-    'A node that has already joined can be moved with `nodetool move`, but only if it has a single token.',
+  remedy: joinParagraphs(
+    'Before the nodes join, set evenly spaced initial_token values. `foretell tokens` calculates them.',
+    'If a node has already joined, use `nodetool move`. This works only for a node with a single token.',
   ),
   sources: [
     'Apache Cassandra documentation: Dynamo, consistent hashing',
@@ -88,7 +86,7 @@ initial_token: -9223372036854775808
       message: joinSentences(
         msg`Node ${largest.name} owns ${formatDecimal(share)} % of the token ring in datacenter ${datacenter.name},`,
         msg`but the average is ${formatDecimal(mean)} %.`,
-        'This node will store more data and serve more requests than the average node.',
+        'This node will get more data and requests than average.',
         'If the nodes have not joined yet, space their initial_token values evenly.',
       ),
       entities: [datacenter],
