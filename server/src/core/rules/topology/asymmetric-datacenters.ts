@@ -3,7 +3,7 @@
  * nodes.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
@@ -17,18 +17,20 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'datacenters with the same replication factor but different topologies',
-  description: joinSentences(
-    'Reports two datacenters that have the same replication factor for a keyspace but different topologies.',
-    'This means that datacenter A has more racks than datacenter B, or more than twice as many nodes as B.',
-    'The rule skips a datacenter that has `state: new`, `state: joining`, `role: analytics` or `role: search`',
-    'in foretell.yaml.',
+  title: 'datacenters with the same replication factor but different rack or node counts',
+  description: joinParagraphs(
+    'Reports two datacenters that have the same replication factor for a keyspace, but differ in one of these ways:',
+    bulletList('One has more racks than the other.', 'One has more than twice as many nodes as the other.'),
+    joinSentences(
+      'The rule skips datacenters with `state: new`, `state: joining`, `role: analytics` or `role: search` in',
+      'foretell.yaml.',
+    ),
   ),
   rationale: joinSentences(
-    'After a failover, one datacenter serves the clients of another, so both should tolerate the same failures.',
-    'A datacenter is weaker if it has fewer racks than the other, or less than half as many nodes.',
+    'A datacenter with fewer racks or far fewer nodes is weaker than the other one.',
+    'After a failover, it must serve the clients of both, so it should tolerate the same failures.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Give the datacenters that serve your applications the same number of racks and about the same number of nodes.',
     'For an analytics datacenter, set `role: analytics` in foretell.yaml.',
   ),
@@ -72,8 +74,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span: other.span,
         message: joinSentences(
           msg`Datacenter ${first} has ${describeTopology(first)}, but ${other} has ${describeTopology(other)}.`,
-          'Both datacenters have the same replication factor,',
-          'but a rack failure or a failover will affect them differently.',
+          'A rack failure or a failover will affect them differently, despite the same replication factor.',
           'Give them the same number of racks and about the same number of nodes.',
         ),
         related: [{ span: first.span, message: msg`datacenter ${first} has ${describeTopology(first)}` }],

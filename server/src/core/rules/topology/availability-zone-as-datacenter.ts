@@ -3,7 +3,7 @@
  */
 
 import { addToGroup } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -15,13 +15,15 @@ export default defineRule({
   title: 'availability zones used as datacenters',
   description:
     'Reports datacenters whose names look like availability zones of one region, such as us-east-1a and us-east-1b.',
-  rationale: joinSentences(
-    'If each zone is a datacenter, LOCAL_QUORUM counts only the replicas in one zone.',
-    'When that zone is down, LOCAL_QUORUM fails for its clients.',
-    'It is better to use one datacenter with three racks, one rack for each zone.',
-    'With RF 3, each zone then holds one replica, and LOCAL_QUORUM tolerates one zone down.',
+  rationale: joinParagraphs(
+    'If a zone is down, LOCAL_QUORUM fails for its clients, because it counts only the replicas in that zone.',
+    joinSentences(
+      'With one datacenter, three zones as racks and RF 3, each zone holds one replica.',
+      'LOCAL_QUORUM then still succeeds with one zone down.',
+    ),
   ),
-  remedy: 'Use the region as the datacenter and the zone as the rack. Do this only in a cluster that has no data yet.',
+  remedy:
+    'Make this change only if the cluster has no data yet: use the region as the datacenter and each zone as a rack.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],
   invalid: `
 #- cluster: 2x1
@@ -47,8 +49,7 @@ rack=r1
         message: joinSentences(
           msg`Datacenters ${zones} look like availability zones of one region.`,
           'If a zone is down, LOCAL_QUORUM will fail in its datacenter.',
-          'To tolerate a zone failure, use the region as the datacenter and the zones as racks.',
-          'Make this change only in a new cluster that has no data yet.',
+          'Use the region as the datacenter and the zones as racks, but only if the cluster has no data yet.',
         ),
         related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),
         entities: zones,

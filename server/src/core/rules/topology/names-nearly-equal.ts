@@ -4,7 +4,7 @@
  * Cassandra compares names exactly, so each spelling is a separate datacenter or rack.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -19,17 +19,17 @@ export default defineRule({
   versions: 'all',
   title: 'two spellings of one datacenter or rack name',
   description: joinSentences(
-    'Reports datacenter names, or rack names within a datacenter, that differ only in case, spaces,',
-    'hyphens or underscores.',
+    'Reports two datacenter names that differ only in case, spaces, hyphens or underscores, such as `DC1` and `dc1`.',
+    'Rack names within a datacenter are compared in the same way.',
   ),
   rationale: joinSentences(
-    'Cassandra compares names exactly.',
-    'If the datacenter name is spelled differently on one node, that node is in a separate datacenter.',
-    'A keyspace that lists only the other spelling has no replicas there, so local requests to that node fail.',
+    'Cassandra compares names exactly, so `DC1` and `dc1` are separate datacenters.',
+    'A keyspace that lists only `dc1` has no replicas in `DC1`.',
+    'Requests at a local consistency level then fail on the nodes in `DC1`.',
   ),
-  remedy: joinSentences(
-    'Use one spelling on all nodes. A node that already has data cannot change its datacenter or rack.',
-    'To correct such a node, decommission it, change the name, and bootstrap the node again.',
+  remedy: joinParagraphs(
+    'Use one spelling on all nodes. A node that has data cannot change its datacenter or rack, so follow these steps:',
+    numberedList('Decommission the node.', 'Correct the name.', 'Bootstrap the node again.'),
   ),
   errorMessages: ['UnavailableException'],
   sources: ['Cassandra: TokenMetadata.Topology', 'Java: String.equals'],

@@ -1,6 +1,6 @@
 /** Reports a datacenter with fewer racks than replicas, so that one rack holds several replicas of the same data. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -14,16 +14,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'fewer racks than replicas in a datacenter',
-  description:
-    'Reports a datacenter that has at least two racks, but fewer racks than the replication factor of a user keyspace.',
-  rationale: joinSentences(
-    'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
-    'With two racks and RF 3, one rack holds two of the three replicas.',
-    'If that rack is down, only one replica is left in the datacenter, which is too few for LOCAL_QUORUM.',
+  description: joinSentences(
+    'Reports a datacenter with fewer racks than the replication factor of a keyspace, such as two racks for RF 3.',
+    'The rule skips system keyspaces and datacenters with a single rack.',
   ),
-  remedy: joinSentences(
-    'Use as many racks as the replication factor, each with the same number of nodes.',
-    'If the racks do not represent real failure domains, use a single rack.',
+  rationale: joinSentences(
+    'One rack failure can take down several replicas of the same data.',
+    'With two racks and RF 3, one rack holds two of the three replicas.',
+    'If that rack is down, LOCAL_QUORUM fails.',
+  ),
+  remedy: joinParagraphs(
+    joinSentences(
+      'Use as many racks as the replication factor, each with the same number of nodes.',
+      'If your racks do not fail independently of each other, use a single rack.',
+    ),
     'Do not change the rack of a node that has data.',
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],

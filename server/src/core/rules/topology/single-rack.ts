@@ -1,6 +1,6 @@
 /** Reports a datacenter whose nodes are all configured in one rack. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
@@ -13,19 +13,20 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'datacenter with a single rack',
-  description: joinSentences(
-    'Reports a datacenter whose nodes are all in one rack.',
-    'Applies when the datacenter has three or more nodes, and a keyspace has a replication factor of 2 or more there.',
-    'Skips datacenters that use SimpleSnitch.',
+  description: joinParagraphs(
+    'Reports a datacenter with three or more nodes that are all in one rack.',
+    joinSentences(
+      'The rule applies only if a keyspace has two or more replicas in that datacenter.',
+      'It skips datacenters that use SimpleSnitch.',
+    ),
   ),
   rationale: joinSentences(
-    'Cassandra spreads replicas across racks to tolerate the failure of a power supply,',
-    'a switch or an availability zone. With a single rack, the replicas can be on any nodes,',
-    'including nodes that fail together.',
+    'One failed power supply, switch or availability zone may take down all replicas of some data.',
+    'Cassandra can avoid this only if the nodes are in different racks.',
   ),
   remedy: joinSentences(
-    'If the nodes are in several physical racks or zones, configure those as racks before the nodes have data.',
-    'The rack of a node cannot be changed later.',
+    'If the nodes are in several physical racks or zones, give each rack or zone its own rack name.',
+    'Do this before the nodes have data, because a node cannot change its rack later.',
   ),
   sources: [
     'Cassandra: NetworkTopologyStrategy',

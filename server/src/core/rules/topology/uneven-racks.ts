@@ -1,6 +1,6 @@
 /** Reports racks with different numbers of nodes. Each rack gets a replica, however few nodes it has. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatDecimal, pluralize } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -14,15 +14,13 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'racks with different numbers of nodes',
-  description: joinSentences(
-    'Reports a datacenter whose racks have different numbers of nodes.',
-    'For example, racks r1 and r2 have one node each, but rack r3 has two nodes.',
-    'The rule applies only if a keyspace has a replica in every rack, as with replication factor 3 and three racks.',
+  description: joinParagraphs(
+    'Reports a datacenter whose racks have different numbers of nodes, such as one node in rack r1 and two in rack r2.',
+    'The rule applies only if a keyspace has a replica in every rack, for example with RF 3 and three racks.',
   ),
   rationale: joinSentences(
-    'NetworkTopologyStrategy puts one replica in every rack before it puts a second replica in any rack.',
-    'A rack with half as many nodes therefore stores the same data on half as many disks.',
-    'Its nodes fill up first and serve the most requests.',
+    'The nodes in the smallest rack fill up first and serve the most requests.',
+    'Each rack stores a replica of every row, so a smaller rack has fewer disks for that data.',
   ),
   remedy: 'Give all racks of a datacenter the same number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: TokenMetadata.Topology'],

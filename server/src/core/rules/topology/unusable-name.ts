@@ -1,6 +1,6 @@
 /** Reports a datacenter or rack name that is read differently than intended, or that other tools cannot express. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { claimedDatacenterEntity, claimedRackEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Fact } from '../../source/fact.ts'
@@ -14,18 +14,20 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter or rack name with quotes, separators or non-ASCII characters',
   description: joinSentences(
-    'Reports a datacenter or rack name that is empty, or that contains quotes, a colon,',
-    'a comma or a character outside printable ASCII.',
+    'Reports a datacenter or rack name that contains quotes, a colon, a comma or a character outside printable ASCII.',
+    'Also reports an empty name.',
   ),
-  rationale: joinSentences(
-    'A datacenter name with special characters probably does not match the name in your replication settings.',
-    'In a properties file, quotes become part of the name.',
-    'Java reads that file as ISO-8859-1, so a UTF-8 character such as an umlaut becomes two characters.',
-    'Topology files and tools treat a colon or comma as the end of a name.',
+  rationale: joinParagraphs(
+    'A datacenter name with special characters probably does not match your replication settings:',
+    bulletList(
+      'Quotes in a properties file become part of the name.',
+      'A non-ASCII character in a properties file is garbled, because Java reads the file as ISO-8859-1.',
+      'A colon or comma ends the name in topology files and tools.',
+    ),
   ),
   remedy: joinSentences(
-    'Use only ASCII letters, digits, `-` and `_`, without quotes.',
-    'A node that already has data must keep its current datacenter and rack names.',
+    'If the node has no data yet, choose a name with only ASCII letters, digits, `-` and `_`, without quotes.',
+    'A node with data must keep its datacenter and rack names.',
   ),
   sources: ['Java: java.util.Properties', 'Cassandra: PropertyFileSnitch'],
   supersededBy: [
@@ -53,8 +55,8 @@ rack="r3"
         span,
         message: joinSentences(
           msg`The ${kind} name of node ${node} is ${quoteName(fact.value)}. ${problem}`,
-          `If the node already has data, keep this name, because such a node cannot change its ${kind}.`,
-          'If the node has no data yet, choose a name with only ASCII letters and digits.',
+          'If the node has no data yet, use only ASCII letters and digits.',
+          `Otherwise, keep this name, because a node with data cannot change its ${kind}.`,
         ),
         entities: [node],
         relatedEntities: [kind === 'datacenter' ? claimedDatacenterEntity(node) : claimedRackEntity(node)],
@@ -80,11 +82,10 @@ function isFromRackdc(node: Node): boolean {
 function describeNameProblem(kind: 'datacenter' | 'rack', fact: Fact<string>): string | undefined {
   if (fact.kind !== 'known') return undefined
   if (fact.value === '') return 'The name is empty.'
-  if (/["']/.test(fact.value))
-    return `Cassandra keeps the quotes, so it treats the same name without quotes as a different ${kind}.`
+  if (/["']/.test(fact.value)) return `Cassandra keeps the quotes, so the name without quotes is a different ${kind}.`
   if (/[:,]/.test(fact.value)) return 'Topology files and tools treat a colon or comma as a separator.'
   if (/[^\x20-\x7e]/.test(fact.value))
-    return 'Java reads the file as ISO-8859-1, which can garble non-ASCII characters.'
+    return 'Java reads properties files as ISO-8859-1, which can garble non-ASCII characters.'
   return undefined
 }
 
