@@ -1,6 +1,6 @@
 /** Reports a node whose `cluster_name` differs from that of the other nodes, which prevents gossip between them. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -16,15 +16,16 @@ export default defineRule({
   title: 'different cluster names in one cluster',
   description: 'Reports a node whose cluster_name differs from the name that most other nodes in its cluster use.',
   rationale: joinSentences(
-    'Cassandra drops gossip messages that carry another cluster name,',
-    'so a node with a different cluster_name never sees the other nodes.',
+    'The node will never see the other nodes, because Cassandra ignores gossip with a different cluster name.',
     'Names must match exactly, including case.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'If the node has never been started, give it the same cluster_name as the other nodes.',
-    'A node with data starts only with the name that is saved in its data, so find out which cluster the data is from.',
-    'If the data is from this cluster, restore the name of this cluster.',
-    'If the data is from another cluster, keep the name and use the seeds of that cluster.',
+    'A node with data starts only with the name that is saved in its data. Find out where the data is from:',
+    bulletList(
+      "From this cluster: restore this cluster's name.",
+      "From another cluster: keep the name, and use that cluster's seeds.",
+    ),
   ),
   errorMessages: [
     'ClusterName mismatch from …',

@@ -14,13 +14,13 @@ export default defineRule({
   title: 'two nodes with the same address',
   description: 'Reports two nodes of a cluster that have the same broadcast address.',
   rationale: joinSentences(
+    'The second node with the same address cannot join the cluster.',
     'Nodes identify each other by their broadcast addresses.',
-    'A second node with the same address cannot join the cluster.',
   ),
   remedy: joinSentences(
     'Give each node a unique listen_address.',
     'If you set broadcast_address, it must be unique too.',
-    'A duplicate address usually comes from a file that was copied from another node.',
+    'The usual cause is a cassandra.yaml that was copied from another node.',
   ),
   errorMessages: ['A node with address … already exists, cancelling join.'],
   sources: ['Cassandra: StorageService.checkForEndpointCollision (A node with address … already exists)'],
@@ -38,7 +38,7 @@ listen_address: 10.20.1.12
         span: span ?? node.span,
         message: joinSentences(
           msg`Node ${node} has the same address as node ${first} (${address}).`,
-          msg`Whichever starts second will not be able to join the cluster. Give ${node} its own address.`,
+          msg`The node that starts second will not be able to join the cluster. Give ${node} its own address.`,
         ),
         related:
           firstAddress.kind === 'known' && firstAddress.span

@@ -1,6 +1,6 @@
 /** Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -19,20 +19,22 @@ export default defineRule({
   supersededBy: [supersededByEntrypointBypassed],
   title: 'loopback address in a multi-node cluster',
   description: joinSentences(
-    'Reports a node that announces a loopback address to other nodes or to clients.',
-    'Only multi-node clusters are checked.',
-    'Test clusters that run on one host are not reported.',
+    'Reports a node that gives other nodes or clients a loopback address, such as 127.0.0.1, to connect to.',
+    'The rule skips single-node clusters and test clusters that run on one host.',
   ),
   rationale: joinSentences(
-    'A loopback address such as 127.0.0.1 is reachable only from the same host.',
-    'Nodes on other hosts cannot reach a node that announces it.',
-    'If rpc_address is a loopback address, only clients on the same host can connect.',
+    'Nodes and clients on other hosts cannot connect to a loopback address such as 127.0.0.1.',
+    'It is reachable only from the same host.',
   ),
-  remedy: joinSentences(
-    "Set listen_address to an address that the other nodes can reach, such as the node's WireGuard address.",
-    'If you set broadcast_address, the other nodes must be able to reach that address.',
-    'Set rpc_address to an address that clients can reach.',
-    'If you set rpc_address to 0.0.0.0, also set broadcast_rpc_address to an address that clients can reach.',
+  remedy: joinParagraphs(
+    'In cassandra.yaml, use addresses that other hosts can reach:',
+    bulletList(
+      joinSentences(
+        "For other nodes: set listen_address, for example to the node's WireGuard address.",
+        'If you set broadcast_address, it must be reachable too.',
+      ),
+      'For clients: set rpc_address. If you set it to 0.0.0.0, also set broadcast_rpc_address to a reachable address.',
+    ),
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [

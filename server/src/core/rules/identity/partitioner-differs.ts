@@ -15,13 +15,12 @@ export default defineRule({
   title: 'different partitioners in one cluster',
   description: 'Reports a node that uses a different partitioner than most other nodes in its cluster.',
   rationale: joinSentences(
-    'The partitioner maps each partition key to a token.',
-    'Nodes with different partitioners would look for data in different places,',
-    'so Cassandra drops gossip between them.',
+    'The node will never join the cluster, because Cassandra ignores gossip from nodes with a different partitioner.',
+    'The partitioner decides where each row is stored, so all nodes must use the same one.',
   ),
   remedy: joinSentences(
-    'Give a new node the same partitioner as the other nodes.',
-    'The partitioner cannot be changed on a node that has data.',
+    'If the node is new, give it the same partitioner as the other nodes.',
+    'A node that has data cannot change its partitioner.',
   ),
   errorMessages: ['Partitioner mismatch from …', 'Unable to gossip with any peers'],
   sources: ['Cassandra: GossipDigestSynVerbHandler (Partitioner mismatch)', 'Cassandra: DatabaseDescriptor'],

@@ -20,11 +20,11 @@ export default defineRule({
   title: 'two services of a node on the same port',
   description: joinSentences(
     'Reports two services of one node that listen on the same address and port.',
-    'Examples of services are internode messaging, the native transport and JMX.',
+    'For example, storage_port and native_transport_port are both 7000.',
   ),
   rationale: joinSentences(
-    'Only one service can listen on an address and port.',
-    'The second service cannot bind, so the node stops or runs without that service.',
+    'The node stops, or runs without one of the two services.',
+    'Only one service can listen on the same address and port.',
   ),
   remedy:
     'Give each service its own port. The defaults are 7000 for internode traffic, 9042 for clients and 7199 for JMX.',

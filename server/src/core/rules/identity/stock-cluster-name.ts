@@ -15,12 +15,13 @@ export default defineRule({
   title: 'default cluster name "Test Cluster"',
   description: 'Reports a cluster in which two or more nodes use the default cluster_name, "Test Cluster".',
   rationale: joinSentences(
-    'A seed list can name a node of another cluster by mistake.',
-    'The two clusters then stay separate only if their names differ.',
-    'If both use the default name, they merge.',
-    'The name cannot be changed once nodes have data.',
+    'Two clusters with the same name merge if one lists a node of the other as a seed by mistake.',
+    'Different names prevent this.',
   ),
-  remedy: 'Choose a unique name before the first start. Do not rename a running cluster.',
+  remedy: joinSentences(
+    'Set a unique cluster_name before the first start.',
+    'Do not rename a running cluster, because nodes with data cannot change the name.',
+  ),
   sources: [
     'Cassandra: SystemKeyspace (Saved cluster name … != configured name)',
     'Apache Cassandra documentation: cassandra.yaml, cluster_name',
@@ -61,7 +62,7 @@ seed_provider:
       span: span ?? first.span,
       message: joinSentences(
         msg`${defaultNamed.length} nodes use the default cluster_name "Test Cluster".`,
-        'If another cluster also uses this name and one of its nodes is in your seed list, the clusters will merge.',
+        'If one of your seeds belongs to another cluster with this name, the clusters will merge.',
         'Choose a unique name before the first start, because it cannot be changed later.',
       ),
       entities: [cluster],
