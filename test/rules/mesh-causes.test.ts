@@ -38,7 +38,9 @@ describe('host bits in AllowedIPs', () => {
       examplePeer(4, { AllowedIPs: '10.20.1.14/24' }),
     )
     expect(listFindings('wireguard', text)).toEqual(['error wireguard/stolen-prefix'])
-    expect(listFixTitles('wireguard/stolen-prefix', text)).toEqual(['Allow only a single address for each peer'])
+    expect(listFixTitles('wireguard/stolen-prefix', text)).toEqual([
+      "Narrow each peer's AllowedIPs range to a single address",
+    ])
   })
 
   test('offers the host address first, and no safe fix, for a host in the tunnel network', () => {
@@ -81,7 +83,7 @@ describe('unfilled values', () => {
   test('offers a hook for a private key that was left out of the file', () => {
     const text = exampleFile(exampleInterface(1, { PrivateKey: '' }), examplePeer(2))
     expect(listFindings('wireguard', text)).toEqual(['error wireguard/unfilled-values'])
-    expect(listFixTitles('wireguard/unfilled-values', text)).toEqual(['Set the key with a PostUp hook'])
+    expect(listFixTitles('wireguard/unfilled-values', text)).toEqual(['Set the private key with a PostUp hook'])
   })
 
   test('reports a mistyped value with a different rule', () => {

@@ -190,7 +190,7 @@ const faults: readonly (readonly [string, string, string, string])[] = [
     editNetworkd('[WireGuardPeer]', '[Peer]'),
     'wireguard/ignored-by-networkd',
     '[Peer]',
-    'no section `[Peer]`. Did you mean `[WireGuardPeer]`',
+    '`[Peer]` is not a valid section name. Did you mean `[WireGuardPeer]`',
   ],
   [
     editNetworkd('ListenPort', 'Address=10.0.0.1/8\nListenPort'),
@@ -205,7 +205,7 @@ const faults: readonly (readonly [string, string, string, string])[] = [
     editNetplan('allowed-ips', 'AllowedIPs'),
     'wireguard/rejected-by-netplan',
     'AllowedIPs',
-    '`AllowedIPs` is not a key',
+    '`AllowedIPs` is not a valid setting',
   ],
   [editNetplan('keepalive: 25', 'keepalive: 25s'), 'wireguard/rejected-by-netplan', '25s', 'without a unit'],
   [editNetplan('      port', '       port'), 'wireguard/rejected-by-netplan', '', 'YAML'],

@@ -1,6 +1,6 @@
 /** Reports an all-zero key, which WireGuard treats as no key. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
@@ -14,15 +14,20 @@ export default defineRule({
   versions: 'all',
   title: 'all-zero WireGuard key',
   description: 'Reports a PrivateKey, PublicKey or PresharedKey that consists only of zero bytes.',
-  rationale: joinSentences(
+  rationale: joinParagraphs(
+    joinSentences(
+      'With an all-zero PrivateKey or PublicKey, the handshake never completes.',
+      'An all-zero PresharedKey adds no protection.',
+    ),
     'wg treats an all-zero PrivateKey or PresharedKey as no key. An all-zero PublicKey belongs to no host.',
-    'With an all-zero PrivateKey or PublicKey, the handshake never completes.',
-    'An all-zero PresharedKey adds no protection.',
   ),
-  remedy: joinSentences(
-    'For PrivateKey, generate a key with `wg genkey`, and set its public key on the peers.',
-    'For PresharedKey, generate a key with `wg genpsk`, and set it on both sides of the tunnel.',
-    'For PublicKey, use the public key of the peer.',
+  remedy: joinParagraphs(
+    'Replace the all-zero key:',
+    bulletList(
+      'PrivateKey: generate a key with `wg genkey`, and set its public key on the peers.',
+      'PresharedKey: generate a key with `wg genpsk`, and set it on both sides of the tunnel.',
+      'PublicKey: use the public key of the peer.',
+    ),
   ),
   sources: ['Measured with wireguard-tools 1.0.20210914: all-zero PrivateKey, PublicKey and PresharedKey'],
   invalid: `

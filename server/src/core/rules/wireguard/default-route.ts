@@ -1,6 +1,6 @@
 /** Reports AllowedIPs that route all traffic of a Cassandra node into the tunnel. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { ipPrefixEntity } from '../../model/entity.ts'
 import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
@@ -16,18 +16,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard default route on a Cassandra node',
-  description: joinSentences(
-    'Reports a default route in AllowedIPs on a Cassandra node.',
-    'A default route is 0.0.0.0/0, ::/0, or a pair of /1 prefixes such as 0.0.0.0/1 and 128.0.0.0/1.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a default route, such as `0.0.0.0/0` or `::/0`, in the AllowedIPs of a Cassandra node.',
+      'Two /1 ranges, such as `0.0.0.0/1` and `128.0.0.0/1`, also form a default route.',
+    ),
     'Files with `Table = off` or a separate routing table are not reported.',
   ),
-  rationale: joinSentences(
-    'With 0.0.0.0/0, wg-quick sends all IPv4 traffic into the tunnel, unless a more specific route exists.',
-    'The pair 0.0.0.0/1 and 128.0.0.0/1 does the same,',
-    "and also routes WireGuard's own encrypted packets back into the tunnel.",
-    'While the peer is down, the node can also lose access to backups, package mirrors and monitoring.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'If the peer goes down, the node may lose access to backups, package mirrors and monitoring.',
+      'With `0.0.0.0/0`, wg-quick sends all IPv4 traffic into the tunnel, unless a more specific route exists.',
+    ),
+    "The pair `0.0.0.0/1` and `128.0.0.0/1` also routes WireGuard's own encrypted packets back into the tunnel.",
   ),
-  remedy: 'List only the networks of the mesh in AllowedIPs, or add the routes yourself (`Table = off` in wg-quick).',
+  remedy: joinSentences(
+    'List only the networks of the mesh in AllowedIPs.',
+    'Alternatively, set `Table = off` in wg-quick and add the routes yourself.',
+  ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_default',
     'Measured with wireguard-tools 1.0.20210914: /0 and both halves',

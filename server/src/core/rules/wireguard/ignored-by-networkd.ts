@@ -1,6 +1,6 @@
 /** Reports the lines of a WireGuard interface that systemd-networkd ignores, and the peers that it drops for them. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { ManagedIssue } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule } from '../rule.ts'
@@ -33,15 +33,19 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard line that systemd-networkd ignores',
   description: joinSentences(
-    'Reports invalid values, unknown keys and unknown sections',
-    'in the .netdev and .network files of a WireGuard interface.',
+    'Reports a line that systemd-networkd ignores in the .netdev or .network file of a WireGuard interface.',
+    'The line has an invalid value, an unknown setting or an unknown section.',
   ),
-  rationale: joinSentences(
-    'systemd-networkd logs a warning for an invalid line and starts anyway.',
-    'If PublicKey, Endpoint or PersistentKeepalive is invalid, systemd-networkd ignores the whole peer.',
-    'Without a valid private key, systemd-networkd does not create the interface.',
-    'systemd-networkd is also stricter than wg-quick.',
-    'Section and setting names are case-sensitive, and a comment after a value becomes part of the value.',
+  rationale: joinParagraphs(
+    'systemd-networkd logs a warning and starts without the invalid line. Some errors affect more than one line:',
+    bulletList(
+      'Invalid PublicKey, Endpoint or PersistentKeepalive: the whole peer is ignored.',
+      'No valid private key: the interface is not created.',
+    ),
+    joinSentences(
+      'Unlike in wg-quick, section and setting names are case-sensitive.',
+      'A comment after a value becomes part of the value.',
+    ),
   ),
   remedy: 'Correct the line. To see the warnings, run `journalctl -u systemd-networkd` on the host.',
   errorMessages: [

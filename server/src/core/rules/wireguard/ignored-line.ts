@@ -16,14 +16,14 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard line that has no effect',
   description: joinSentences(
-    'Reports Address, MTU, Table, DNS or a hook (such as PostUp) without a value.',
-    'Also reports a DNS setting that has search domains but no server address.',
+    'Reports an Address, MTU, Table, DNS or hook line that has no value, such as `PostUp =`.',
+    'Also reports a DNS line that has search domains but no server address.',
   ),
   rationale: joinSentences(
-    'If a line such as `Address =` or `PostUp =` has nothing after the `=`, wg-quick silently ignores the line.',
-    'The interface then comes up without the setting or command that you intended.',
+    'The interface comes up without the setting or command that you intended.',
+    'wg-quick silently ignores a line with no value, such as `Address =` or `PostUp =`.',
   ),
-  remedy: 'Add the value, or delete the line.',
+  remedy: 'Add the missing value, or delete the line.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, parse_options and set_dns',
     'Measured with wireguard-tools 1.0.20210914: empty Address, MTU, Table, DNS',
@@ -60,7 +60,9 @@ MTU = 1420
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.managed) return
     for (const setting of parsed.interface.settings) {
-      const fixes = () => [{ title: 'Delete the line', safe: true, edits: [deleteLines(setting.lineSpan)] }]
+      const fixes = () => [
+        { title: `Delete the empty ${setting.key} line`, safe: true, edits: [deleteLines(setting.lineSpan)] },
+      ]
       if (setting.empty && valueKeys.has(setting.key))
         yield {
           span: setting.lineSpan,
@@ -89,7 +91,7 @@ MTU = 1420
           'Add the address of a DNS server, or delete the line.',
         ),
         entities: [settingEntity(parsed, 'DNS')],
-        fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
+        fixes: () => [{ title: 'Delete the DNS line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
       }
   },
 })

@@ -16,7 +16,7 @@ const valueHints: readonly (readonly [RegExp, string])[] = [
   [/^(?:ListenPort|port)$/, 'Use a port from 1 to 65535.'],
   [/^endpoint$/i, 'Use `address:port`, with an IPv6 address in brackets.'],
   [/keepalive$/i, 'Use a number of seconds from 0 to 65535, without a unit.'],
-  [/^RouteTable$/, 'Use `main`, `off`, or the number or name of a table.'],
+  [/^RouteTable$/, 'Use `main`, `off`, or the number or name of a routing table.'],
   [/^(?:Address|Destination|Peer)$/, 'Use one IP address with a prefix length on each line.'],
   [/^(?:AllowedIPs|allowed-ips|addresses)$/, prefixHint],
   [/^(?:MTUBytes|mtu|mark)$/, 'Use an integer without a unit.'],
@@ -24,8 +24,8 @@ const valueHints: readonly (readonly [RegExp, string])[] = [
 
 /** What replaces the keys of wg-quick in systemd-networkd. */
 const replacementHints: Readonly<Record<string, string>> = {
-  Address: 'Move it to the [Network] section of the .network file.',
-  DNS: 'Move it to the [Network] section of the .network file.',
+  Address: 'Move the setting to the [Network] section of the .network file.',
+  DNS: 'Move the setting to the [Network] section of the .network file.',
   MTU: 'Use `MTUBytes=` in [NetDev].',
   Table: 'Use `RouteTable=` in [WireGuard].',
 }
@@ -37,15 +37,15 @@ export function describeManagedIssue({ kind, word, suggestion }: ManagedIssue): 
     case 'header':
       return { cause: 'this section header does not end with `]`', remedy: 'Put any comment on a line of its own.' }
     case 'section':
-      return { cause: msg`there is no section ${code(`[${word}]`)}`, remedy: joinSentences(didYouMean) }
+      return { cause: msg`${code(`[${word}]`)} is not a valid section name`, remedy: joinSentences(didYouMean) }
     case 'line':
       return { cause: 'the line has no `=`', remedy: 'Use `Key=value`, or start a comment with `#`.' }
     case 'key': {
       const fallback = /^(?:Pre|Post)(?:Up|Down)$|^SaveConfig$/.test(word)
-        ? 'Only wg-quick has it.'
-        : 'Move or delete it.'
+        ? 'Only wg-quick supports this setting.'
+        : 'Move the setting to the right section, or delete it.'
       const hint = Object.hasOwn(replacementHints, word) ? replacementHints[word]! : fallback
-      return { cause: msg`${code(word)} is not a key of this section`, remedy: didYouMean || hint }
+      return { cause: msg`${code(word)} is not a valid setting in this section`, remedy: didYouMean || hint }
     }
     case 'comment':
       return {
@@ -64,7 +64,7 @@ export function describeManagedIssue({ kind, word, suggestion }: ManagedIssue): 
     case 'no-length':
       return { cause: msg`this entry of ${code(word)} has no prefix length`, remedy: prefixHint }
     case 'not-a-list':
-      return { cause: msg`${code(word)} is not a list`, remedy: 'Put the entries in brackets.' }
+      return { cause: msg`${code(word)} is not a list`, remedy: 'Put the entries in square brackets.' }
   }
 }
 

@@ -1,6 +1,6 @@
 /** Reports values that WireGuard accepts but interprets differently from how they look. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, formatIpPrefix, getAddressWidth, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
 import { ipPrefixEntity, settingEntity } from '../../model/entity.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
@@ -20,18 +20,22 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'misleading WireGuard address, prefix or port',
+  title: 'misleading WireGuard address, range or port',
   description: joinSentences(
-    'Reports an address, prefix or port that wg or wg-quick accepts, but reads differently than you would expect.',
+    'Reports an address, address range or port that WireGuard accepts, but reads differently than you would expect.',
     'For example, wg reads `10.30.2.7/24` in AllowedIPs as the whole network 10.30.2.0/24.',
   ),
-  rationale: joinSentences(
-    'WireGuard silently converts values that are written in an unusual form, and the result may not be what you meant.',
-    'For example, WireGuard reads the incomplete address `192.0.2` as 192.0.0.2.',
-    'It reads `192.0.2.010` as 192.0.2.8, because a leading zero marks an octal number.',
-    'Traffic can then go to the wrong host.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Traffic may go to the wrong host, because WireGuard silently converts values that have an unusual form.',
+      'For example:',
+    ),
+    bulletList(
+      'The incomplete address `192.0.2` becomes 192.0.0.2.',
+      'The address `192.0.2.010` becomes 192.0.2.8, because a leading zero marks an octal number.',
+    ),
   ),
-  remedy: 'Write out the intended value in full. The finding shows how the current value is interpreted.',
+  remedy: 'Write out the intended value in full. The finding shows how WireGuard reads the current value.',
   errorMessages: ['Warning: AllowedIP has nonzero host part: …'],
   sources: [
     'wireguard-tools: src/config.c, validate_netmask',

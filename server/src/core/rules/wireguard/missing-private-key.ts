@@ -1,6 +1,6 @@
 /** Reports an interface that gets no private key from the file or from a hook. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
@@ -16,19 +16,20 @@ export default defineRule({
   title: 'WireGuard interface without a private key',
   description: joinSentences(
     'Reports a WireGuard file that has no PrivateKey line.',
-    'The file is not reported if one of its commands, such as a PostUp line, might set the key.',
+    'The rule skips files in which a hook, such as PostUp, might set the key.',
   ),
   rationale: joinSentences(
-    'wg accepts a file without a PrivateKey.',
-    'The interface comes up with its address and routes, but never completes a handshake.',
-    'systemd-networkd does not create such an interface.',
+    'Without a private key, no handshake completes.',
+    'wg-quick still brings up the interface with its address and routes.',
+    'systemd-networkd does not create the interface.',
   ),
-  remedy: joinSentences(
-    'Add a PrivateKey.',
-    'To keep the key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
-    'FILE is the path of a file that contains the key.',
-    'With systemd-networkd, use `PrivateKeyFile=FILE` instead of the hook.',
-    'With netplan, use `key: FILE`.',
+  remedy: joinParagraphs(
+    'Add a PrivateKey. To keep the key out of the WireGuard file, load it from a separate key file:',
+    bulletList(
+      'wg-quick: add `PostUp = wg set %i private-key KEY_FILE`.',
+      'systemd-networkd: set `PrivateKeyFile=KEY_FILE`.',
+      'netplan: set `key: KEY_FILE`.',
+    ),
   ),
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
   invalid: `
@@ -93,10 +94,10 @@ PersistentKeepalive = 25
     if (parsed.managed) {
       // The key is often in a file that is deliberately kept out of the repository.
       const message = joinSentences(
-        'This interface has no private key, so it will not come up unless',
+        'This interface has no private key. It will not come up unless',
         parsed.managed.tool === 'netplan'
           ? 'another file on the host supplies one. Set `key` to the path of a key file.'
-          : 'a drop-in or a credential on the host supplies one. Add `PrivateKeyFile=`.',
+          : 'a systemd drop-in file or credential on the host supplies one. Add `PrivateKeyFile=`.',
       )
       yield { span: header!, effect: 'breaks-later', message, entities: [settingEntity(parsed, 'PrivateKey')] }
       return
@@ -108,14 +109,15 @@ PersistentKeepalive = 25
       effect: 'never-works',
       message: joinSentences(
         header ? 'This interface has no PrivateKey.' : 'This file has no [Interface] section with a PrivateKey.',
-        'The interface will come up, but its tunnels will stay down. Add the key, or a hook that sets it.',
+        'The interface will come up, but its tunnels will stay down.',
+        'Add PrivateKey, or a PostUp hook that sets the key.',
       ),
       entities: [settingEntity(parsed, 'PrivateKey')],
       fixes: () =>
         header
           ? [
               {
-                title: 'Add a PostUp hook that sets the key',
+                title: 'Add a PostUp hook that sets the private key',
                 safe: false,
                 edits: [insertLinesBelow(header, 'PostUp = wg set %i private-key /etc/wireguard/%i.key')],
               },

@@ -1,6 +1,6 @@
 /** Reports an endpoint given as a host name, which wg resolves only once while the whole interface waits. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { isUnfilledAddress } from '../../validation/wireguard/unfilled-values.ts'
 import { defineRule } from '../rule.ts'
@@ -14,13 +14,17 @@ export default defineRule({
   title: 'WireGuard endpoint that is a host name',
   description:
     'Reports an Endpoint that is a host name instead of an IP address, in the WireGuard file of a Cassandra node.',
-  rationale: joinSentences(
-    'wg resolves the name once, when it loads the file.',
-    'If no DNS server responds at that time, wg retries for 72 seconds.',
-    'If there is still no response, the whole interface fails, including the tunnels to all other peers.',
-    'If the name does not exist, the interface fails immediately.',
-    'If the IP address of the peer changes later, wg does not resolve the name again.',
-    'systemd-networkd retries until the name resolves, but it does not notice a new IP address either.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'If the host name cannot be resolved, the whole interface fails, including the tunnels to all other peers.',
+      'wg resolves the name only once, when it loads the file:',
+    ),
+    bulletList(
+      'If no DNS server responds, wg gives up after 72 seconds.',
+      'If the name does not exist, wg fails immediately.',
+      "If the peer's IP address changes later, wg keeps the old address.",
+    ),
+    'systemd-networkd retries until the name resolves, but it also keeps the old address.',
   ),
   remedy: 'Use the IP address of the peer in Endpoint.',
   errorMessages: ['Temporary failure in name resolution: …', 'Name or service not known: …'],
@@ -65,7 +69,7 @@ PersistentKeepalive = 25
         parsed.managed ? 'systemd-networkd' : 'wg',
         msg`resolves ${namedEndpoints.map(({ host }) => host)} only once, when the interface starts.`,
         parsed.managed
-          ? 'This host cannot connect until a DNS server responds, and will not notice a new address.'
+          ? 'This host cannot connect until a DNS server responds. It will not notice if the IP address changes later.'
           : 'If no DNS server responds, wg will give up after 72 s of retries, and the interface will not come up.',
         'Use an IP address instead.',
       ),

@@ -1,6 +1,6 @@
 /** Reports lines that work only with newer versions of wireguard-tools. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { hasWgToolsVersion } from '../../model/mesh/wireguard-keys.ts'
 import { replaceSpan } from '../line-edits.ts'
@@ -13,22 +13,25 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard line that needs newer wireguard-tools',
-  description: joinSentences(
-    'Reports a line that works only with newer versions of wireguard-tools.',
-    'One example is `AllowedIPs = +10.20.1.12/32`, with a `+` before the address.',
-    'Another example is a PreUp command that sets the private key.',
+  description: joinParagraphs(
+    'Reports a line that works only with newer versions of wireguard-tools. For example:',
+    bulletList(
+      'A `+` before an address, as in `AllowedIPs = +10.20.1.12/32`.',
+      'A PreUp command that sets the private key.',
+    ),
     'To tell Foretell which version your hosts have, set `wireguardTools` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'Debian 12 and OpenWrt 24.10 include wireguard-tools from 2021.',
-    'On those systems, a file that was written for a newer version can leave the tunnels down.',
-    'For example, the 2021 version rejects the `+` in `AllowedIPs = +10.20.1.12/32`,',
-    'so the interface is not configured.',
+    'On a host with older wireguard-tools, the tunnels may stay down.',
+    'Debian 12 and OpenWrt 24.10 include the version from 2021.',
+    'That version rejects `AllowedIPs = +10.20.1.12/32`, for example, and does not configure the interface.',
   ),
-  remedy: joinSentences(
-    'Rewrite the line so that it also works with older wireguard-tools. The finding tells you how.',
-    'If all your hosts have a version that supports the line, you can keep the line.',
-    'In that case, set `wireguardTools` in foretell.yaml to the oldest version on your hosts.',
+  remedy: joinParagraphs(
+    'Rewrite the line for older wireguard-tools. The finding tells you how.',
+    joinSentences(
+      'If wireguard-tools on all your hosts supports the line, keep it.',
+      'Set `wireguardTools` in foretell.yaml to the oldest version on those hosts.',
+    ),
   ),
   errorMessages: ['Unable to parse IP address: …', 'unexpected EOF while looking for matching …'],
   sources: [
@@ -79,7 +82,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           message: joinSentences(
             msg`Versions of wireguard-tools before ${error.acceptedFrom} reject \`${error.value}\`,`,
             'so the interface will not be configured.',
-            'List only the prefixes that the peer should have, without `+` or `-`.',
+            'List only the address ranges that the peer should have, without `+` or `-`.',
           ),
           entities: [settingEntity(parsed, 'AllowedIPs')],
         }

@@ -1,6 +1,6 @@
 /** Reports a `DNS` server on a Cassandra node, which makes the interface depend on resolvconf being installed. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
@@ -16,12 +16,14 @@ export default defineRule({
     'Reports a line such as `DNS = 10.20.1.1` in the WireGuard file of a Cassandra node.',
     'Such a line works only if the resolvconf program is installed on the node.',
   ),
-  rationale: joinSentences(
-    'wg-quick passes the DNS setting to resolvconf.',
-    'If resolvconf is not installed, wg-quick fails and removes the interface, so the node stays out of the mesh.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'If the resolvconf program is not installed, the node stays out of the mesh.',
+      'wg-quick needs resolvconf for the DNS setting, and removes the interface when that step fails.',
+    ),
     'If resolvconf is installed, all DNS queries of the host go to the server in this setting.',
   ),
-  remedy: 'If the node needs this DNS server, keep the DNS line and install resolvconf. Otherwise, delete the line.',
+  remedy: 'If the node needs this DNS server, install resolvconf. Otherwise, delete the DNS line.',
   errorMessages: ['resolvconf: command not found'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
@@ -57,10 +59,11 @@ PersistentKeepalive = 25
       span: setting.lineSpan,
       message: joinSentences(
         'If resolvconf is not installed on this host, wg-quick will fail at the DNS setting and remove the interface.',
-        'Delete the line, unless the node needs this DNS server, for example to resolve the names of seeds.',
+        'If the node needs this DNS server (for seed names, for example), install resolvconf.',
+        'Otherwise, delete the line.',
       ),
       entities: [settingEntity(parsed, 'DNS')],
-      fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
+      fixes: () => [{ title: 'Delete the DNS line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
     }
   },
 })

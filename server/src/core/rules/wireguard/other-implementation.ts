@@ -13,9 +13,9 @@ export default defineRule({
   title: 'AmneziaWG settings in a WireGuard file',
   description: 'Reports a file with settings that only AmneziaWG supports, such as Jc, S1 and H1.',
   rationale: joinSentences(
+    'Standard WireGuard rejects a file with AmneziaWG settings, such as Jc, S1 and H1.',
     'AmneziaWG is a variant of WireGuard that obfuscates its packets.',
-    'Its tools, awg and awg-quick, use the same file format with additional settings such as Jc, S1 and H1.',
-    'wg rejects the file at the first of these settings.',
+    'Its tools are awg and awg-quick.',
   ),
   remedy: joinSentences(
     'Start the interface with awg-quick on both sides of every tunnel.',

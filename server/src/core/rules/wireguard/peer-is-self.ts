@@ -1,6 +1,6 @@
 /** Reports a peer that has the host's own public key, or the host's own address in AllowedIPs. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, getAddressWidth, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { peerEntity, settingEntity } from '../../model/entity.ts'
 import { findFilePublicKey } from '../../model/mesh/wireguard-keys.ts'
@@ -14,16 +14,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer that is the host itself',
-  description: joinSentences(
-    'Reports a [Peer] section that describes this host instead of another one.',
-    "Either PublicKey is this host's own key, or AllowedIPs lists this host's own address as a /32 or /128.",
+  description: joinParagraphs(
+    'Reports a [Peer] section that describes the host itself instead of another host. There are two cases:',
+    bulletList("PublicKey is the host's own key.", "AllowedIPs lists the host's own address as a /32 or /128."),
   ),
   rationale: joinSentences(
     "wg silently ignores a [Peer] section that has the host's own public key.",
     "The host's own address has no effect in AllowedIPs, because traffic for it is delivered locally.",
     'The usual cause is a [Peer] section that was copied and not fully edited.',
   ),
-  remedy: 'Delete the [Peer] section, or use the public key and address of the other host.',
+  remedy: 'Use the public key and address of the other host, or delete the [Peer] section.',
   sources: [
     'wireguard-go: device/uapi.go',
     'Measured with wireguard-tools 1.0.20210914: own public key as a peer, own address as AllowedIPs',

@@ -13,8 +13,8 @@ export default defineRule({
   title: 'WireGuard peer without AllowedIPs',
   description: 'Reports a [Peer] section that has no AllowedIPs.',
   rationale: joinSentences(
-    'AllowedIPs lists the addresses that are routed to a peer and that the peer may send from.',
-    'A peer without AllowedIPs completes its handshake and looks healthy in `wg show`, but carries no traffic.',
+    'A peer without AllowedIPs carries no traffic, although it completes its handshake and looks healthy in `wg show`.',
+    'AllowedIPs lists the only addresses that WireGuard routes to a peer and accepts from it.',
   ),
   remedy: joinSentences(
     'Set AllowedIPs to the address of the peer, followed by `/32` (`/128` for IPv6).',

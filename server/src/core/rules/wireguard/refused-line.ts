@@ -1,6 +1,6 @@
 /** Reports a line that wg does not recognize. wg stops at that line and leaves the interface unconfigured. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardError } from '../../syntax/wireguard/syntax-tree.ts'
@@ -16,18 +16,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard line that wg rejects',
-  description: joinSentences(
-    'Reports a line that wg does not recognize, such as an unknown or misplaced setting,',
-    'an unknown section or a setting without a value. Also reports a [Peer] section without a PublicKey.',
+  description: joinParagraphs(
+    'Reports a line that makes wg reject the WireGuard file. For example:',
+    bulletList(
+      'An unknown setting or section.',
+      'A setting in the wrong section.',
+      'A setting without a value.',
+      'A [Peer] section without a PublicKey.',
+    ),
   ),
   rationale: joinSentences(
-    'wg-quick handles its own settings and passes all other lines to wg.',
+    'The node stays out of the mesh, because its interface gets no keys and no peers.',
     'wg stops at the first line that it does not recognize.',
-    'The interface gets no keys and no peers, so the node is not in the mesh.',
   ),
-  remedy: joinSentences(
-    'Use only the settings in wg(8) and wg-quick(8), each in the right section, and start comments with `#`.',
-    'Give every setting a value, or delete its line.',
+  remedy: joinParagraphs(
+    'Correct or delete the line:',
+    bulletList(
+      'Use only the settings from the wg and wg-quick manual pages, each in its correct section.',
+      'Give every setting a value.',
+      'Start comments with `#`.',
+    ),
   ),
   errorMessages: ['Line unrecognized: …', 'Configuration parsing error', 'A peer is missing a public key'],
   sources: [
@@ -122,7 +130,7 @@ function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fi
     case 'no-equals':
       return buildColonFix(error)
     case 'empty-value':
-      return [{ title: 'Delete the line', safe: false, edits: [deleteLines(span)] }]
+      return [{ title: 'Delete the line that has no value', safe: false, edits: [deleteLines(span)] }]
     default:
       return []
   }

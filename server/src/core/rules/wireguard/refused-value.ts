@@ -1,6 +1,6 @@
 /** Reports values that wg, wg-quick or ip(8) reject. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
@@ -18,7 +18,7 @@ const formatHints: Partial<Record<WireGuardErrorKind, string>> = {
   keepalive: 'The interval must be `off` or an integer from 0 to 65535 (seconds, without a unit).',
   'endpoint-without-port': 'The endpoint must have the form `address:port`.',
   'endpoint-without-bracket': 'An IPv6 endpoint must have the form `[address]:port`.',
-  'endpoint-host': 'The endpoint must be one address or host name, a colon and a port. Put IPv6 addresses in brackets.',
+  'endpoint-host': 'The endpoint must have the form `host:port`, with only one host. Put IPv6 addresses in brackets.',
   'endpoint-port': 'The port of the endpoint must be a decimal number from 1 to 65535.',
   'allowed-address': 'AllowedIPs must be a comma-separated list of full IP addresses, each with its prefix length.',
   'allowed-length': 'The prefix length must be a number of bits, at most 32 for IPv4 or 128 for IPv6.',
@@ -36,10 +36,9 @@ export default defineRule({
     'Reports a value that wg, wg-quick or the `ip` command rejects.',
     'Also reports a file in /etc/wireguard whose name is not a valid interface name.',
   ),
-  rationale: joinSentences(
-    'wg validates values when it loads the file, and one invalid value makes the whole interface fail.',
-    'The `ip` command validates Address, MTU and Table when the interface comes up.',
-    'If one of them is invalid, wg-quick removes the interface.',
+  rationale: joinParagraphs(
+    'One invalid value makes the whole interface fail. wg checks most values when it loads the file.',
+    'The `ip` command checks Address, MTU and Table later. If it rejects one, wg-quick removes the interface.',
   ),
   remedy: 'Correct the value. The finding describes the expected format.',
   errorMessages: [
@@ -89,7 +88,7 @@ PrivateKey = foretellExampleKeyOfDb1///////////////////A=
 Address = 10.20.1.11/24
 ListenPort = 51820
 MTU = big
-#     ^^^ error[wireguard/refused-value]: ip(8)
+#     ^^^ error[wireguard/refused-value]: command will reject
 `,
   ],
   valid: `
@@ -189,10 +188,13 @@ function describeUpError({ kind, value, suggestion }: WgQuickUpError): string {
     case 'repeated-address':
       return joinSentences(
         msg`Address ${value} is listed twice.`,
-        'ip(8) will reject the duplicate, and wg-quick will remove the interface. Delete the duplicate.',
+        'The `ip` command will reject the duplicate, and wg-quick will remove the interface. Delete the duplicate.',
       )
     case 'mtu':
-      return msg`ip(8) will reject \`MTU = ${value}\` when the interface comes up. Use an integer from 68 to 65535.`
+      return joinSentences(
+        msg`The \`ip\` command will reject \`MTU = ${value}\` when the interface comes up.`,
+        'Use an integer from 68 to 65535.',
+      )
     case 'table':
       return joinSentences(
         msg`Routing table ${code(value)} does not exist.`,

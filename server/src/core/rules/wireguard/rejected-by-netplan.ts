@@ -25,12 +25,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard tunnel that netplan rejects',
-  description: 'Reports syntax errors, invalid values and misspelled keys in a WireGuard tunnel of netplan.',
+  description:
+    'Reports syntax errors, invalid values and misspelled setting names in the netplan configuration for WireGuard.',
   rationale: joinSentences(
-    'netplan generates the configuration of all interfaces together, and stops at the first error.',
     'After the next boot, the host may have no network at all.',
+    'netplan generates the configuration of all interfaces together, and stops at the first error.',
   ),
-  remedy: 'Correct the line, and run `netplan generate` on the host before you apply the file or reboot.',
+  remedy: 'Correct the line. Before you apply the file or reboot, run `netplan generate` on the host.',
   errorMessages: ["Error in network definition: address '…' is missing /prefixlength"],
   sources: ['Measured with netplan 0.106: netplan generate', 'netplan: src/validation.c, validate_tunnel_grammar'],
   invalid: example(`

@@ -60,7 +60,7 @@ const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatte
   },
   'other-section': word => [`\`${word}\` is in the wrong section`, `Move the line to ${getKeySection(word)}.`],
   'spaced-section': word => [
-    `wg-quick does not recognize an [Interface] header that contains spaces, so ${code(word)} below it is invalid`,
+    `The [Interface] header above contains spaces, so wg-quick does not recognize ${code(word)}`,
     'Change the header to `[Interface]`.',
   ],
   'spaced-key': word => [`wg-quick does not recognize ${code(word)} with spaces in its name`, 'Remove the spaces.'],
@@ -72,7 +72,7 @@ const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatte
     ]
   },
   'empty-value': word => [`\`${word}\` has no value`, 'Add a value, or delete the line.'],
-  'wrong-comment': () => ['Only `#` starts a comment', 'Start the comment with `#`.'],
+  'wrong-comment': () => ['This comment does not start with `#`', 'Use `#` for comments.'],
   'invisible-character': (_, parsed) => [
     parsed.file.text.charCodeAt(0) === 0xfeff
       ? 'This line contains a byte order mark or another invisible character'

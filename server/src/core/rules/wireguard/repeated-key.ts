@@ -30,12 +30,12 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard setting that is set twice',
   description: joinSentences(
-    'Reports a setting that takes one value but appears more than once in a section.',
+    'Reports a setting that appears more than once in a section but takes only one value, such as ListenPort.',
     'Also reports a second [Interface] section.',
   ),
   rationale: joinSentences(
-    'If a single-valued setting appears twice, the last line silently wins, so editing the earlier line has no effect.',
-    'Several [Interface] sections are read as one section.',
+    'Editing the earlier line has no effect, because WireGuard silently uses only the last line.',
+    'Several [Interface] sections count as one section.',
   ),
   remedy: 'Keep one line for each setting, and one [Interface] section.',
   sources: [
@@ -95,7 +95,9 @@ function* checkDuplicateKeys(parsed: ParsedWireGuard, settings: readonly WireGua
       ),
       related: [{ span: later.keySpan, message: 'this line overrides the earlier one' }],
       entities: [settingEntity(parsed, setting.key)],
-      fixes: () => [{ title: 'Delete the overridden line', safe: false, edits: [deleteLines(earlier.lineSpan)] }],
+      fixes: () => [
+        { title: `Delete the earlier ${setting.key} line`, safe: false, edits: [deleteLines(earlier.lineSpan)] },
+      ],
     }
   }
 }

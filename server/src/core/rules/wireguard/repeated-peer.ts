@@ -1,6 +1,6 @@
 /** Reports two [Peer] sections with the same public key, which wg treats as one peer. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -16,11 +16,13 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard peer with two [Peer] sections',
   description: 'Reports two [Peer] sections in one file that have the same PublicKey.',
-  rationale: joinSentences(
-    'Two [Peer] sections with the same PublicKey count as one peer.',
-    'The later section replaces the AllowedIPs and Endpoint of the earlier one.',
-    'The prefixes of the earlier section are lost, even if the later section has no AllowedIPs.',
-    'With systemd-networkd and netplan, the earlier section wins instead.',
+  rationale: joinParagraphs(
+    'One section loses its AllowedIPs, because two [Peer] sections with the same PublicKey count as one peer.',
+    joinSentences(
+      'With wg, the later section replaces the AllowedIPs and Endpoint of the earlier one.',
+      'The earlier AllowedIPs are lost even if the later section has none.',
+    ),
+    'With systemd-networkd and netplan, the earlier section wins.',
   ),
   remedy: 'Merge the two [Peer] sections.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
@@ -94,5 +96,5 @@ function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer) {
     missing.length > 0
       ? [insertLinesBelow(anchor, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)]
       : []
-  return [{ title: 'Merge the [Peer] sections', safe: false, edits: [deleteLines(earlier.block), ...added] }]
+  return [{ title: 'Merge the two [Peer] sections', safe: false, edits: [deleteLines(earlier.block), ...added] }]
 }

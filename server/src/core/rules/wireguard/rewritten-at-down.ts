@@ -1,6 +1,6 @@
 /** Reports `SaveConfig = true`, with which wg-quick overwrites the file when the interface goes down. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { deleteLines } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
@@ -13,16 +13,18 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard file that wg-quick overwrites',
   description: 'Reports `SaveConfig = true` in a WireGuard file.',
-  rationale: joinSentences(
-    'With `SaveConfig = true`, wg-quick overwrites the file with the current state of the interface',
-    'whenever the interface goes down.',
-    'Comments and peer names are lost.',
-    'Endpoints that WireGuard learned at runtime are written to the file.',
-    'Edits made while the interface was up are undone.',
+  rationale: joinParagraphs(
+    'With `SaveConfig = true`, wg-quick overwrites the WireGuard file whenever the interface goes down:',
+    bulletList(
+      'Comments and peer names are lost.',
+      'Edits made while the interface was up are undone.',
+      'Endpoints that WireGuard learned at runtime are written to the file.',
+    ),
   ),
-  remedy: joinSentences(
-    'Delete the SaveConfig line, and make all changes in the file in your repository.',
-    'If you changed the running interface with `wg set`, copy those changes into the file first.',
+  remedy: numberedList(
+    'If you changed the running interface with `wg set`, copy those changes into the WireGuard file.',
+    'Delete the SaveConfig line.',
+    'From now on, make all changes in your repository.',
   ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, save_config',
@@ -59,12 +61,12 @@ SaveConfig = false
       span: lines.at(-1)!,
       message: joinSentences(
         'SaveConfig is true, so wg-quick will overwrite this file when the interface goes down.',
-        'You will lose all comments in the file. You will also lose any edits made while the interface was up.',
-        'Delete the SaveConfig line.',
+        'Comments and any edits made while the interface was up will be lost.',
+        'Copy any `wg set` changes into this file, then delete the SaveConfig line.',
       ),
       entities: [settingEntity(parsed, 'SaveConfig')],
       // Delete every SaveConfig line, or an earlier one would take effect.
-      fixes: () => [{ title: 'Delete the line', safe: true, edits: lines.map(deleteLines) }],
+      fixes: () => [{ title: 'Delete the SaveConfig line', safe: true, edits: lines.map(deleteLines) }],
     }
   },
 })

@@ -1,6 +1,6 @@
 /** Reports lines so long that wg-quick can take seconds to parse them. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { hasWgToolsVersion } from '../../model/mesh/wireguard-keys.ts'
 import { replaceSpan } from '../line-edits.ts'
 import { defineRule } from '../rule.ts'
@@ -20,17 +20,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'very long line in a WireGuard file',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports an AllowedIPs line with thousands of characters, because wg-quick is slow to read such a line.',
-    'Since version 1.0.20260223, wg-quick is slow to read any very long line, even a comment.',
-    'If you set `wireguardTools` in foretell.yaml to that version or a later one, the rule checks every line.',
+    joinSentences(
+      'From version 1.0.20260223, wg-quick is slow to read any very long line, even a comment.',
+      'If `wireguardTools` in foretell.yaml is that version or later, the rule checks every line.',
+    ),
   ),
   rationale: joinSentences(
-    'A very long line delays every start of the interface, because wg-quick reads the line slowly.',
-    'With wireguard-tools from 2021, an AllowedIPs line with 1,000 prefixes takes about 7 seconds to read.',
-    'The 2026 version is even slower, and needs about 13 seconds for the same line.',
+    'A very long line delays every start of the interface.',
+    'With wireguard-tools from 2021, wg-quick takes about 7 seconds to read an AllowedIPs line with 1,000 entries.',
+    'The 2026 version takes about 13 seconds.',
   ),
-  remedy: 'Split AllowedIPs into several lines. WireGuard combines the prefixes from all of them.',
+  remedy: 'Split AllowedIPs into several lines. WireGuard combines the entries from all of them.',
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured: 100, 500 and 1000 prefixes on one line take 0.07, 1.7 and 6.9 s',

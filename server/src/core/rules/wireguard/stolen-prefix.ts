@@ -1,6 +1,6 @@
 /** Reports a prefix that several peers list, of which only the last one gets it. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
   formatIpPrefix,
@@ -22,22 +22,24 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'same WireGuard prefix on several peers',
+  title: 'same AllowedIPs range on several WireGuard peers',
   description: joinSentences(
-    'Reports a prefix that is in the AllowedIPs of more than one peer in the same file.',
-    'Host bits are ignored, so 10.0.0.2/24 and 10.0.0.3/24 count as the same prefix.',
+    'Reports an address range that is in the AllowedIPs of more than one peer in the same file.',
+    'For example, `10.0.0.2/24` and `10.0.0.3/24` conflict, because both mean the network 10.0.0.0/24.',
   ),
-  rationale: joinSentences(
-    'A prefix can belong to only one peer.',
-    'wg assigns the prefix to the last peer that lists it.',
-    'systemd-networkd and netplan assign it to the first peer.',
-    'The other peers cannot send or receive traffic for that prefix.',
-    'wg ignores host bits, so 10.0.0.2/24 and 10.0.0.3/24 are the same prefix.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Only one peer can send and receive traffic for an AllowedIPs range.',
+      'The other peers that list the range get none of that traffic.',
+    ),
+    'wg chooses the last peer in the file. systemd-networkd and netplan choose the first.',
   ),
-  remedy: joinSentences(
-    'Give each peer its own prefixes. For a single host, use its address with /32 (/128 for IPv6).',
-    'Listing a prefix for two gateways does not provide failover.',
-    'For failover, run a routing protocol over two interfaces.',
+  remedy: joinParagraphs(
+    'Give each peer its own AllowedIPs ranges. For a single host, use its address with `/32` (`/128` for IPv6).',
+    joinSentences(
+      'Listing one range for two gateways does not provide failover.',
+      'For failover, run a routing protocol over two interfaces.',
+    ),
   ),
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
@@ -125,19 +127,19 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
     message: joinSentences(
       hostClaims.length > 0
         ? msg`wg interprets ${hostClaims.map(claim => code(claim.prefix.text))} as the whole network ${prefix}.`
-        : msg`Prefix ${prefix} is in the AllowedIPs of peers ${listNames(claims)}.`,
-      msg`wg assigns the prefix only to the ${parsed.managed ? 'first' : 'last'} peer, ${formatPeerName(winner.peer)},`,
+        : msg`Range ${prefix} is in the AllowedIPs of peers ${listNames(claims)}.`,
+      msg`wg assigns this range only to the ${parsed.managed ? 'first' : 'last'} peer, ${formatPeerName(winner.peer)},`,
       msg`so ${listNames(losers)} will get no traffic for it.`,
       hostClaims.length > 0
         ? msg`For a single host, use \`/${getAddressWidth(first.prefix.family)}\`.`
-        : 'Give each peer its own prefixes.',
+        : 'Give each peer its own range.',
     ),
     related: claims
       .filter(claim => claim.prefix.span !== span)
       .slice(0, 20)
       .map(claim => ({
         span: claim.prefix.span,
-        message: claim === winner ? 'this peer gets the prefix' : 'the same prefix',
+        message: claim === winner ? 'this peer gets the traffic for the range' : 'the same AllowedIPs range',
       })),
     entities: [ipPrefixEntity(parsed, prefix)],
     ...(hostClaims.length > 0 ? { cause: 'host bits' } : {}),
@@ -153,7 +155,10 @@ function formatPeerName({ name, publicKey }: WireGuardPeer): string {
 
 function buildSingleAddressFix(hostClaims: readonly PrefixClaim[]): Fix {
   return {
-    title: hostClaims.length === 1 ? 'Allow only the single address' : 'Allow only a single address for each peer',
+    title:
+      hostClaims.length === 1
+        ? 'Narrow the AllowedIPs range to a single address'
+        : "Narrow each peer's AllowedIPs range to a single address",
     safe: false,
     edits: hostClaims.map(({ prefix }) =>
       replaceSpan(prefix.span, `${formatIpAddress(prefix)}/${getAddressWidth(prefix.family)}`),
@@ -175,6 +180,9 @@ function buildOwnAddressFixes(claims: readonly PrefixClaim[], { findRemoteInterf
     edits.push(replaceSpan(prefix.span, `${addresses[0]}/${shared.length}`))
   }
   if (edits.length < claims.length - 1) return []
-  const title = edits.length === 1 ? `Use the peer's own address, ${edits[0]!.newText}` : "Use each peer's own address"
+  const title =
+    edits.length === 1
+      ? `Use the peer's own address, ${edits[0]!.newText}, in AllowedIPs`
+      : "Use each peer's own address in AllowedIPs"
   return [{ title, safe: false, edits }]
 }

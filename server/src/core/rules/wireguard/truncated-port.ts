@@ -1,6 +1,6 @@
 /** Reports a port above 65535, which wg silently truncates, and an endpoint with port 0. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule } from '../rule.ts'
@@ -13,11 +13,12 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard port that is out of range',
   description: 'Reports a ListenPort or Endpoint port above 65535, and an Endpoint with port 0.',
-  rationale: joinSentences(
-    'wg parses a port with the system resolver, which truncates the number to 16 bits.',
-    'Port 70000 becomes 4464, and 65536 becomes 0.',
-    'In ListenPort, 0 selects a random port.',
-    'In Endpoint, 0 makes the peer unreachable.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'wg silently uses a different port, because it truncates the number to 16 bits.',
+      'Port 70000 becomes 4464, and 65536 becomes 0.',
+    ),
+    'In ListenPort, 0 selects a random port. In Endpoint, 0 makes the peer unreachable.',
   ),
   remedy: 'Use a port from 1 to 65535.',
   sources: [

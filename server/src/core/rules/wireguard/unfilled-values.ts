@@ -19,15 +19,12 @@ export default defineRule({
     'Also reports placeholder text where a key, address or port should be.',
     'Template files are not reported, because their values are filled in later.',
   ),
-  rationale: joinSentences(
-    'wg rejects an empty key.',
-    'It also rejects placeholder text where a key, address or port should be.',
-    'The whole interface then fails.',
-  ),
+  rationale:
+    'The whole interface fails. wg rejects an empty key, and placeholder text instead of a key, address or port.',
   remedy: joinSentences(
     'Fill in the values.',
-    'To keep the private key out of the WireGuard file, use the hook `PostUp = wg set %i private-key FILE`.',
-    'FILE is the path of a file that contains the key.',
+    'To keep the private key out of the WireGuard file, load it from a separate key file.',
+    'Use the hook `PostUp = wg set %i private-key KEY_FILE`.',
   ),
   errorMessages: [
     'Line unrecognized: …',
@@ -99,5 +96,9 @@ function lacksOnlyPrivateKey(values: readonly UnfilledWireGuardValue[]): boolean
 function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledWireGuardValue): Fix {
   const setting = parsed.interface.settings.findLast(({ key }) => key === 'PrivateKey')
   const hook = 'PostUp = wg set %i private-key /etc/wireguard/%i.key'
-  return { title: 'Set the key with a PostUp hook', safe: false, edits: [replaceSpan(setting?.lineSpan ?? span, hook)] }
+  return {
+    title: 'Set the private key with a PostUp hook',
+    safe: false,
+    edits: [replaceSpan(setting?.lineSpan ?? span, hook)],
+  }
 }
