@@ -168,7 +168,12 @@ const [keepalive, db1Key] = ['          keepalive: 25\n', exampleKeys[0].private
 
 /** Each fault has the rule that reports it, the text that it is reported at, and a part of the message. */
 const faults: readonly (readonly [string, string, string, string])[] = [
-  [editNetworkd('1.11/24', '1.11/32'), 'mesh/missing-route', '10.20.1.12/32', 'RouteTable=main'],
+  [
+    editNetworkd('1.11/24', '1.11/32'),
+    'mesh/missing-route',
+    '10.20.1.12/32',
+    'Add [Route] sections to the .network file',
+  ],
   [editNetplan('1.12/24', '1.12/32'), 'mesh/missing-route', '10.20.1.11/32', '`routes`'],
   [editNetworkd('=10.20.1.13/32', '=10.20.1.12/32'), 'wireguard/stolen-prefix', '10.20.1.12/32', 'first peer'],
   [editNetworkd('=10.20.1.13/32', '=10.20.1.14/32'), 'mesh/address-not-allowed', '10.20.1.14/32', 'AllowedIPs'],

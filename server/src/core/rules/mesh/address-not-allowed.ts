@@ -22,14 +22,13 @@ export default defineRule({
   title: "WireGuard address that is missing from the peer's AllowedIPs",
   description: joinSentences(
     'Reports a [Peer] section whose AllowedIPs does not cover an address of that peer.',
-    'The addresses of the peer come from Address in its own WireGuard file.',
+    "Foretell takes the addresses from the Address line in the peer's own WireGuard file.",
   ),
   rationale: joinSentences(
-    'AllowedIPs applies in both directions.',
-    'WireGuard does not send packets to an address that no [Peer] section lists,',
-    'and it drops packets from that address. The handshake still succeeds, so `wg show` looks healthy.',
+    'WireGuard drops all packets to and from an address that is not in the AllowedIPs of any peer.',
+    'The handshake still succeeds, so `wg show` looks healthy.',
   ),
-  remedy: 'Add the address of the other host to AllowedIPs in the [Peer] section for that host.',
+  remedy: "In the [Peer] section for the other host, add that host's address to AllowedIPs.",
   errorMessages: ['IPv4 packet with disallowed source address'],
   sources: [
     'wireguard-go: device/receive.go',

@@ -1,6 +1,6 @@
 /** Reports a WireGuard interface address that two hosts use. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
   getIpPrefixMapKey,
@@ -26,10 +26,11 @@ export default defineRule({
   title: 'same WireGuard address on two hosts',
   description:
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
-  rationale: joinSentences(
-    'A peer assigns each address to only one host, which it identifies by public key.',
-    'If a second host uses the same address, the peer drops the packets from that second host.',
-    'Packets that are meant for the second host go to the first host.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'One of the two hosts is cut off, because a peer assigns each address to only one host.',
+      "The peer drops packets from the second host, and sends that host's traffic to the first host.",
+    ),
     'The usual cause is a copied file in which Address was not changed.',
   ),
   remedy: 'Give each host a unique Address.',

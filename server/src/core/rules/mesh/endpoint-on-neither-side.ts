@@ -1,6 +1,6 @@
 /** Reports two hosts that list each other as peers, both without an Endpoint. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
@@ -23,14 +23,20 @@ export default defineRule({
     'The tunnel is not reported if a hook, such as PostUp, sets an Endpoint.',
   ),
   rationale: joinSentences(
-    'A host learns the address of a peer from Endpoint or from the first packet that the peer sends.',
-    'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',
+    'The tunnel never comes up, because neither host can send the first packet.',
+    "A host learns a peer's address only from Endpoint or from a packet that the peer sends.",
+    'A keepalive does not help.',
   ),
-  remedy: joinSentences(
-    'Choose a host (host A) that can reach the second host (host B) without the tunnel.',
-    'On host A, add an Endpoint and `PersistentKeepalive = 25` to the [Peer] section for host B.',
-    'If you want the traffic to go through a gateway instead, delete the [Peer] sections of this tunnel on both hosts.',
-    'WireGuard will not use the gateway while those sections exist.',
+  remedy: joinParagraphs(
+    'Add an Endpoint on one side:',
+    numberedList(
+      'Choose a host that can reach the other host without the tunnel.',
+      'On the chosen host, add Endpoint and `PersistentKeepalive = 25` to the [Peer] section for the other host.',
+    ),
+    joinSentences(
+      "To use a gateway instead, delete this tunnel's [Peer] sections on both hosts.",
+      'As long as they exist, WireGuard will not use the gateway.',
+    ),
   ),
   errorMessages: ['Destination address required'],
   sources: [

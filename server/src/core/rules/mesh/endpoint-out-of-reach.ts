@@ -1,6 +1,6 @@
 /** Reports a private or container bridge endpoint that the connecting host cannot reach. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
@@ -18,15 +18,19 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
-  description: joinSentences(
-    "Reports an Endpoint that probably works only inside the peer's own network.",
-    'This can be a container bridge address, or a private address in another datacenter.',
+  description: joinParagraphs(
+    joinSentences(
+      "Reports an Endpoint that probably works only inside the peer's own network.",
+      'The Endpoint is a private address in another datacenter, or the address of a container bridge.',
+    ),
     'The rule applies only if another host uses a public address for the same peer.',
   ),
-  rationale: joinSentences(
-    'A private address or a container bridge address is usually reachable only from within the same network.',
-    'A handshake that is sent from another datacenter is dropped, or reaches a different host with the same address.',
-    'The tunnel can still come up if the host with the private address starts the handshake.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Handshakes from another datacenter are dropped, or reach a different host with the same address.',
+      'A private or container bridge address usually works only inside its own network.',
+    ),
+    'The tunnel may still come up if the host with the private address starts the handshake.',
   ),
   remedy: 'Set Endpoint to the public address of the peer.',
   sources: ['RFC 1918, section 3', 'Measured with two nodes: Endpoint on one side only'],

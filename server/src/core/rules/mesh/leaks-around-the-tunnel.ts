@@ -1,6 +1,6 @@
 /** Reports `Table = off` when traffic for a node then bypasses the tunnel and takes the default route unencrypted. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
 import { hostEntity } from '../../model/entity.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
@@ -20,17 +20,23 @@ export default defineRule({
     'Reports Cassandra traffic that bypasses the tunnel because of `Table = off`.',
     'The address of the other node is in AllowedIPs, but no route sends that address into the tunnel.',
   ),
-  rationale: joinSentences(
-    'With `Table = off`, wg-quick creates no routes.',
-    'If a destination is outside the subnet of the WireGuard interface, its traffic then takes the default route.',
-    'This traffic bypasses the tunnel, so WireGuard does not encrypt it.',
-    "This happens even if the destination is in a peer's AllowedIPs.",
+  rationale: joinParagraphs(
+    'Cassandra traffic takes the default route instead of the tunnel, so WireGuard does not encrypt it.',
+    joinSentences(
+      'With `Table = off`, wg-quick creates no routes for AllowedIPs.',
+      'Only traffic for the subnet of the WireGuard interface enters the tunnel.',
+    ),
   ),
-  remedy: joinSentences(
-    'In the WireGuard file, add `PostUp = ip route add ADDRESS dev %i` to the [Interface] section.',
-    'Replace ADDRESS with the address of the other node. Keep `%i`, which stands for the interface name.',
-    'Alternatively, remove `Table = off`, so that wg-quick routes everything in AllowedIPs into the tunnel.',
-    'Be careful if AllowedIPs contains `0.0.0.0/0`, because the tunnel then becomes the default route of the host.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Add `PostUp = ip route add ADDRESS dev %i` to the [Interface] section.',
+      'Replace ADDRESS with the address of the other node.',
+      'Keep `%i`, which stands for the interface name.',
+    ),
+    joinSentences(
+      'Alternatively, remove `Table = off`, so that wg-quick routes everything in AllowedIPs into the tunnel.',
+      'Check AllowedIPs first, because `0.0.0.0/0` would make the tunnel the default route of the host.',
+    ),
   ),
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
@@ -113,12 +119,12 @@ PersistentKeepalive = 25
         message: joinSentences(
           msg`Host ${formatInterfaceName(iface)} will send traffic for [node|nodes] ${leaking} outside the tunnel,`,
           msg`unencrypted. With \`Table = off\`, no route sends ${addresses} into the tunnel.`,
-          'Add a route with a PostUp hook, or remove `Table = off`.',
+          'Add a route with a PostUp hook.',
         ),
         entities: [hostEntity(iface)],
         fixes: () => [
           {
-            title: 'Add PostUp hooks that route the addresses',
+            title: 'Add PostUp hooks that route Cassandra traffic into the tunnel',
             safe: false,
             edits: [
               insertLinesBelow(

@@ -1,6 +1,6 @@
 /** Reports two nodes in the same cluster and tunnel network that do not list each other as peers. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -23,16 +23,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'pair of Cassandra nodes without a tunnel',
-  description: joinSentences(
-    'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
-    'The rule applies only to nodes in the same cluster and the same WireGuard network.',
-    'The rule skips the pair if one of them sends the traffic through a third host, such as a gateway.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports two Cassandra nodes that do not list each other as WireGuard peers.',
+      'Both nodes must be in the same cluster and the same WireGuard network.',
+    ),
+    'The rule skips the pair if either node sends the traffic through a third host, such as a gateway.',
   ),
   rationale: joinSentences(
-    'Every node in a cluster connects to every other node for gossip, replication and streaming.',
-    'To communicate through the mesh, two nodes must list each other as peers or use a gateway.',
+    'The two nodes cannot communicate through the mesh.',
+    'Every Cassandra node must connect to every other node for gossip, replication and streaming.',
   ),
-  remedy: 'Add a [Peer] section on both sides, or route the addresses through a gateway.',
+  remedy: joinSentences(
+    'On each of the two nodes, add a [Peer] section for the other node.',
+    'Alternatively, route their traffic through a gateway.',
+  ),
   sources: [
     'Measured with three nodes: a peer that is not listed',
     'Cassandra: OutboundConnections, one set of connections to every peer',
@@ -172,7 +177,9 @@ PersistentKeepalive = 25
           missing.length > 50 ? [] : missing.flatMap(other => [interfaceTunnelEntity(iface, other), hostEntity(other)]),
         fixes: () => {
           const edits = missing.slice(0, 20).flatMap(other => addBothPeers(mesh, iface, other))
-          return edits.length > 0 ? [{ title: 'Add [Peer] sections on both sides', safe: false, edits }] : []
+          return edits.length > 0
+            ? [{ title: 'Add the missing [Peer] sections on both sides', safe: false, edits }]
+            : []
         },
       }
     }

@@ -1,6 +1,6 @@
 /** Reports AllowedIPs for which neither systemd-networkd nor netplan adds a route, so no packet enters the tunnel. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpPrefix,
   getAddressWidth,
@@ -49,24 +49,30 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'AllowedIPs entry without a route in systemd-networkd or netplan',
-  description: joinSentences(
-    'Reports an AllowedIPs entry that has no route into the tunnel.',
-    'Checks .netdev files and netplan tunnels.',
-    'A wide prefix such as `10.0.0.0/8` is reported only if it contains the address of a Cassandra node.',
-    'Other wide prefixes are skipped, because a routing daemon usually adds their routes.',
+  description: joinParagraphs(
+    'Reports an AllowedIPs entry that has no route into the tunnel. The rule checks .netdev and netplan files.',
+    joinSentences(
+      'A wide range such as `10.0.0.0/8` is reported only if it contains the address of a Cassandra node.',
+      'A routing daemon usually adds the routes for other wide ranges.',
+    ),
   ),
-  rationale: joinSentences(
-    'wg-quick adds routes for AllowedIPs. By default, systemd-networkd and netplan do not.',
-    'The handshake succeeds even without a route.',
-    'But if a destination is outside the subnet of the WireGuard interface, its traffic takes the default route.',
-    'WireGuard does not encrypt this traffic, and it usually does not arrive.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Without a route, traffic for addresses outside the subnet of the WireGuard interface takes the default route.',
+      'WireGuard does not encrypt this traffic, and it usually does not arrive.',
+      'The handshake still succeeds.',
+    ),
+    'Unlike wg-quick, systemd-networkd and netplan add no routes for AllowedIPs by default.',
   ),
-  remedy: joinSentences(
-    'Add the missing route, as `routes` in netplan or as a [Route] section in the .network file of systemd-networkd.',
+  remedy: joinParagraphs(
+    'Add the missing route:',
+    bulletList('netplan: add `routes` to the tunnel.', 'systemd-networkd: add a [Route] section to the .network file.'),
+    joinSentences(
+      'With systemd 250 or later, `RouteTable=main` in the .netdev file adds routes for all AllowedIPs.',
+      "Do not use it if an entry, such as `0.0.0.0/0`, contains a peer's Endpoint address.",
+      'The encrypted packets would loop back into the tunnel.',
+    ),
     'If another program adds the route, suppress the finding.',
-    'With systemd 250 or later, `RouteTable=main` in the .netdev file adds a route for every AllowedIPs entry.',
-    "That option is unsafe if an entry, such as `0.0.0.0/0`, contains a peer's Endpoint address.",
-    'The encrypted packets would loop back into the tunnel.',
   ),
   sources: [
     'Measured with netplan 0.106: the generated files have no RouteTable= and only the listed routes',
@@ -91,10 +97,12 @@ AllowedIPs=10.20.1.12/32
           msg`Host ${formatInterfaceName(iface)} will not send traffic for ${prefixes.map(formatIpPrefix)} into the`,
           msg`tunnel, because ${managed.tool} adds no routes for AllowedIPs.`,
           managed.tool === 'netplan'
-            ? 'Add `routes` to the tunnel.'
-            : 'Add [Route] sections to the .network file, or set `RouteTable=main` in [WireGuard] (systemd 250+).',
+            ? 'Add `routes` to the tunnel in the netplan file.'
+            : 'Add [Route] sections to the .network file.',
         ),
-        related: unrouted.slice(1, 21).map(({ span }) => ({ span, message: 'another entry without a route' })),
+        related: unrouted
+          .slice(1, 21)
+          .map(({ span }) => ({ span, message: 'another AllowedIPs entry without a route' })),
         entities: [hostEntity(iface)],
         cause: managed.tool,
         fixes: () => createRouteFixes(iface, prefixes),
@@ -144,5 +152,5 @@ function createRouteFixes(iface: MeshInterface, prefixes: readonly IpPrefix[]): 
       ? (span.file.text.endsWith('\n') ? '' : '\n') +
         destinations.map(to => `\n[Route]\nDestination=${to}\nScope=link\n`).join('')
       : (needsKey ? `\n${indent}routes:` : '') + destinations.map(formatItem).join('')
-  return [{ title: 'Add the missing routes', safe: false, edits: [{ span, newText }] }]
+  return [{ title: 'Add the missing routes into the tunnel', safe: false, edits: [{ span, newText }] }]
 }

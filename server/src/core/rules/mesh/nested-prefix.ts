@@ -1,6 +1,6 @@
 /** Reports an AllowedIPs prefix that lies inside a wider prefix of another peer. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, getAddressWidth, type IpPrefix, PrefixTable, prefixContains } from '../../ip/ip-network.ts'
 import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -14,21 +14,24 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard prefix inside a wider prefix of another peer',
-  description: joinSentences(
-    'Reports an AllowedIPs prefix that lies inside a wider prefix of another peer.',
-    'For example, one peer has 10.30.5.0/24 and another has 10.30.0.0/16.',
-    'The rule ignores default routes such as 0.0.0.0/0.',
-    "It also ignores a /32 or /128 for the peer's own address.",
+  title: 'AllowedIPs range inside a wider range of another peer',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports an AllowedIPs range that is inside a wider range of another peer.',
+      'For example, one peer has `10.30.5.0/24` and another has `10.30.0.0/16`.',
+    ),
+    "The rule ignores default routes such as `0.0.0.0/0`. It also ignores a /32 or /128 for the peer's own address.",
   ),
-  rationale: joinSentences(
-    'WireGuard always uses the most specific prefix.',
-    'Suppose that peer A has 10.30.5.0/24 and peer B has 10.30.0.0/16.',
-    'Traffic to 10.30.5.0/24 goes only to A, even while A is down.',
-    'Packets from that network are dropped if they arrive through B.',
-    'This is harmless unless you rely on B for failover.',
+  rationale: joinParagraphs(
+    'Overlapping AllowedIPs ranges do not provide failover, because WireGuard always uses the most specific range.',
+    joinSentences(
+      'Suppose that peer A has `10.30.5.0/24` and peer B has `10.30.0.0/16`.',
+      'Traffic to `10.30.5.0/24` goes only to A, even if A is down.',
+      'Packets from that network are dropped if they arrive through B.',
+    ),
   ),
-  remedy: 'No change is needed if the overlap is intended. Otherwise, give the peers prefixes that do not overlap.',
+  remedy:
+    'If the overlap is intended, no change is needed. Otherwise, give the peers AllowedIPs ranges that do not overlap.',
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: /24 on one peer and /32 on another',
@@ -94,12 +97,12 @@ function createViolation({ peer, allowed }: PeerRoute, wider: PeerRoute): Violat
   return {
     span: allowed.entry.span,
     message: joinSentences(
-      msg`Prefix ${inner} of ${innerPeer} lies inside prefix ${outer} of ${outerPeer}.`,
+      msg`AllowedIPs range ${inner} of ${innerPeer} is inside range ${outer} of ${outerPeer}.`,
       msg`Traffic for ${inner} goes only to ${innerPeer}, and will not fail over to`,
       msg`${outerPeer} if ${innerPeer} is down.`,
       'No change is needed if this is intended.',
     ),
-    related: [{ span: wider.allowed.entry.span, message: 'the wider prefix' }],
+    related: [{ span: wider.allowed.entry.span, message: 'the wider AllowedIPs range' }],
     entities: [ipPrefixEntity(peer.iface.file, inner)],
     relatedEntities: [peerEntity(peer.iface.file, peer.section)],
   }

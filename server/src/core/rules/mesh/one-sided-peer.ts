@@ -22,13 +22,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer that is listed on only one side',
-  description: 'Reports two hosts where the first lists the second as a peer, but the second does not list the first.',
-  rationale: joinSentences(
-    'A host ignores handshakes from public keys that its own file does not list.',
-    'On the host that sends the handshakes, `wg show` reports bytes sent and none received.',
-    'Neither side shows an error.',
+  description: joinSentences(
+    'Reports a peer that is listed in only one direction.',
+    'For example, db1 has a [Peer] section for db2, but db2 has none for db1.',
   ),
-  remedy: 'Add the missing [Peer] section on the other host, or delete the one-sided section.',
+  rationale: joinSentences(
+    'The tunnel never comes up, and neither side shows an error.',
+    'A host ignores handshakes from peers that it does not list.',
+    'On the sending host, `wg show` reports bytes sent but none received.',
+  ),
+  remedy: joinSentences(
+    'Add the missing [Peer] section on the other host.',
+    'If you do not need the tunnel, delete the existing section instead.',
+  ),
   errorMessages: ['Received invalid initiation message'],
   sources: ['Measured with three nodes: if A lists B but B does not list A, there is no handshake and no error'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],

@@ -4,7 +4,7 @@
  * After a restart, the side without an Endpoint must wait until the initiator has traffic to send.
  */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
@@ -21,13 +21,17 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard tunnel with an Endpoint on one side and no keepalive',
   description: 'Reports a tunnel where only one side has an Endpoint, and that side sends no keepalives.',
-  rationale: joinSentences(
-    'Suppose that only host A has an Endpoint.',
-    'Host B then learns the address of host A from incoming packets, and forgets that address when it restarts.',
-    'After the restart, host B cannot use the tunnel until the next packet arrives.',
-    'With PersistentKeepalive on host A, that packet arrives soon.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'After a restart, the host without an Endpoint line cannot use the tunnel until its peer sends a packet.',
+      "The host learns the peer's address only from incoming packets.",
+    ),
+    'If the peer sends keepalives, that packet arrives soon.',
   ),
-  remedy: 'Set `PersistentKeepalive = 25` on the side that has the Endpoint, or set an Endpoint on both sides.',
+  remedy: joinSentences(
+    'Add `PersistentKeepalive = 25` to the [Peer] section that has the Endpoint line.',
+    'Alternatively, set an Endpoint on both sides.',
+  ),
   sources: [
     'Measured with two nodes: with one Endpoint, 0 of 3 packets arrive; with a keepalive, a restart costs 0.0 s',
   ],

@@ -18,20 +18,20 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'WireGuard prefix that contains no node',
+  title: 'AllowedIPs range that contains no node',
   description: joinSentences(
-    'Reports an AllowedIPs prefix in the WireGuard file of a Cassandra node, if no known machine has an address in',
-    'that prefix.',
-    'Foretell knows your Cassandra nodes and every machine whose WireGuard file it checks, such as a gateway.',
+    'Reports an AllowedIPs range that contains no known machine.',
+    'The rule checks only the WireGuard files of Cassandra nodes.',
+    'Foretell knows your Cassandra nodes and every machine whose WireGuard file it reads, such as a gateway.',
   ),
   rationale: joinSentences(
-    'WireGuard routes every prefix in AllowedIPs into the tunnel and accepts packets from it.',
-    'A prefix that contains no node may be left over from a removed node.',
-    'Other machines with an address in the prefix can reach the node, if the peer forwards their traffic.',
+    'Unknown machines in the AllowedIPs range can reach the node, if the peer forwards their traffic.',
+    'WireGuard accepts packets from every address in AllowedIPs.',
+    'The range may belong to a node that was removed.',
   ),
   remedy: joinSentences(
-    'If the prefix is not needed, remove it from AllowedIPs.',
-    'If hosts of your mesh use the prefix, add their configuration files to the directory that Foretell checks.',
+    'If the range is not needed, remove it from AllowedIPs.',
+    'If hosts of your mesh use the range, add their configuration files to the directory that Foretell checks.',
   ),
   sources: [
     'Linux: drivers/net/wireguard/allowedips.c',
@@ -94,10 +94,10 @@ PersistentKeepalive = 25
           yield {
             span: entry.span,
             message: joinSentences(
-              msg`Prefix ${formatIpPrefix(prefix)} contains no node of this mesh.`,
-              msg`The prefix may give unknown machines unwanted access to node ${formatInterfaceName(iface)}`,
+              msg`AllowedIPs range ${formatIpPrefix(prefix)} contains no node of this mesh.`,
+              msg`Unknown machines in that range may be able to reach node ${formatInterfaceName(iface)}`,
               'through this peer.',
-              'Remove the prefix from AllowedIPs if it is not needed.',
+              'Remove the range if it is not needed.',
             ),
             entities: [ipPrefixEntity(iface.file, formatIpPrefix(prefix))],
             relatedEntities: [hostEntity(iface)],

@@ -20,8 +20,8 @@ export default defineRule({
   description:
     'Reports a tunnel that has different preshared keys on its two sides, or a preshared key on only one side.',
   rationale: joinSentences(
-    'Both sides mix the preshared key into the handshake.',
-    'If the keys differ, or only one side has a key, the handshake never completes. Neither side reports the reason.',
+    'The tunnel never comes up, and neither side reports the reason.',
+    'The handshake completes only if both sides use the same preshared key, or both use none.',
   ),
   remedy: 'Set the same PresharedKey on both sides, or remove it from both.',
   errorMessages: ['Received invalid response message'],

@@ -16,14 +16,11 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peers with the same endpoint',
-  description: joinSentences(
-    'Reports two different peers in one WireGuard file that have the same Endpoint (address and port).',
-    'Peers count as different if their public keys differ.',
-  ),
+  description:
+    'Reports two peers in one WireGuard file that have the same Endpoint (address and port) but different public keys.',
   rationale: joinSentences(
+    'Handshakes for one of the two peers are dropped.',
     'Only one WireGuard interface can listen on an address and UDP port, and that interface has only one key.',
-    'If two peers have the same address and port, only one can respond, and handshakes for the other are dropped.',
-    'Two hosts behind the same router each need their own forwarded port.',
   ),
   remedy: joinSentences(
     'If one Endpoint was copied by mistake, correct it.',
@@ -96,7 +93,7 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
       span: peer.endpoint!.span,
       message: joinSentences(
         msg`The [Peer] sections for ${peerName} and ${otherName} have the same endpoint, ${endpointKey}.`,
-        'Only one host can receive packets at this endpoint, so only one of the two peers can respond.',
+        'Only one of the two peers can respond there.',
         'Correct the wrong Endpoint. If the hosts are behind one router, forward a separate port to each host.',
       ),
       related: [{ span: other.endpoint!.span, message: msg`the endpoint of ${otherName}` }],

@@ -1,6 +1,6 @@
 /** Reports two hosts that have the same WireGuard private key. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -18,13 +18,12 @@ export default defineRule({
   title: 'same WireGuard private key on two hosts',
   description: 'Reports two different hosts that have the same PrivateKey.',
   rationale: joinSentences(
-    'Peers identify a host by its key.',
-    'If two hosts share a key, each peer sends to whichever host contacted it last.',
-    'The two hosts then keep taking the tunnel from each other.',
+    'The two hosts keep taking the tunnel from each other.',
+    'Peers identify a host by its key, so each peer sends to whichever host contacted it last.',
   ),
-  remedy: joinSentences(
+  remedy: numberedList(
     'Generate a new private key for one of the two hosts.',
-    'Then, on all of its peers, update PublicKey in the [Peer] section for that host.',
+    'On all peers of that host, set PublicKey to its new public key.',
   ),
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
   supersededBy: supersededByUnmatchedPeer,

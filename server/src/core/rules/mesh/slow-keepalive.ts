@@ -1,6 +1,6 @@
 /** Reports a keepalive interval that is too long for NAT, and missing keepalives between Cassandra nodes. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
@@ -16,18 +16,27 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'missing or slow WireGuard keepalive',
-  description: joinSentences(
-    'Reports a PersistentKeepalive of 30 seconds or more on a host that may be behind NAT.',
-    'Foretell suspects NAT when a peer has no Endpoint for that host.',
-    'The rule also reports a missing keepalive between two Cassandra nodes.',
+  description: joinParagraphs(
+    'Reports two problems with PersistentKeepalive:',
+    bulletList(
+      joinSentences(
+        'The interval is 30 seconds or more on a host that may be behind NAT.',
+        'Foretell suspects NAT if the peer has no Endpoint for that host.',
+      ),
+      'A tunnel between two Cassandra nodes has no keepalive.',
+    ),
   ),
-  rationale: joinSentences(
-    'A NAT router can forget a connection that is idle for 30 s.',
-    'A host behind that router is then unreachable until the host sends a packet, such as a keepalive.',
-    'Keepalives also help without NAT, because they restore the tunnel immediately after a host restarts.',
-    'Without keepalives, the peers can take up to 16 s to notice the restart and reconnect.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A host behind NAT may become unreachable until it sends its next packet.',
+      'A NAT router can forget a connection after 30 idle seconds.',
+    ),
+    joinSentences(
+      'Keepalives also help without NAT.',
+      'After a host restarts, its tunnels come up immediately with keepalives, but take up to 16 seconds without them.',
+    ),
   ),
-  remedy: 'Set `PersistentKeepalive = 25`.',
+  remedy: 'Set `PersistentKeepalive = 25` in the [Peer] section.',
   sources: [
     'Linux: nf_conntrack_udp_timeout, 30 s, and nf_conntrack_udp_timeout_stream, 120 s',
     'Measured with two nodes behind NAT: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
@@ -107,10 +116,12 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
     message: joinSentences(
       msg`Host ${localName} sends a keepalive only every ${String(interval)} s,`,
       'but a NAT router can forget an idle connection after 30 s.',
-      msg`Host ${remoteName}, which has no Endpoint for this tunnel, may then be unable to reach ${localName}.`,
+      msg`Host ${remoteName} may then be unable to reach ${localName}.`,
       msg`On ${localName}, set PersistentKeepalive to \`25\`.`,
     ),
-    related: [{ span: reverse.section.header, message: 'no Endpoint here' }],
+    related: [
+      { span: reverse.section.header, message: msg`no Endpoint for host ${localName}, which may be behind NAT` },
+    ],
     entities: [interfaceTunnelEntity(iface, remote)],
     fixes: () => [
       { title: 'Set PersistentKeepalive to 25', safe: true, edits: [replaceSpan(setting.valueSpan, '25')] },
@@ -135,7 +146,7 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
     message: joinSentences(
       msg`Node ${formatInterfaceName(iface)} sends no keepalives to this peer.`,
       'After the node restarts, its tunnels without a keepalive may take 16 s to come up.',
-      'Set `PersistentKeepalive = 25` so that WireGuard contacts the peer as soon as the interface is up.',
+      'Set `PersistentKeepalive = 25` to reconnect immediately.',
     ),
     related: rest
       .slice(0, 20)

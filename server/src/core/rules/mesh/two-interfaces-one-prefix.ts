@@ -1,6 +1,6 @@
 /** Reports two WireGuard interfaces of one host that need the same route. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, getIpPrefixMapKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
 import { hostEntity, ipPrefixEntity } from '../../model/entity.ts'
 import type { MeshHost, MeshInterface } from '../../model/mesh/mesh.ts'
@@ -18,16 +18,20 @@ export default defineRule({
   versions: 'all',
   title: 'same route on two WireGuard interfaces of a host',
   description: joinSentences(
-    'Reports a Cassandra node where two WireGuard interfaces need a route for the same prefix in one routing table.',
-    'The prefix can come from Address or from AllowedIPs.',
+    'Reports two WireGuard interfaces of a Cassandra node that route the same network in the same routing table.',
+    'The network comes from Address or from AllowedIPs.',
   ),
-  rationale: joinSentences(
-    'When wg-quick starts an interface, it adds routes for AllowedIPs.',
-    'If such a route already exists, wg-quick fails and removes the interface.',
-    'One of the two interfaces can therefore be missing after a reboot.',
-    'A duplicate subnet in Address causes no error, but only one interface gets the traffic for that subnet.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'One of the two interfaces may be missing after a reboot.',
+      'wg-quick adds a route for each AllowedIPs range, and removes the interface if that route already exists.',
+    ),
+    'The same subnet in two Address lines causes no error, but only one interface gets its traffic.',
   ),
-  remedy: 'Give each interface its own networks, or set `Table = off` on one interface and add its routes yourself.',
+  remedy: joinSentences(
+    'Give each interface its own networks.',
+    'Alternatively, set `Table = off` on one interface and add its routes yourself.',
+  ),
   errorMessages: ['RTNETLINK answers: File exists'],
   sources: [
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
@@ -134,7 +138,7 @@ function checkRoutePair(host: MeshHost, existing: Route, route: Route): Violatio
       msg`On host ${host}, this interface and interface ${other.iface.interfaceName} both route ${destination}.`,
       failsToStart
         ? 'If this interface starts second, it will fail with "File exists", and wg-quick will remove it.'
-        : 'All packets for this prefix will go to only one of the two interfaces.',
+        : 'All packets for this network will go to only one of the two interfaces.',
       'Give each interface its own networks.',
     ),
     related: [{ span: other.span, message: msg`the same route on interface ${other.iface.interfaceName}` }],

@@ -20,8 +20,8 @@ export function downgradeIfPeerUncertain(violation: Violation, ...peers: readonl
     certainty: 'advice',
     message: joinSentences(
       violation.message,
-      "(Foretell cannot read the PrivateKey of at least one of these hosts from that host's WireGuard file.",
-      'The [Peer] sections were matched by address, endpoint or comment instead, so this finding may be wrong.)',
+      "(This finding may be wrong. Foretell cannot read at least one host's PrivateKey,",
+      'so peers were matched by address, endpoint or comment.)',
     ),
   }
 }

@@ -25,15 +25,15 @@ export default defineRule({
   versions: 'all',
   title: 'AllowedIPs entries that can be merged',
   description: joinSentences(
-    'Reports a [Peer] section where one wider prefix can replace 8 or more prefixes in AllowedIPs.',
-    'For example, `10.30.0.0/21` covers exactly the 8 prefixes from `10.30.0.0/24` to `10.30.7.0/24`.',
+    'Reports a [Peer] section where one wider range can replace 8 or more AllowedIPs ranges.',
+    'For example, `10.30.0.0/21` covers exactly the 8 ranges from `10.30.0.0/24` to `10.30.7.0/24`.',
   ),
   rationale: joinSentences(
     'A long AllowedIPs list works, but it is hard to read and to maintain.',
-    'wg-quick also adds a separate route for each prefix outside the subnet of the interface.',
-    'One wider prefix covers the same addresses with one entry and one route.',
+    'wg-quick also adds a separate route for each range outside the subnet of the interface.',
+    'One wider range needs only one route.',
   ),
-  remedy: 'Replace the prefixes with the single wider prefix that the finding shows.',
+  remedy: 'Replace the AllowedIPs ranges with the single wider range that the finding shows.',
   sources: [
     'digitalis.io: Meshing with Cassandra, summarized prefixes on gateways',
     'Measured with wireguard-tools 1.0.20210914: one ip route for each prefix',
@@ -88,15 +88,15 @@ PersistentKeepalive = 25
           yield {
             span: settings[0]!.valueSpan,
             message: joinSentences(
-              msg`This peer has ${count} prefixes in AllowedIPs that together equal ${formatIpPrefix(summary)}.`,
-              'Replace them with that one prefix.',
+              msg`This peer has ${count} AllowedIPs ranges that together equal ${formatIpPrefix(summary)}.`,
+              'Replace them with that one range.',
             ),
             entities: [ipPrefixEntity(iface.file, formatIpPrefix(summary))],
             fixes: () => {
               const rest = prefixes.filter(prefix => !prefixContains(summary, prefix)).map(formatIpPrefix)
               return [
                 {
-                  title: `Replace the prefixes with ${formatIpPrefix(summary)}`,
+                  title: `Merge the AllowedIPs ranges into ${formatIpPrefix(summary)}`,
                   safe: false,
                   edits: [
                     replaceSpan(settings[0]!.valueSpan, [...rest, formatIpPrefix(summary)].join(', ')),

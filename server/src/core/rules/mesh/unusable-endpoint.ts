@@ -2,7 +2,7 @@
  * Reports an endpoint that is the local host, is not a host address, or lies inside the tunnel that it should carry.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import {
   classifyIpAddress,
   formatIpAddress,
@@ -25,16 +25,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unreachable WireGuard endpoint',
-  description: joinSentences(
-    'Reports an Endpoint that cannot lead to the peer.',
-    'This includes an unspecified address (0.0.0.0 or ::), a multicast or broadcast address, an address of this host,',
-    'and an address inside the tunnel.',
-    'A loopback address is not reported if the file mentions a forwarder, such as udp2raw or socat.',
+  description: joinParagraphs(
+    'Reports an Endpoint address that cannot lead to the peer:',
+    bulletList(
+      'The unspecified address, `0.0.0.0` or `::`.',
+      'A multicast or broadcast address.',
+      'An address of the host itself.',
+      'An address inside the tunnel.',
+    ),
+    'A loopback address is not reported if the WireGuard file mentions a forwarder, such as udp2raw or socat.',
   ),
   rationale: joinSentences(
-    'wg accepts any address as an endpoint.',
-    'Packets to an unspecified, loopback or multicast address, or to an address of the host itself, reach no peer.',
-    'If the endpoint is inside a network of the tunnel, the encrypted packets are routed back into the tunnel.',
+    'Packets to this Endpoint never reach the peer, but wg accepts the address without an error.',
+    'If the address is inside the tunnel, the encrypted packets are routed back into the tunnel.',
   ),
   remedy: 'Set Endpoint to the address that the peer has outside the tunnel.',
   sources: [

@@ -1,6 +1,6 @@
 /** Reports an endpoint port on which the peer does not listen. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { getInventoryHost, listOwnAddresses } from '../../model/mesh/mesh-interfaces.ts'
@@ -20,17 +20,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard endpoint port that the peer does not listen on',
-  description: joinSentences(
-    "Reports an Endpoint port that differs from the peer's ListenPort.",
-    'Also reports an Endpoint for a peer that has no fixed ListenPort.',
-    'A different port can be correct if a router forwards that port, so the rule reports only likely mistakes.',
-    'For example, the rule reports a host that connects to port 51821 while the other hosts connect to the ListenPort,',
-    '51820, at the same address.',
+  description: joinParagraphs(
+    joinSentences(
+      "Reports an Endpoint port that differs from the peer's ListenPort.",
+      'Also reports an Endpoint for a peer that has no fixed ListenPort.',
+    ),
+    joinSentences(
+      'A different port is correct if a router forwards it, so the rule reports only likely mistakes.',
+      'For example, one host uses port 51821, but the other hosts use ListenPort 51820 at the same address.',
+    ),
   ),
-  rationale: joinSentences(
-    'Packets to the wrong port do not reach the peer.',
-    'The mistake can stay hidden, because the tunnel works if the peer connects first.',
-    'However, the tunnel fails when the host with the wrong Endpoint restarts.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The tunnel fails when the host with the wrong Endpoint port restarts.',
+      'Until then, the mistake may stay hidden, because the tunnel works if the peer connects first.',
+    ),
     'A peer without ListenPort picks a new random port at every start.',
   ),
   remedy: 'Use the ListenPort of the peer in Endpoint. If the peer has no ListenPort, set one.',
@@ -179,7 +183,7 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
     fixes: () =>
       port === 0
         ? []
-        : [{ title: `Change the port to ${port}`, safe: false, edits: [replaceSpan(portSpan, String(port))] }],
+        : [{ title: `Change the Endpoint port to ${port}`, safe: false, edits: [replaceSpan(portSpan, String(port))] }],
   }
 }
 

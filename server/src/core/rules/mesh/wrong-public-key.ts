@@ -1,6 +1,6 @@
 /** Reports a [Peer] section that describes a known host but does not have that host's public key. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { replaceSpan } from '../line-edits.ts'
@@ -14,19 +14,19 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard peer with the wrong public key',
   description: joinSentences(
-    'Reports a [Peer] section with the wrong PublicKey for its host.',
-    'The section is reported only if Foretell can tell which host the section describes.',
+    'Reports a [Peer] section that has the wrong PublicKey.',
+    'The rule applies only if Foretell can tell which host the section describes.',
   ),
-  rationale: joinSentences(
-    'A handshake is encrypted for the key in the [Peer] section.',
-    'If that key is wrong, the other host cannot read the handshake and silently drops it.',
-    'This happens when a key is rotated on only one side, or when the private key is pasted instead of the public key.',
+  rationale: joinParagraphs(
+    'The other host silently drops the handshake, which is encrypted for the wrong key.',
+    'This happens when a key is rotated on only one side, or when a private key is pasted into PublicKey.',
   ),
-  remedy: joinSentences(
-    'Set PublicKey to the public key of the other host.',
-    "The command `wg pubkey` computes the public key from that host's PrivateKey.",
-    'If a private key was pasted into PublicKey, that key is no longer secret.',
-    'In that case, generate a new private key for the host that uses it.',
+  remedy: joinParagraphs(
+    "Set PublicKey to the public key of the other host. `wg pubkey` computes it from that host's PrivateKey.",
+    joinSentences(
+      'If a private key was pasted into PublicKey, that key is no longer secret.',
+      'Generate a new private key for the host that uses it.',
+    ),
   ),
   errorMessages: ['Received packet with invalid mac1'],
   sources: [
@@ -71,7 +71,7 @@ PersistentKeepalive = 25
             ? []
             : [
                 {
-                  title: `Use the public key of ${remoteName}`,
+                  title: `Set PublicKey to the public key of ${remoteName}`,
                   safe: true,
                   edits: [replaceSpan(span, intended.publicKey)],
                 },
