@@ -1,6 +1,6 @@
 /** Reports files that give a running node another cluster name, partitioner, token count, datacenter or rack. */
 import { checkSavedFact, type SavedStateConflict } from '../../changes/saved-state.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -18,22 +18,31 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'running node that will fail its next restart',
-  description: joinSentences(
-    'Reports a running node that uses one value for a setting, while its configuration files have another value.',
-    'The rule checks the cluster name, partitioner, number of tokens, datacenter and rack.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a running node whose cluster name, partitioner, number of tokens,',
+      'datacenter or rack differs from its configuration files.',
+    ),
     'The running values come from output that you saved, such as `nodetool status`.',
   ),
-  rationale: joinSentences(
-    'When a node joins, it saves its cluster name, partitioner, number of tokens, datacenter and rack.',
-    'If you then change one of these settings, the next restart usually fails, maybe months later.',
-    'On Cassandra 5.0, a changed partitioner is worse, because the node starts without its data.',
-    'Do not force a node to start in another rack or datacenter, because Cassandra will not move the data.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The next restart of the node usually fails, maybe months later.',
+      'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins,',
+      'and checks them at startup.',
+    ),
+    'On Cassandra 5.0, a changed partitioner is worse: the node starts without its data.',
   ),
-  remedy: joinSentences(
-    'Change the reported setting back to the value that the running node uses.',
-    'The setting is in cassandra.yaml, or in a snitch file such as cassandra-rackdc.properties.',
-    'If you do need another datacenter, rack or number of tokens, decommission the node.',
-    'Then add it again as a new, empty node.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Restore the value that the running node uses,',
+      'in cassandra.yaml or in a snitch file such as cassandra-rackdc.properties.',
+    ),
+    joinSentences(
+      'If you need another datacenter, rack or number of tokens, decommission the node.',
+      'Then add it again as a new, empty node.',
+    ),
+    'Do not force a node to start in another rack or datacenter, because Cassandra will not move the data.',
   ),
   errorMessages: [
     'Saved cluster name … != configured name …',
@@ -98,7 +107,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
           span: conflict.span ?? node.span,
           effect: effects[conflict.reaction],
           message: describeConflict(node, conflict),
-          related: conflict.previousSpan ? [{ span: conflict.previousSpan, message: 'the running value' }] : [],
+          related: conflict.previousSpan ? [{ span: conflict.previousSpan, message: 'value on the running node' }] : [],
           entities: [getEntity(node, conflict)],
           relatedEntities: [node],
           fixes: () => createFixes(node, conflict),
@@ -159,14 +168,14 @@ function describeConflict(node: Node, { fact, saved, configured, reaction }: Sav
       return joinSentences(
         msg`Node ${node}`,
         difference,
-        'This version ignores the new value on a node that has joined.',
+        'This Cassandra version ignores the value in the files after a node has joined.',
         remedy,
       )
     case 'accepted':
       return joinSentences(
         msg`Node ${node}`,
         difference,
-        'The startup check is disabled, so the next restart will move the node without moving any data.',
+        `The startup check is disabled, so the next restart will change the node's ${fact} without moving any data.`,
         remedy,
       )
   }

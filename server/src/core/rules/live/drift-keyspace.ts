@@ -1,6 +1,6 @@
 /** Reports differences between the keyspaces of the CQL files and those of the running cluster. */
 import { formatKeyspaceReplication, listReplicationFactorChanges } from '../../changes/changed-factors.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -15,21 +15,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'keyspace that differs from the running cluster',
-  description: joinSentences(
-    'Reports a keyspace whose replication in the CQL files differs from the running cluster.',
-    'Also reports a keyspace that exists only in the files or only in the cluster.',
-    'Uses output that you saved from the cluster.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a keyspace whose replication in your CQL files differs from output that you saved',
+      'from the running cluster.',
+    ),
+    'Also reports a keyspace that exists only in the CQL files, or only in the cluster.',
   ),
-  rationale: joinSentences(
-    'The files give a wrong picture of which failures the cluster tolerates.',
-    'A new cluster that is built from the files will differ from this one.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The cluster may not tolerate the failures that your CQL files suggest.',
+      'A cluster that you rebuild from these files will also be different.',
+    ),
     'Editing `CREATE KEYSPACE IF NOT EXISTS` does not change an existing keyspace.',
   ),
-  remedy: joinSentences(
-    'If the cluster is right, put its replication in the file.',
-    'If the file is right, change the replication in the cluster.',
-    'That change takes several steps, because new replicas are empty until you repair them.',
-    '`foretell plan change-factor` or `foretell plan change-strategy` lists the steps.',
+  remedy: joinParagraphs(
+    'If the running cluster is right, copy its replication into the CQL file.',
+    joinSentences(
+      'If the CQL file is right, follow the steps of `foretell plan change-factor` or `foretell plan change-strategy`.',
+      'Changing the replication is not enough, because new replicas are empty until you repair them.',
+    ),
   ),
   sources: ['Measured: system_schema.keyspaces and nodetool describecluster, 3.11.19 to 6.0-alpha2'],
   invalid: `
@@ -97,7 +102,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         effect: 'informs',
         message: joinSentences(
           `Keyspace ${code(keyspace)} exists in the running cluster, but no CQL file creates it.`,
-          'A cluster that is rebuilt from the files will lack it.',
+          'If you rebuild the cluster from these files, the keyspace will be missing.',
         ),
         entities: [keyspace],
       }
@@ -124,11 +129,11 @@ function* compareReplication(keyspace: Keyspace, running: Keyspace): Iterable<Vi
     message: joinSentences(
       msg`Keyspace ${code(keyspace)} has the replication ${code(inCluster || 0)} in the running cluster,`,
       `but ${code(inFile || 0)} in this file.`,
-      'Simulations use the running replication.',
+      "Foretell simulates with the cluster's replication.",
       'If the cluster is right, update the file.',
       'Otherwise, use `foretell plan` to change the replication safely.',
     ),
-    related: [{ span: running.statement, message: 'the running replication' }],
+    related: [{ span: running.statement, message: 'replication in the running cluster' }],
     entities: [keyspace],
     fixes: () => createFixes(keyspace),
   }
@@ -143,5 +148,11 @@ function createFixes(keyspace: Keyspace): readonly Fix[] {
     ({ key, value }) => `${quote(key.value)}: ${/^\d+$/.test(value.value) ? value.value : quote(value.value)}`,
   )
   const text = `{${[`'class': ${quote(record.strategy.value)}`, ...options].join(', ')}}`
-  return [{ title: 'Use the replication of the running cluster', safe: false, edits: [replaceSpan(map.span, text)] }]
+  return [
+    {
+      title: "Copy the running cluster's replication into this file",
+      safe: false,
+      edits: [replaceSpan(map.span, text)],
+    },
+  ]
 }

@@ -1,5 +1,5 @@
 /** Reports a node that has files but is not a member of the running cluster. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listNonMembers } from '../../model/observed/cluster-membership.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -13,16 +13,22 @@ export default defineRule({
   title: 'configured node that is not a member of the running cluster',
   description: joinSentences(
     'Reports a node that has configuration files, but is not in the running cluster.',
-    'Uses saved output that lists all nodes, such as that of `nodetool status`.',
+    'The rule needs saved output that lists all nodes, such as `nodetool status`.',
   ),
-  rationale: joinSentences(
-    'The node holds no replicas, so the cluster tolerates fewer failures than the files suggest.',
-    'The node may not have joined yet, may have been removed, or may have formed its own cluster.',
-    'If it is listed as a seed, other nodes cannot use it to find the cluster.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The cluster tolerates fewer failures than your files suggest, because the missing node holds no replicas.',
+      'If it is a seed, other nodes cannot find the cluster through it.',
+    ),
+    'The node may be new, may have been removed, or may have formed its own cluster.',
   ),
-  remedy: joinSentences(
-    'Delete the files if the node was removed. If it is about to join, give it `state: new` in foretell.yaml.',
-    'If it is running, run `nodetool status` on this node and on the other nodes. Compare the outputs.',
+  remedy: joinParagraphs(
+    'The fix depends on the node:',
+    bulletList(
+      'If it was removed, delete its configuration files.',
+      'If it is about to join, give it `state: new` in foretell.yaml.',
+      'If it is running, compare `nodetool status` on this node and on the other nodes.',
+    ),
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
   invalid: `

@@ -11,15 +11,17 @@ export default defineRule({
   versions: 'all',
   title: 'running node without configuration files',
   description: joinSentences(
-    'Reports nodes of the running cluster whose configuration files are missing from the folder that you check.',
-    'The rule applies only if the folder has the files of at least one other node in the same cluster.',
+    'Reports a node of the running cluster that has no configuration files in the checked folder.',
+    'The rule applies only if that folder has files for another node of the same cluster.',
   ),
   rationale: joinSentences(
-    'The settings of such a node are not checked, and a change that is rolled out from these files will miss it.',
-    'A node that is down and has no files may be a former member that was never removed.',
+    'Changes that you roll out from your files will miss the node, and Foretell cannot check its settings.',
+    'If the node is down, it may be a former member that nobody removed.',
   ),
-  remedy:
-    'Add the files of the node. If the node is gone for good, remove it from the cluster with `nodetool removenode`.',
+  remedy: joinSentences(
+    'Add the configuration files of the node.',
+    'If the node is permanently gone, remove it with `nodetool removenode`.',
+  ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
   invalid: `
 #- cluster: 1x2
@@ -63,7 +65,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
       effect: nodes.length < declared.length ? 'breaks-later' : 'informs',
       message: joinSentences(
         msg`[Node|Nodes] ${nodes} [is|are] in the running cluster, but [has|have] no configuration files here.`,
-        msg`Changes that are rolled out from these files will miss ${nodes.length === 1 ? 'it' : 'them'}.`,
+        msg`Changes that you roll out from these files will miss ${nodes.length === 1 ? 'it' : 'them'}.`,
         'Add the missing files.',
       ),
       related: nodes.slice(1, 20).map(({ span }) => ({ span, message: 'another node without files' })),

@@ -2,7 +2,7 @@
 
 import { getSettingActivation } from '../../catalog/setting-activation.ts'
 import { acceptsSetting, getLatestSettingName } from '../../catalog/settings-catalog.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
@@ -24,22 +24,28 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'setting that differs on the running node',
-  description: joinSentences(
-    'Reports a setting whose value in cassandra.yaml differs from the running node.',
-    'The running value comes from output that you saved.',
-    'This can be `system_views.settings`, the `Node configuration` log line,',
-    'or a command such as `nodetool gettimeout`.',
-    'Values that Cassandra computes at startup are not reported.',
-    'A different seed list is only informational.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a setting that has one value in cassandra.yaml and another on the running node.',
+      'Foretell reads the running value from saved output of these kinds:',
+    ),
+    bulletList(
+      'The table `system_views.settings`.',
+      'The `Node configuration` line of the Cassandra log.',
+      'A command such as `nodetool gettimeout`.',
+    ),
+    'The rule skips values that Cassandra computes at startup. A different seed list is only informational.',
   ),
   rationale: joinSentences(
-    'Either the setting was changed with nodetool or JMX, or the file was edited after the node started.',
-    'In both cases, the next restart will change how the node behaves, possibly in the middle of an incident.',
+    'The next restart will change how the node behaves, possibly during an incident.',
+    'Either someone changed the setting with nodetool or JMX, or someone edited cassandra.yaml after the node started.',
   ),
-  remedy: joinSentences(
-    'If the running value is right, write that value in cassandra.yaml.',
-    'If cassandra.yaml is right, restart the node to load the file.',
-    'If a nodetool command can change the setting without a restart, the finding names that command.',
+  remedy: joinParagraphs(
+    'If the running value is right, copy it into cassandra.yaml.',
+    joinSentences(
+      'If cassandra.yaml is right, restart the node.',
+      'If a nodetool command can apply the value without a restart, the finding names that command.',
+    ),
   ),
   sources: ['Measured: system_views.settings after nine changes with nodetool, 4.1.10 and 5.0.9'],
   invalid: `
@@ -107,7 +113,7 @@ interface Drift {
 
 const consequences = {
   'node-changed': 'The value was changed on the running node, and the next restart will undo that.',
-  'file-changed': 'The file has changed since the node started, and the next restart will apply it.',
+  'file-changed': 'The file changed after the node started, and the next restart will apply it.',
   unknown: 'The next restart will change the value.',
 }
 
@@ -151,11 +157,11 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
       `${code(runningText === undefined ? `${printed.name}: ${printed.value.value}` : `${fileName}: ${runningText}`)},`,
       describeFileValue(configured, fileText),
       consequences[cause],
-      'Put the running value in the file, or apply the value from the file with',
+      "Copy the running value into the file, or apply the file's value with",
       command?.startsWith('nodetool') ? `${code(substringBefore(command, ' ('))}.` : 'a restart.',
     ),
     effect: 'breaks-later',
-    related: [{ span: printed.value.span, message: 'the running value' }],
+    related: [{ span: printed.value.span, message: 'value on the running node' }],
     entities: [nodeSettingEntity(node, name)],
     relatedEntities: [node],
     fixes: () => (runningText === undefined ? [] : createFixes(node, fileName, runningText)),
@@ -164,7 +170,7 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
 
 function describeFileValue({ span, value }: Known<SettingValue>, text: string | undefined): string {
   const shown = code(Array.isArray(value) ? `[${value.join(', ')}]` : (text ?? String(value)))
-  return span ? `but its cassandra.yaml has ${shown}.` : `but its cassandra.yaml leaves the default of ${shown}.`
+  return span ? `but its cassandra.yaml has ${shown}.` : `but its cassandra.yaml does not set it (default: ${shown}).`
 }
 
 /** Outputs print nested settings and classes with parameters in forms that differ by version. */

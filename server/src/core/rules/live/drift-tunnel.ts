@@ -1,5 +1,5 @@
 /** Reports differences between a WireGuard file and the saved `wg show` output of its interface. */
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatTruncatedList } from '../../format/text-format.ts'
 import { formatIpPrefix, parseIpPrefix } from '../../ip/ip-network.ts'
 import { peerEntity, settingEntity } from '../../model/entity.ts'
@@ -21,20 +21,28 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'running WireGuard interface that differs from its file',
-  description: joinSentences(
-    'Reports a WireGuard file that differs from saved `wg show` output.',
-    'Compares the peers, allowed IPs, listen port and keepalive, and whether a preshared key is used.',
-  ),
-  rationale: joinSentences(
-    'Either someone changed the interface with `wg set`, or the file was edited and not applied.',
-    'The next restart of the interface loads the file, and may break a tunnel that works now.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a WireGuard file that differs from the running interface in saved `wg show` output.',
+      'The rule compares the peers, AllowedIPs, ListenPort, PersistentKeepalive,',
+      'and whether a peer has a preshared key.',
+    ),
     'Endpoints are not compared, because WireGuard follows a peer to its current address.',
   ),
-  remedy: joinSentences(
-    'If the running interface is right, change the file to match it.',
-    'If the file is right, restart the interface. The restart briefly interrupts its tunnels.',
-    'A restart is safer than `wg syncconf`, which skips some changes, such as new routes.',
-    'If the file has no `PrivateKey`, `wg syncconf` also removes the running private key, and all tunnels fail.',
+  rationale: joinSentences(
+    'The next restart of the interface will load its WireGuard file, and may break a working tunnel.',
+    'Either someone changed the interface with `wg set`, or someone edited the file and did not apply it.',
+  ),
+  remedy: joinParagraphs(
+    'If the running interface is right, change the WireGuard file to match it.',
+    joinSentences(
+      'If the file is right, restart the interface.',
+      'This briefly interrupts its tunnels, but is safer than `wg syncconf`:',
+    ),
+    bulletList(
+      '`wg syncconf` skips some changes, such as new routes.',
+      'If the file has no `PrivateKey`, `wg syncconf` removes the running private key, and all tunnels fail.',
+    ),
   ),
   sources: ['wireguard-tools: src/man/wg-quick.8, strip', 'Measured with three hosts: allowed IPs moved with wg set'],
   invalid: `
@@ -86,11 +94,12 @@ peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 const hasHook = ({ file }: MeshInterface, pattern: RegExp) =>
   file.interface.hooks.some(({ fullCommand }) => pattern.test(fullCommand))
 
-const describeInterface = ({ interfaceName, host }: MeshInterface) => `the running ${interfaceName} of ${host.name}`
+const describeInterface = ({ interfaceName, host }: MeshInterface) =>
+  `the running interface ${interfaceName} on ${host.name}`
 
-const advice = 'Change the file to match the running interface, or restart the interface to apply the file.'
+const advice = 'Change the file to match the interface, or restart the interface to apply the file.'
 
-const consequence = joinSentences('At its next restart, the interface will take its settings from the file.', advice)
+const consequence = joinSentences("The interface will use the file's value after its next restart.", advice)
 
 const adopt = (title: string, ...edits: readonly TextEdit[]): readonly Fix[] => [{ title, safe: false, edits }]
 
@@ -104,7 +113,7 @@ function* checkListenPort(iface: MeshInterface, { listenPort: running }: WireGua
       `ListenPort is ${port.value}, but ${describeInterface(iface)} listens on port ${running.value}.`,
       consequence,
     ),
-    related: [{ span: running.span, message: 'the running value' }],
+    related: [{ span: running.span, message: 'value on the running interface' }],
     entities: [settingEntity(iface.file, 'ListenPort')],
     fixes: () => adopt(`Set ListenPort to ${running.value}`, replaceSpan(span, String(running.value))),
   }
@@ -125,11 +134,11 @@ function* checkPeers(iface: MeshInterface, output: WireGuardOutput): Iterable<Vi
       yield {
         span: peer.section.header,
         message: joinSentences(
-          `This file has ${describePeer(peer)}, but ${describeInterface(iface)} does not,`,
-          'so no traffic reaches that peer.',
-          'Apply the file, or remove the section.',
+          `This file has ${describePeer(peer)}, but ${describeInterface(iface)} does not.`,
+          'No traffic reaches that peer.',
+          'Restart the interface to apply the file, or remove this [Peer] section.',
         ),
-        related: [{ span: output.span, message: 'the running peers' }],
+        related: [{ span: output.span, message: 'peers of the running interface' }],
         entities: [peerEntity(iface.file, peer.section)],
       }
   }
@@ -157,12 +166,13 @@ function reportUndeclaredPeer(iface: MeshInterface, running: WireGuardPeerRecord
   return {
     span: iface.span,
     message: joinSentences(
-      `This file lacks ${describeRunningPeer(running)}, which ${describeInterface(iface)} has.`,
-      'The next restart of the interface will remove that tunnel. Add a [Peer] section for it.',
+      `This file lacks ${describeRunningPeer(running)}, but ${describeInterface(iface)} has that peer.`,
+      'The next restart of the interface will remove the tunnel. Add a [Peer] section to keep it.',
     ),
-    related: [{ span: running.span, message: 'the running peer' }],
+    related: [{ span: running.span, message: 'peer of the running interface' }],
     entities: [settingEntity(iface.file, describeRunningPeer({ ...running, endpoint: undefined }))],
-    fixes: () => (hasPresharedKey ? [] : adopt('Add the running peer', appendLines(iface.span, ...lines))),
+    fixes: () =>
+      hasPresharedKey ? [] : adopt('Copy the running peer into this file', appendLines(iface.span, ...lines)),
   }
 }
 
@@ -177,12 +187,12 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
     return {
       span: first?.valueSpan ?? section.header,
       message: joinSentences(problem, key === 'AllowedIPs' ? advice : consequence),
-      related: [{ span: runningSpan, message: 'the running value' }],
+      related: [{ span: runningSpan, message: 'value on the running interface' }],
       entities: [peerEntity(iface.file, section), settingEntity(iface.file, key)],
       fixes: () =>
         runningValue
           ? adopt(
-              `Use the running ${key}`,
+              `Copy the running ${key} into this file`,
               createEdit(runningValue),
               ...others.map(other => deleteLines(other.lineSpan)),
             )
@@ -211,7 +221,7 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
   )
     yield report(
       'PersistentKeepalive',
-      `${subject} has ${describeKeepalive(runningKeepalive)}, but this file gives it ${describeKeepalive(keepalive)}.`,
+      `${subject} has ${describeKeepalive(runningKeepalive)}, but this file sets ${describeKeepalive(keepalive)}.`,
       running.keepaliveSeconds?.span ?? running.span,
       String(runningKeepalive),
     )
@@ -219,7 +229,7 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
   if (section.presharedKey.kind !== 'unknown' && hasKey !== running.hasPresharedKey && !hasHook(iface, /preshared-key/))
     yield report(
       'PresharedKey',
-      `${subject} has ${hasKey ? 'no' : 'a'} preshared key, but this file gives it ${hasKey ? 'one' : 'none'}.`,
+      `${subject} has ${hasKey ? 'no' : 'a'} preshared key, but this file sets ${hasKey ? 'one' : 'none'}.`,
       running.span,
     )
 }
@@ -238,8 +248,8 @@ function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGu
   const declared = prefixes.flatMap(({ prefix, isOverridden }) => (isOverridden ? [] : formatIpPrefix(prefix)))
   const [missing, extra] = [subtract(declared, running), subtract(running, declared)]
   const parts = [
-    ...(extra.length > 0 ? [`will remove ${formatPrefixes(extra)}, which the file does not list`] : []),
-    ...(missing.length > 0 ? [`will add ${formatPrefixes(missing)}, which only the file lists`] : []),
+    ...(extra.length > 0 ? [`will remove ${formatPrefixes(extra)}`] : []),
+    ...(missing.length > 0 ? [`will add ${formatPrefixes(missing)}`] : []),
   ]
   return parts.length > 0 ? parts.join(', and ') : undefined
 }

@@ -1,7 +1,7 @@
 /** Reports down nodes that nodetool shows in a default datacenter, because it has no gossip about them. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { lacksGossip, showsDefaultLocation } from '../../model/observed/default-location.ts'
@@ -15,21 +15,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'wrong datacenter for a down node in nodetool status',
-  description: joinSentences(
-    'Reports a down node that `nodetool status` shows in the wrong datacenter.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a down node that saved `nodetool status` output shows in the wrong datacenter,',
+      'typically `UNKNOWN_DC` or `DC1`.',
+    ),
     'The rule checks only down nodes that have `?` in the Load column.',
-    'Such a node typically appears in a default datacenter, `UNKNOWN_DC` or `DC1`, instead of its real datacenter.',
   ),
-  rationale: joinSentences(
-    'After a restart of the whole cluster, a node has no gossip information about the nodes that are still down.',
-    'If an old cassandra-topology.properties exists,',
-    'GossipingPropertyFileSnitch puts the down nodes in the default datacenter from that file.',
-    'The running node then chooses the wrong replicas until the down nodes return.',
+  rationale: joinParagraphs(
+    'The node where you ran nodetool chooses the wrong replicas until the down nodes return.',
+    joinSentences(
+      'After a restart of the whole cluster, it has no gossip information about nodes that are still down.',
+      'If an old cassandra-topology.properties exists,',
+      'GossipingPropertyFileSnitch puts them in the default datacenter of that file.',
+    ),
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Start the down nodes, so that they announce their real datacenter.',
-    'The wrong datacenter can come from an old cassandra-topology.properties.',
-    'If every node uses GossipingPropertyFileSnitch, delete that file on all nodes.',
+    'If every node uses GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties on all nodes.',
     'To see the real datacenter and rack of each node, run `SELECT peer, data_center, rack FROM system.peers`.',
   ),
   sources: ['Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch', 'Measured: a cold start of 3.11.19'],
@@ -64,10 +67,9 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
         span: group[0]!.datacenter.span,
         message: joinSentences(
           msg`[Node|Nodes] ${members} [is|are] down, and nodetool probably shows the wrong datacenter (${name}).`,
-          'The node where you ran nodetool assumes a default datacenter, so it can send requests to the wrong nodes.',
+          'The node where you ran nodetool may send requests to the wrong replicas.',
           'Start each down node.',
-          'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties,',
-          'because that file sets the default datacenter.',
+          'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties.',
         ),
         entities: [members[0]!],
         // The nodes are missing from their real datacenters, which are unknown.

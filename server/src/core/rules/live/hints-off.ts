@@ -1,6 +1,6 @@
 /** Reports a running node without files whose hinted handoff is disabled. Other rules cover nodes that have files. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { findObservedSetting } from '../../model/observed/observed-settings.ts'
 import { defineRule } from '../rule.ts'
@@ -14,17 +14,22 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'running node that stores no hints',
   description: joinSentences(
-    'Reports a running node whose saved settings show `hinted_handoff_enabled` as false.',
-    'Applies only if the workspace has no cassandra.yaml for that node.',
+    'Reports a running node that has `hinted_handoff_enabled: false` in saved output.',
+    'The rule applies only if your files have no cassandra.yaml for that node.',
   ),
-  rationale: joinSentences(
-    'Without hints, a replica that is down misses the writes that this node coordinates, even during a restart.',
-    'Only a repair restores those writes.',
-    'Operators often run `nodetool disablehandoff` during an incident and forget to enable hints again.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A replica that is down misses the writes that this node coordinates, even during a restart.',
+      'Without hints, only a repair restores those writes.',
+    ),
+    'Operators often run `nodetool disablehandoff` during an incident and forget to undo it.',
   ),
-  remedy: joinSentences(
-    'Run `nodetool enablehandoff`, and check that cassandra.yaml does not disable hints.',
-    'Then repair the nodes that were down while hints were disabled.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Run `nodetool enablehandoff` on the node.',
+      'Check that its cassandra.yaml does not disable hints.',
+      'Repair the nodes that were down at any time with hints disabled.',
+    ),
   ),
   sources: ['cassandra.yaml: hinted_handoff_enabled'],
   invalid: `

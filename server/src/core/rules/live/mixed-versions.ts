@@ -1,7 +1,7 @@
 /** Reports a running cluster whose nodes have different Cassandra versions. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
@@ -11,15 +11,17 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'unfinished upgrade',
-  description: joinSentences(
-    'Reports a cluster whose nodes have different Cassandra versions in saved output.',
-    'The finding is usually a warning.',
-    'If the versions differ only in the patch number, such as 4.1.9 and 4.1.10, the finding is informational.',
+  title: 'unfinished Cassandra upgrade',
+  description: joinParagraphs(
+    'Reports a cluster whose nodes run different Cassandra versions, according to saved output.',
+    joinSentences(
+      'If only the patch number differs, such as 4.1.9 and 4.1.10, the finding is informational.',
+      'Otherwise, it is a warning.',
+    ),
   ),
   rationale: joinSentences(
-    'A cluster should run mixed versions only during a rolling upgrade.',
     'Repairs, schema changes and topology changes are not safe between major versions.',
+    'A cluster should run mixed versions only during a rolling upgrade.',
   ),
   remedy: 'Finish the upgrade. `foretell plan upgrade` lists the steps.',
   sources: ['Measured: nodetool describecluster with one node of 5.0.9 among nodes of 4.1.10'],

@@ -47,10 +47,10 @@ export function* checkNestedSettings(node: Node, hasReliableDefaults: boolean): 
       effect: 'breaks-later',
       message: joinSentences(
         msg`Node ${node} runs with ${code(`${name}: ${running.value}`)},`,
-        `but its cassandra.yaml ${span ? 'has' : 'leaves the default of'} ${code(value)}.`,
-        'The next restart will change the value. If that is not intended, put the running value in the file.',
+        `but its cassandra.yaml ${span ? `has ${code(value)}` : `does not set it (default: ${code(value)})`}.`,
+        'The next restart will change the value. To keep the running value, copy it into the file.',
       ),
-      related: [{ span: running.span, message: 'the running value' }],
+      related: [{ span: running.span, message: 'value on the running node' }],
       entities: [nodeSettingEntity(node, name)],
       relatedEntities: [node],
       fixes: () =>
@@ -81,9 +81,9 @@ export function* checkSeeds(node: Node, outputs: readonly SettingsOutput[]): Ite
     effect: 'informs',
     message: joinSentences(
       msg`Node ${node} was started with the seeds ${code(text)}, but its cassandra.yaml has ${code(configured.join(','))}.`,
-      'The next restart will apply the file. If that is not intended, put the running value in the file.',
+      'The next restart will apply the file. To keep the running seeds, copy them into the file.',
     ),
-    related: [{ span: running.span, message: 'the running value' }],
+    related: [{ span: running.span, message: 'value on the running node' }],
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node],
     fixes: () => (span ? [{ title: `Set the seeds to ${text}`, safe: false, edits: [replaceSpan(span, text)] }] : []),

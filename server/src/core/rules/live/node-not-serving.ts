@@ -1,6 +1,6 @@
 /** Reports a running node whose gossip or native transport is disabled. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
@@ -11,17 +11,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'running node with gossip or native transport disabled',
-  description: 'Reports a saved `nodetool info` in which gossip or the native transport is not active.',
-  rationale: joinSentences(
-    'Such a node looks healthy in its own `nodetool status`.',
-    'Without gossip, the other nodes treat it as down. Without the native transport, clients cannot connect to it,',
-    'although every node shows it as up.',
+  description: joinSentences(
+    'Reports a node whose saved `nodetool info` output shows gossip or the native transport (the',
+    'client port) as not active.',
   ),
-  remedy: joinSentences(
-    'First, check the Cassandra log of the node.',
-    '`nodetool drain` disables both gossip and the native transport, and a disk failure can do the same.',
-    'After a drain, restart the node. After a disk failure, fix the disk and then restart the node.',
-    'Otherwise, run `nodetool enablegossip` or `nodetool enablebinary`.',
+  rationale: joinParagraphs(
+    'The node looks healthy in its own `nodetool status`, but it is not:',
+    bulletList(
+      'Without gossip, the other nodes treat it as down.',
+      'Without the native transport, clients cannot connect to it, although every node shows it as up.',
+    ),
+  ),
+  remedy: joinParagraphs(
+    "Find the cause in the node's Cassandra log:",
+    bulletList(
+      'After `nodetool drain`, restart the node.',
+      'After a disk failure, fix the disk and then restart the node.',
+      'Otherwise, run `nodetool enablegossip` for gossip, or `nodetool enablebinary` for the native transport.',
+    ),
   ),
   sources: ['Measured: nodetool disablegossip and disablebinary on 4.1.10'],
   invalid: `
@@ -70,7 +77,7 @@ Exceptions             : 0
           span: info.isNativeTransportActive.span,
           message: joinSentences(
             msg`Node ${node} accepts no client connections, because its native transport is disabled.`,
-            'It still serves as a replica and shows as up. Run `nodetool enablebinary` on it, unless this is intended.',
+            'It still serves as a replica and shows as up. To accept clients, run `nodetool enablebinary` on it.',
           ),
           entities: [node],
         }

@@ -1,6 +1,6 @@
 /** Reports the nodes that saved output shows as down, with the requests that fail and the nodes that must stay up. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { type DownNodeImpact, evaluateDownNodes } from '../../simulation/down-node-impact.ts'
@@ -17,22 +17,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'nodes that are down in saved nodetool output',
-  description: joinSentences(
-    'Reports the nodes that are down in saved nodetool output.',
-    'Also shows which requests fail because of them, and which nodes are unsafe to restart.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports the nodes that are down in saved nodetool output.',
+      'Also shows which requests fail because of them, and which nodes are unsafe to restart.',
+    ),
+    'The rule uses the consistency levels of your clients. If it finds none for a keyspace, it assumes LOCAL_QUORUM.',
   ),
   rationale: joinSentences(
-    'With RF 3, a quorum tolerates one replica down.',
-    'If one node is down and you restart another node that holds the same data, quorum requests for that data fail.',
-    'The rule checks the consistency levels of your clients.',
-    'For a keyspace whose consistency levels are unknown, the rule assumes LOCAL_QUORUM.',
+    'When one node is down, restarting another node can make requests fail.',
+    'With RF 3, quorum requests fail if two replicas of the same data are down.',
   ),
-  remedy: joinSentences(
-    'Start the down node before you restart another node.',
-    'If the node has been down for longer than gc_grace_seconds, replace it instead,',
-    'because starting it can bring deleted data back.',
-    'To see which requests fail while the node is down, run `foretell simulate`.',
-    'If the node is already up again, save new nodetool output.',
+  remedy: joinParagraphs(
+    'Bring the down node back before you restart another node:',
+    bulletList(
+      'If it has been down for longer than gc_grace_seconds, replace it. Starting it can bring deleted data back.',
+      'Otherwise, start it.',
+    ),
+    'To see which requests fail, run `foretell simulate`. If the node is already up again, save new nodetool output.',
   ),
   sources: ['Measured: reads on clusters of 3.11 to 6.0 with one and two nodes killed'],
   invalid: `

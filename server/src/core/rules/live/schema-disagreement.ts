@@ -1,7 +1,7 @@
 /** Reports reachable nodes of the same Cassandra version that have different schema versions. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
@@ -13,17 +13,19 @@ export default defineRule({
   versions: 'all',
   title: 'nodes with different schema versions',
   description: joinSentences(
-    'Reports reachable nodes that have different schema versions in a saved `nodetool describecluster`.',
-    'If the Cassandra version of every node is known, the rule compares only nodes that run the same version.',
+    'Reports reachable nodes that have different schema versions in saved `nodetool describecluster` output.',
+    'If Foretell knows the Cassandra version of every node, it compares only nodes with the same Cassandra version.',
   ),
-  rationale: joinSentences(
-    'Requests for a new table or column fail on a replica that does not know it yet.',
+  rationale: joinParagraphs(
+    'Requests for a new table or column fail on a replica that still has the old schema.',
     'A difference is normal for a few seconds after a schema change, and between Cassandra versions during an upgrade.',
   ),
-  remedy: joinSentences(
-    'Make no schema changes, and run `nodetool describecluster` again.',
-    'If the difference remains, find the nodes whose schema version differs from the majority.',
-    'Restart them one at a time.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Stop making schema changes.',
+      'Run `nodetool describecluster` again.',
+      'If some nodes still differ from the majority, restart those nodes one at a time.',
+    ),
   ),
   sources: ['Measured: nodetool describecluster with one node of 5.0.9 among nodes of 4.1.10'],
   invalid: `
@@ -62,7 +64,7 @@ Cluster Information:
         span: minority[0].schema.span,
         message: joinSentences(
           msg`[Node|Nodes] ${nodes} [has|have] a different schema version than ${majority.map(({ node }) => node)}.`,
-          'Requests for recently changed tables can fail.',
+          'Requests for recently changed tables may fail.',
           !hasAllVersions && 'If an upgrade is in progress, different schema versions are normal.',
           'Make no schema changes until `nodetool describecluster` shows a single version.',
         ),

@@ -1,6 +1,6 @@
 /** Reports keys and passwords in saved command output. */
 import { groupBy } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 
@@ -17,20 +17,25 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'key or password in saved output',
-  description: joinSentences(
-    'Reports a secret WireGuard key in a saved `wg show dump`, a password in a settings table or log,',
-    'and a password on a pasted command line.',
+  description: joinParagraphs(
+    'Reports these secrets in saved command output:',
+    bulletList(
+      'A WireGuard private key or preshared key in `wg show dump`.',
+      'A password in `system_views.settings` or in a log.',
+      'A password on a pasted command line.',
+    ),
   ),
   rationale: joinSentences(
-    'Saved output tends to be committed, attached to tickets and pasted into chats.',
-    '`wg show dump` prints private and preshared keys, and Cassandra 4.1 shows keystore passwords in',
-    '`system_views.settings`.',
+    'Saved output often reaches commits, tickets and chats, where others can read its secrets.',
+    '`wg show dump` prints private and preshared keys.',
+    'Cassandra 4.1 shows keystore passwords in `system_views.settings`.',
   ),
-  remedy: joinSentences(
-    'Remove the secret from the file.',
-    'If the file was committed or shared, change the key or password.',
-    'Next time, save the output of `wg show` instead of `wg show dump`. Plain `wg show` hides the secret keys.',
-    'If nodetool needs a password, use `-pwf FILE` to keep the password off the command line.',
+  remedy: joinParagraphs(
+    'Remove the secret from the saved output. If the output was committed or shared, also change the key or password.',
+    joinSentences(
+      'Next time, save plain `wg show`, which hides the secret keys.',
+      'If nodetool needs a password, pass it in a file with `-pwf FILE`.',
+    ),
   ),
   sources: ['wireguard-tools: src/man/wg.8, dump and WG_HIDE_KEYS', 'Measured: system_views.settings of 4.1.10'],
   invalid: `

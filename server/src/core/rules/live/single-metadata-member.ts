@@ -1,5 +1,5 @@
 /** Reports a cluster metadata service that has one member. */
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { listCmsReplicationFactors } from '../migration/upgrade-steps-table.ts'
 import { defineRule } from '../rule.ts'
@@ -11,12 +11,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'cluster metadata service with one member',
-  description: 'Reports a saved `nodetool cms describe` that lists one member, in a cluster of three or more nodes.',
-  rationale: joinSentences(
-    'From Cassandra 6.0, every schema change and topology change is committed by the cluster metadata service (CMS).',
-    'The CMS starts with one member and does not grow when nodes join.',
-    'While the only member is down, reads and writes continue, but schema changes and topology changes fail.',
-    'You also cannot replace that member in the usual way.',
+  description: joinSentences(
+    'Reports a cluster whose metadata service has only one member in saved `nodetool cms describe` output.',
+    'The rule checks clusters of three or more nodes.',
+  ),
+  rationale: joinParagraphs(
+    joinSentences(
+      'If the only member is down, schema changes and topology changes fail,',
+      'and you cannot replace that node in the usual way.',
+      'Reads and writes continue.',
+    ),
+    joinSentences(
+      'From Cassandra 6.0, the cluster metadata service (CMS) commits all such changes.',
+      'It starts with one member and does not grow when nodes join.',
+    ),
   ),
   remedy: 'Run `nodetool cms reconfigure` with a replication factor of at least 3.',
   sources: ['Measured: nodetool cms describe after five nodes of 6.0-alpha2 had joined'],
@@ -54,7 +62,7 @@ Needs reconfiguration: false
       span: member.span,
       message: joinSentences(
         `The cluster metadata service has only one member, ${member.address?.value}.`,
-        'While that node is down, no schema change or topology change is possible.',
+        'If that node is down, schema changes and topology changes will fail.',
         `Add members with ${code(['nodetool cms reconfigure', ...factors].join(' '))}.`,
       ),
       entities: [cluster],

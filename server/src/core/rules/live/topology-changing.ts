@@ -1,6 +1,6 @@
 /** Reports a node that is joining, leaving, moving or replacing another one. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { describeDeadNode } from '../../simulation/snapshot-state.ts'
 import { defineRule } from '../rule.ts'
@@ -12,21 +12,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'topology change in progress',
-  description: joinSentences(
-    'Reports a node that is joining, leaving, moving or replacing a dead node.',
-    'The rule reads output that you saved, such as `nodetool status`.',
-    'The finding is normally informational. It is a warning if the node is down or is replacing a dead node.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a node that is joining, leaving, moving or replacing a dead node,',
+      'according to saved output such as `nodetool status`.',
+    ),
+    'The finding is a warning if the node is down or is replacing a dead node. Otherwise, it is informational.',
   ),
-  rationale: joinSentences(
-    'A topology change streams data between nodes, and it fails if one of those nodes restarts.',
-    'If the joining, leaving or moving node dies, you must finish or abort its change before you can start another.',
-    'A node that replaces a dead node serves no reads until the replacement ends.',
-    'During that time, `nodetool status` can omit the dead node, so the cluster looks healthier than it is.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A topology change fails if a node that streams its data restarts.',
+      'If the joining, leaving or moving node dies, you must finish or abort that change before you start another.',
+    ),
+    joinSentences(
+      'A replacement node serves no reads until the replacement ends.',
+      'During that time, `nodetool status` may omit the dead node, so the cluster looks healthier than it is.',
+    ),
   ),
-  remedy: joinSentences(
-    'Do not restart or add nodes until the change has finished.',
-    'It has finished when `nodetool status` shows the changing node as `UN`, or no longer lists that node.',
-    '`nodetool netstats` shows the progress.',
+  remedy: joinParagraphs(
+    'Do not restart or add nodes until the topology change has finished. `nodetool netstats` shows the progress.',
+    'The change has finished when `nodetool status` shows the node as `UN`, or no longer lists it.',
   ),
   sources: [
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
@@ -69,7 +74,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
           effect: 'breaks-later',
           message: joinSentences(
             msg`Node ${node} is still listed as ${observed.mode}, but it is not running or cannot be reached.`,
-            'The unfinished change can block other topology changes. Start the node again, or abort the change.',
+            'This unfinished topology change may block others. Start the node again, or abort the change.',
           ),
         }
       else if (observed.isReplacement)

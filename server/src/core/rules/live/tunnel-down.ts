@@ -1,6 +1,6 @@
 /** Reports a WireGuard peer with a keepalive whose latest handshake is too old for the tunnel to work. */
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 import { describeRunningPeer, getTunnelCause, listRunningPeers } from './tunnel-messages.ts'
@@ -16,16 +16,17 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'tunnel whose handshakes have stopped',
-  description: joinSentences(
-    'Reports a peer in saved `wg show` output that has a persistent keepalive, but whose latest handshake is well',
-    'over 3 minutes old.',
+  title: 'WireGuard tunnel whose handshakes have stopped',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a peer in saved `wg show` output whose latest handshake is much older than 3 minutes.',
+      'The rule skips peers without a persistent keepalive, because their tunnels may only be idle.',
+    ),
+    'An outage may take about 4 minutes to show in `wg show`, so the rule may miss a recent one.',
   ),
   rationale: joinSentences(
-    'A WireGuard session expires 3 minutes after its handshake.',
-    'With a keepalive, a working tunnel always makes a new handshake in time, so an expired session means an outage.',
-    'Without a keepalive, the tunnel may just be idle.',
-    'An outage can take about 4 minutes to become visible in `wg show`, so the rule can miss a recent one.',
+    'The tunnel carries no traffic, because a WireGuard session expires 3 minutes after its handshake.',
+    'With a keepalive, a working tunnel always makes a new handshake before then.',
   ),
   remedy: 'Check that the peer is running, and that its endpoint and UDP port are reachable.',
   sources: ['wireguard-go: device/constants.go, RejectAfterTime', 'Measured with three hosts: one cut off, one idle'],

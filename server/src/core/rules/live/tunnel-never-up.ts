@@ -1,5 +1,5 @@
 /** Reports a WireGuard peer that has exchanged packets but never completed a handshake. */
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 import { describeRunningPeer, getTunnelCause, listRunningPeers, locateRunningPeer } from './tunnel-messages.ts'
@@ -10,21 +10,22 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'tunnel without a handshake',
-  description: joinSentences(
-    'Checks saved `wg show` output.',
-    'Reports a peer that has never completed a handshake, although packets were sent to it.',
+  title: 'WireGuard tunnel without a handshake',
+  description: joinParagraphs(
+    'Reports a peer in saved `wg show` output that has never completed a handshake, although packets were sent to it.',
+    'The rule skips peers with 0 bytes sent, because WireGuard has not tried their tunnels yet.',
   ),
   rationale: joinSentences(
-    'A tunnel carries traffic only after its first handshake.',
-    'WireGuard starts a handshake when it has something to send.',
-    'If packets were sent and there is still no handshake, the tunnel does not work.',
-    'Foretell skips peers with 0 bytes sent, because their tunnels have not been tried yet.',
+    'The tunnel carries no traffic until its first handshake succeeds.',
+    'WireGuard has tried a handshake with this peer, but it did not complete.',
   ),
-  remedy: joinSentences(
-    'Check that the endpoint and its UDP port are reachable.',
-    'Check that each side has the public key of the other.',
-    'If you use a preshared key, it must be the same on both sides.',
+  remedy: joinParagraphs(
+    'Check both ends of the tunnel:',
+    bulletList(
+      "The peer's endpoint and UDP port must be reachable.",
+      'Each end must have the public key of the other.',
+      'A preshared key, if used, must be the same at both ends.',
+    ),
   ),
   sources: ['wireguard-tools: src/show.c', 'Measured with three hosts: a preshared key on one side only'],
   invalid: `

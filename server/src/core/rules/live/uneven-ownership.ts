@@ -1,6 +1,6 @@
 /** Reports a node whose ownership in `nodetool status` is far above the average of its datacenter. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatPercent } from '../../format/percent.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,18 +17,23 @@ export default defineRule({
   versions: 'all',
   title: 'node that owns much more data than the others',
   description: joinSentences(
-    'Reports a node whose effective ownership in saved output is more than 30% above the average of its',
-    'datacenter.',
+    'Reports a node that owns over 30% more data than the average node of its datacenter.',
+    'The rule reads the `Owns (effective)` column of saved nodetool output.',
   ),
-  rationale: joinSentences(
-    'That node stores more data and serves more requests than the others, so it reaches its limits first.',
-    'The usual causes are racks of different sizes and nodes with different numbers of tokens.',
-    'Another cause is that each node has only a few tokens, chosen at random.',
+  rationale: joinParagraphs(
+    'The node reaches its limits first, because it stores more data and serves more requests. The usual causes are:',
+    bulletList(
+      'Racks have different numbers of nodes.',
+      'Nodes have different numbers of tokens.',
+      'Each node has only a few tokens, chosen at random.',
+    ),
   ),
-  remedy: joinSentences(
-    'Give every rack the same number of nodes, and every new node the same number of tokens.',
-    'Do not change `num_tokens` on a node that has already joined.',
-    'From Cassandra 4.0 on, set `allocate_tokens_for_local_replication_factor` before you add nodes.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Give every rack the same number of nodes, and every new node the same number of tokens.',
+      'Do not change `num_tokens` on a node that has already joined.',
+    ),
+    'From Cassandra 4.0, set `allocate_tokens_for_local_replication_factor` in cassandra.yaml before you add nodes.',
   ),
   sources: ['Measured: the Owns column of nodetool status, 3.11.19 to 6.0-alpha2'],
   supersededBy: [
@@ -77,8 +82,8 @@ UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
       message: joinSentences(
         msg`Node ${node} holds a replica of ${formatPercent(ownership.value)} of the data,`,
         msg`but the average in datacenter ${datacenter} is ${formatPercent(mean)}.`,
-        'This node will run out of disk space and capacity before the others.',
-        'Check the number of nodes in each rack, and the token allocation.',
+        'This node will reach its disk and load limits first.',
+        'Check the rack sizes and the token allocation.',
       ),
       entities: [datacenter],
       relatedEntities: [node],

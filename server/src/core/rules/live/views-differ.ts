@@ -1,6 +1,6 @@
 /** Reports a node that some nodes see as up and others as down. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 import { describeView } from './view-messages.ts'
@@ -12,18 +12,23 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'nodes that disagree about whether a node is up',
-  description: 'Reports a node that is up in one saved `nodetool status` and down in another.',
-  rationale: joinSentences(
-    'Each coordinator decides for itself which nodes are up.',
-    'So the same request can succeed through one node and fail through another.',
-    'A node that is drained or has gossip disabled shows itself and all others as up.',
-    'Foretell counts a node as down if any saved output says so.',
+  description: joinSentences(
+    'Reports a node that is up in one saved `nodetool status` output and down in another.',
+    'Foretell counts a node as down if any saved output shows it as down.',
   ),
-  remedy: joinSentences(
-    'Save the outputs again at the same time.',
-    'If they still differ, run `nodetool info` on the node that is shown as down, and check that gossip is',
-    'active.',
-    'Also check the network between that node and the nodes that show it as down.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The same request may succeed through one coordinator and fail through another.',
+      'Each coordinator decides for itself which nodes are up.',
+    ),
+    'A node that is drained or has gossip disabled shows itself and all others as up.',
+  ),
+  remedy: joinParagraphs(
+    'Save `nodetool status` from the nodes again, at the same time. If the outputs still differ:',
+    numberedList(
+      'Run `nodetool info` on the node that appears down, and check that gossip is active.',
+      'Check the network between that node and the nodes that see it as down.',
+    ),
   ),
   sources: ['Cassandra: FailureDetector', 'Measured: nodetool disablegossip on one of six nodes of 4.1.10'],
   invalid: `
@@ -59,11 +64,13 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         span: down[0].record.state!.span,
         message: joinSentences(
           msg`Node ${node} is down according to ${downIn}, but up according to ${upIn}.`,
-          'The same request can succeed through one coordinator and fail through another.',
-          'If both outputs were saved at the same time, check the network of the node that is shown as down.',
-          'Also run `nodetool info` on that node to see whether gossip is active.',
+          'Requests may fail through some coordinators.',
+          msg`If the outputs were saved at the same time, check the network of ${node}.`,
+          'Also check that `nodetool info` on that node shows gossip as active.',
         ),
-        related: up.slice(0, 20).map(({ record }) => ({ span: record.span, message: 'the node is up in this view' })),
+        related: up
+          .slice(0, 20)
+          .map(({ record }) => ({ span: record.span, message: 'this output shows the node as up' })),
         entities: [node],
       }
     }
