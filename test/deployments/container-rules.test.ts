@@ -23,7 +23,7 @@ describeRule('deploy/data-not-persistent', [
   [
     'claim at the path of another image',
     manifest({ container: mountData('/cassandra_data'), spec: claim }),
-    'Mount the volume at `/var/lib/cassandra`',
+    'mount the volume at `/var/lib/cassandra`',
   ],
   ['claim at the right path', manifest({ container: mountData('/var/lib/cassandra'), spec: claim })],
   ['unknown image', manifest({ container: { ...mountData('/data'), image: 'acme/cassandra:4.1' }, spec: claim })],

@@ -68,7 +68,12 @@ export async function composeWorkspace(stage: Stage): Promise<void> {
     await editor.openFile(path)
     await findLens(stage, 'Simulate outage of node lon1').waitFor()
     await checkHover(stage, '4:6', 'on lon1, lon2 and lon3')
-    const saved = await applyFix(stage, { path, position: '6:6', title: 'Rename to CASSANDRA_NUM_TOKENS', problem })
+    const saved = await applyFix(stage, {
+      path,
+      position: '6:6',
+      title: 'Rename the variable to CASSANDRA_NUM_TOKENS',
+      problem,
+    })
     assert.match(saved, /^ {2}CASSANDRA_NUM_TOKENS: 16$/m)
   })
   await step('the lens of a service simulates its outage', async () => {

@@ -1,6 +1,6 @@
 /** Reports a container that announces its bridge address to nodes on other hosts. */
 import type { ComposeServiceFacts } from '../../deployments/runtime-facts.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -15,18 +15,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'container address unreachable from other hosts',
-  description: joinSentences(
-    'Reports a Compose service that nodes on other hosts cannot reach.',
-    'The rule checks services that use a bridge network and have a seed on another host.',
-    'The service is reported if CASSANDRA_BROADCAST_ADDRESS is not set, or if the storage port is not published.',
-    'It is also reported if the container tries to listen on the address of its host.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a Compose service that Cassandra nodes on other hosts cannot reach.',
+      'The rule checks services that use a bridge network and have a seed on another host.',
+      'It finds these mistakes:',
+    ),
+    bulletList(
+      'CASSANDRA_BROADCAST_ADDRESS is not set.',
+      'The storage port is not published.',
+      'The container tries to listen on the address of its host.',
+    ),
   ),
-  rationale: joinSentences(
-    'By default, a container announces the address that it has in the bridge network.',
-    'That network exists only on the host of the container.',
-    'Nodes on other hosts cannot connect to that address.',
-    'A seed container also does not recognize itself as a seed, because the seed list has the address of its',
-    'host.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Nodes on other hosts cannot connect to the container.',
+      'By default, it announces its address in the bridge network, which exists only on its own host.',
+    ),
+    'A seed container also does not recognize itself as a seed, because the seed list has the address of its host.',
   ),
   remedy: 'Set CASSANDRA_BROADCAST_ADDRESS to the address of the host, and publish the storage port (7000).',
   errorMessages: ['Unable to gossip with any peers'],
@@ -72,7 +78,7 @@ services:
           msg`Node ${node} will not join the nodes on other hosts ("Unable to gossip with any peers").`,
           msg`Seed ${seed.entry.value.host} is outside the node's Docker network,`,
           'but the node announces its container address.',
-          'Set `CASSANDRA_BROADCAST_ADDRESS` to the address of the host.',
+          'Set `CASSANDRA_BROADCAST_ADDRESS` to the address of its host.',
           !isPublished && msg`Also publish port ${String(port)}.`,
         ),
         entities: [node],
@@ -91,7 +97,7 @@ function* checkHostAddress(node: Node, { publishedPorts }: ComposeServiceFacts, 
     const message = joinSentences(
       msg`Node ${node} will not start.`,
       msg`It cannot listen on ${effectiveBroadcast.value} inside a bridge network.`,
-      'Remove the listen address, and set `CASSANDRA_BROADCAST_ADDRESS` to the address of the host.',
+      'Remove the listen address, and set `CASSANDRA_BROADCAST_ADDRESS` to the address of its host.',
     )
     yield { span, message, entities: [node], cause: 'listen address' }
   } else if (!publishedPorts.includes(port) && !publishedPorts.includes(defaultTlsStoragePort)) {

@@ -2,7 +2,7 @@
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import type { ComposeServiceFacts } from '../../deployments/runtime-facts.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
@@ -18,20 +18,29 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'containers that bootstrap at the same time',
-  description: joinSentences(
-    'Reports two or more non-seed containers that start without waiting for each other.',
-    'The rule skips a container that has an init container, or whose command may wait for another node.',
-    'The rule applies only before Cassandra 6.0.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports two or more non-seed containers that start without waiting for each other.',
+      'The rule applies only before Cassandra 6.0.',
+    ),
+    'It skips a container that has an init container, or whose command may wait for another node.',
   ),
-  rationale: joinSentences(
-    'A node that is not a seed bootstraps on its first start, and exits if it sees another node bootstrapping.',
-    'If two nodes bootstrap before they see each other, they may choose the same tokens.',
-    'In Compose, `depends_on` without a condition does not wait until Cassandra is ready.',
-    'In Kubernetes, a StatefulSet waits only if it has both the OrderedReady policy and a readiness probe.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A new non-seed node exits if it sees another node bootstrapping.',
+      'If two nodes bootstrap before they see each other, they may choose the same tokens.',
+    ),
+    joinSentences(
+      'In Compose, `depends_on` without a condition does not wait until Cassandra is ready.',
+      'In Kubernetes, a StatefulSet waits only if it has both the OrderedReady policy and a readiness probe.',
+    ),
   ),
-  remedy: joinSentences(
-    'In Compose, add a health check, and make each node depend on the previous one with `condition: service_healthy`.',
-    'In Kubernetes, use a StatefulSet with a readiness probe, or add one replica at a time.',
+  remedy: joinParagraphs(
+    'Start one node at a time:',
+    bulletList(
+      'Compose: add a health check, and make each node depend on the previous one with `condition: service_healthy`.',
+      'Kubernetes: use a StatefulSet with a readiness probe, or add one pod at a time.',
+    ),
   ),
   errorMessages: [
     'Other bootstrapping/leaving/moving nodes detected, cannot bootstrap while cassandra.consistent.rangemovement is true',
@@ -120,7 +129,7 @@ function bootstrapsAtStart(cluster: Cluster, node: Node): boolean {
 
 const describeConflict = (nodes: readonly Node[]): string =>
   joinSentences(
-    msg`Nodes ${nodes} are not seeds and will bootstrap at the same time on their first start.`,
+    msg`Nodes ${nodes} will bootstrap at the same time on their first start.`,
     'All but one may exit ("Other bootstrapping/leaving/moving nodes detected").',
   )
 
@@ -141,7 +150,7 @@ function* checkServices(cluster: Cluster, nodes: readonly Node[]): Generator<Vio
         describeConflict(group),
         restarts && 'Docker will restart them until they have joined.',
         areReplicas
-          ? 'Add one replica at a time with `docker compose up --scale`.'
+          ? 'Add one container at a time with `docker compose up --scale`.'
           : 'Add a health check, and make each node depend on the previous one with `condition: service_healthy`.',
       ),
       relatedEntities: group,
@@ -172,7 +181,7 @@ function computeStartStages(nodes: readonly Node[]): ReadonlyMap<string, number>
 }
 
 const remediesByStartOrder = {
-  parallel: 'Add one replica at a time. In a new StatefulSet, use `podManagementPolicy: OrderedReady`.',
+  parallel: 'Add one pod at a time. In a new StatefulSet, use `podManagementPolicy: OrderedReady`.',
   unordered: 'Use a StatefulSet with a readiness probe, which starts one pod at a time.',
   'without-probe': 'Add a readiness probe, so that each pod waits until the previous one has joined.',
 }

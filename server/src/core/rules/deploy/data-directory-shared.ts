@@ -1,7 +1,7 @@
 /** Reports containers that keep their data in the same directory of one volume. */
 import { describeStorage, listStorageLocations } from '../../changes/deployment/storage-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
@@ -20,13 +20,15 @@ export default defineRule({
     'The rule skips services that have a Compose profile or run in a swarm, because they may run on different hosts.',
   ),
   rationale: joinSentences(
-    'A node keeps its host ID and tokens in the system keyspace of its data directory.',
-    'Nodes that share the directory therefore get the same host ID and tokens.',
-    "They also overwrite and delete each other's files.",
+    "Nodes that share a data directory overwrite and delete each other's files.",
+    'They also get the same host ID and tokens, because Cassandra stores these in the data directory.',
   ),
-  remedy: joinSentences(
-    'Back up the shared directory. Then give each node its own empty volume.',
-    'Replicas of a Compose service share its volumes, so define one Compose service for each node.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Back up the shared directory.',
+      'Define one Compose service for each node, because containers of one service share its volumes.',
+      'Give each node its own empty volume.',
+    ),
   ),
   sources: ['cassandra.yaml: data_file_directories', 'Docker documentation: Volumes'],
   invalid: `
@@ -69,7 +71,7 @@ services:
           msg`Nodes ${nodes} will corrupt each other's data, because they share ${describeStorage(location)}.`,
           'Back up the shared data, then give each node its own empty volume.',
           services.size < nodes.length &&
-            'Replicas of a Compose service share its volumes, so define one Compose service for each node.',
+            'Define one Compose service for each node, because containers of one service share its volumes.',
         ),
         entities: [nodes[1]!],
         relatedEntities: nodes,

@@ -7,7 +7,7 @@ import {
   type StorageLocation,
 } from '../../changes/deployment/storage-changes.ts'
 import type { ContainerFacts, MountedVolume } from '../../deployments/runtime-facts.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -25,25 +25,31 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'data or commit log outside a persistent volume',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports a container whose data directory or commit log is not on a persistent volume.',
-    'The rule makes an exception for test setups.',
-    'A container counts as a test setup if it has no persistent volume and its whole cluster runs on one machine.',
+    'The rule skips test setups. A test setup has no persistent volume, and its whole cluster runs on one machine.',
   ),
-  rationale: joinSentences(
-    'Files outside a persistent volume are deleted with the container.',
-    'An emptyDir volume is deleted with the pod.',
-    'A rolling update then empties one node after another, so replication does not protect the data.',
-    'The official image keeps its data in /var/lib/cassandra, and the Bitnami image in /bitnami/cassandra.',
-    'A volume protects the data only if the data directory is inside that volume.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The node loses data when its container is removed.',
+      'Files outside a persistent volume are deleted with the container,',
+      'and an emptyDir volume is deleted with the pod.',
+    ),
+    'Replication does not protect the data, because a rolling update empties one node after another.',
   ),
-  remedy: joinSentences(
-    'If the node is running, copy its data out first, because changing a mount replaces the container.',
-    'Then mount a named volume or a PersistentVolumeClaim at /var/lib/cassandra (official image) or',
-    '/bitnami/cassandra (Bitnami image).',
-    'If your data is already on a volume at /var/lib/cassandra/data, keep that mount and add a second volume for the',
-    'commit log.',
-    'Cassandra would not find the existing data if you mounted its volume at another path.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'If the node is running, copy its data out first, because changing a mount replaces the container.',
+      'Then add a named volume or a PersistentVolumeClaim:',
+    ),
+    bulletList(
+      joinSentences(
+        'If your data is already on a volume at /var/lib/cassandra/data, keep that mount.',
+        'Cassandra would not find the data at another path.',
+        'Add a second volume for the commit log.',
+      ),
+      'Otherwise, mount the volume at /var/lib/cassandra (official image) or /bitnami/cassandra (Bitnami image).',
+    ),
   ),
   sources: [
     'Kubernetes: Volumes, emptyDir',
@@ -131,7 +137,7 @@ function hasKnownStorage(node: Node, { volumes, mayHaveMoreVolumes }: ContainerF
   )
 }
 
-const copyFirst = 'This change replaces the container, so if the node is running, copy its data out first.'
+const copyFirst = 'If the node is running, copy its data out first, because the fix replaces the container.'
 
 function checkData(
   node: Node,
@@ -151,8 +157,8 @@ function checkData(
       message: joinSentences(
         loss,
         msg`The volume is mounted at ${code(misplaced.target)}, but Cassandra writes to ${code(data.directory)}.`,
-        msg`Mount the volume at ${mountPoint}.`,
         copyFirst,
+        msg`Then mount the volume at ${mountPoint}.`,
       ),
       cause: `${misplaced.target} ${data.directory}`,
     }
@@ -167,8 +173,10 @@ function checkData(
     message: joinSentences(
       loss,
       msg`The directory ${code(data.directory)} is on ${data.volume ? describeStorage(data) : 'no volume'}.`,
-      isChartValue ? 'Set `persistence.enabled` to `true`.' : msg`Mount a persistent volume at ${mountPoint}.`,
       copyFirst,
+      isChartValue
+        ? 'Then set `persistence.enabled` to `true`.'
+        : msg`Then mount a persistent volume at ${mountPoint}.`,
     ),
     cause: `${describeStorage(data)} ${data.directory}`,
   }
@@ -181,7 +189,7 @@ function reportCommitLog(node: Node, { directory, volume }: StorageLocation): Vi
     effect: 'breaks-later',
     ...(volume ? { appliesTo: 'production' } : {}),
     message: joinSentences(
-      msg`Node ${node} will lose the writes that are not flushed yet when its container is removed.`,
+      msg`Node ${node} will lose its unflushed writes when its container is removed.`,
       msg`Its data is on a persistent volume, but its commit log is not.`,
       msg`Run \`nodetool drain\`, then mount a second persistent volume at ${code(directory)}.`,
     ),

@@ -1,5 +1,5 @@
 /** Reports a container command that bypasses the image's entrypoint, so that no environment variable has an effect. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -14,13 +14,17 @@ export default defineRule({
     'Reports a container command that starts Cassandra without the entrypoint script of the image.',
     'Also reports a command that calls the script at a path that does not exist.',
   ),
-  rationale: joinSentences(
-    'Only the entrypoint script writes the CASSANDRA_* variables into the configuration files.',
-    'If a command starts Cassandra directly, the node keeps the defaults, such as localhost and "Test Cluster".',
-    'If a command calls the script by its old path, `/docker-entrypoint.sh`, the container exits immediately.',
-    'That path exists only in images before Cassandra 4.0.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The node keeps its defaults, such as localhost and "Test Cluster".',
+      'Only the entrypoint script copies the CASSANDRA_* variables into the configuration files.',
+    ),
+    joinSentences(
+      'If the command uses the old path `/docker-entrypoint.sh`, the container exits immediately.',
+      'That path exists only in images before Cassandra 4.0.',
+    ),
   ),
-  remedy: 'End the command with `docker-entrypoint.sh cassandra -f`.',
+  remedy: "End the container's command with `docker-entrypoint.sh cassandra -f`.",
   sources: [
     "Measured: with `bash -c 'cassandra -f'`, the official image writes no variables to cassandra.yaml",
     'docker-library/cassandra: Dockerfile.template (backwards compat link for 3.x only)',

@@ -11,9 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter with more racks than nodes',
   description: 'Reports a datacenter with fewer nodes (`size`) than racks in a Kubernetes operator resource.',
-  rationale:
-    'The Kubernetes operator places at least one node in every rack, and rejects a datacenter that has too few nodes for that.',
-  remedy: 'Raise `size` to the number of racks, or list fewer racks.',
+  rationale: 'The Kubernetes operator rejects the datacenter, because it needs at least one node in every rack.',
+  remedy: "Raise the datacenter's `size` to the number of racks, or list fewer racks.",
   sources: [
     'Measured: SplitRacks in cass-operator returns an error for a size below the number of racks',
     'k8ssandra/cass-operator: CassandraDatacenter',

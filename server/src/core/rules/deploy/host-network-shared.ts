@@ -1,5 +1,5 @@
 /** Reports two nodes of one Compose project that listen on the same address and port of the host. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -12,13 +12,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'two containers on the same port of the host network',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports two nodes of one Compose project that use `network_mode: host` with the same address and storage port.',
-    'Services with a profile or a swarm placement are not reported, because they may run on different hosts.',
+    joinSentences(
+      'The rule skips services that have a Compose profile or a swarm placement,',
+      'because they may run on different hosts.',
+    ),
   ),
   rationale: joinSentences(
+    'Only the first node can open the ports for internode traffic, clients and JMX.',
     'Containers on the host network share the addresses and ports of the host.',
-    'Only the first node can bind the ports for internode traffic, clients and JMX.',
   ),
   remedy: 'Remove `network_mode: host`, or run one node on each host.',
   errorMessages: ['… is in use by another process.'],

@@ -1,5 +1,5 @@
 /** Reports JVM options that an operator writes for Java 11, although the pods run a later Java version. */
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -10,20 +10,29 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'Java 11 option that is ignored because the pods run a newer Java',
-  description: joinSentences(
-    'Reports Java 11 options that have no effect with Cassandra 5.0 or later.',
-    'In a K8ssandraCluster, these are `gc`, `gc_g1_*` and `additionalJvm11ServerOptions`.',
-    'In a CassandraDatacenter, these are the options under `jvm11-server-options`.',
+  description: joinParagraphs(
+    'Reports Java 11 options in a Kubernetes operator resource that have no effect with Cassandra 5.0 or later:',
+    bulletList(
+      'K8ssandraCluster: `gc`, `gc_g1_*` and `additionalJvm11ServerOptions`.',
+      'CassandraDatacenter: the options under `jvm11-server-options`.',
+    ),
   ),
-  rationale: joinSentences(
-    'The Kubernetes operator writes Java 11 options, such as `gc`, to the file jvm11-server.options.',
-    'The current images of Cassandra 5.0 run Java 17, so they read jvm17-server.options instead.',
-    'The pods start without a warning and keep the default options, including the G1 garbage collector.',
+  rationale: joinParagraphs(
+    'The pods silently keep the default JVM options, including the G1 garbage collector.',
+    joinSentences(
+      'The Kubernetes operator writes Java 11 options, such as `gc`, to jvm11-server.options.',
+      'The current Cassandra 5.0 images run Java 17, so they read jvm17-server.options instead.',
+    ),
   ),
-  remedy: joinSentences(
-    'In a K8ssandraCluster, pass the JVM flags in `additionalOptions` under `jvmOptions`.',
-    'The G1 garbage collector is on by default, so to use another garbage collector, also pass `-XX:-UseG1GC`.',
-    'In a CassandraDatacenter, pass the JVM flags in `additional-jvm-opts` under `jvm17-server-options`.',
+  remedy: joinParagraphs(
+    'Pass the options as JVM flags:',
+    bulletList(
+      joinSentences(
+        'K8ssandraCluster: use `additionalOptions` under `jvmOptions`.',
+        'To replace the default G1 garbage collector, also pass `-XX:-UseG1GC`.',
+      ),
+      'CassandraDatacenter: use `additional-jvm-opts` under `jvm17-server-options`.',
+    ),
   ),
   sources: [
     'k8ssandra-operator: apis/k8ssandra/v1alpha1/cassandraconfig_types.go, JvmOptions',
@@ -66,7 +75,7 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`${code(option)} has no effect, because it applies only to Java 11 and these pods run Java 17 or later.`,
+          msg`${code(option)} has no effect. It applies only to Java 11, but these pods run Java 17 or later.`,
           option === 'gc' && 'The pods will use the default garbage collector, G1.',
           describeAlternative(option),
         ),
@@ -76,8 +85,7 @@ spec:
 })
 
 function describeAlternative(option: string): string {
-  if (option === 'gc')
-    return 'To use another garbage collector, add its JVM flag and `-XX:-UseG1GC` to `additionalOptions`.'
+  if (option === 'gc') return 'To use another one, add its JVM flag and `-XX:-UseG1GC` to `additionalOptions`.'
   return option === 'jvm11-server-options'
     ? 'Pass the JVM flags in `additional-jvm-opts` under `jvm17-server-options`.'
     : 'Pass the JVM flags in `additionalOptions`.'

@@ -10,12 +10,12 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'name that the Kubernetes operator rejects',
-  description: 'Reports a name that the Kubernetes operator cannot use in the names of Kubernetes objects.',
+  description: 'Reports a datacenter or rack name that the Kubernetes operator rejects, such as `dc-1` with CassKop.',
   rationale: joinSentences(
-    'Operators derive the names of Kubernetes objects from datacenter and rack names.',
-    'They reject a name that does not produce a valid object name.',
+    'The Kubernetes operator builds the names of Kubernetes objects from datacenter and rack names.',
+    'It rejects a name if the result is invalid.',
   ),
-  remedy: 'Use lowercase letters and digits. CassKop does not allow hyphens.',
+  remedy: 'Use lowercase letters and digits in the name. The CassKop operator does not allow hyphens.',
   sources: [
     'Measured: CassKop rejects a datacenter or rack name that contains a hyphen',
     'Orange-OpenSource/casskop: CassandraCluster',

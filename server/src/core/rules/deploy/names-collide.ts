@@ -1,5 +1,5 @@
 /** Reports two clusters whose names map to the same Kubernetes object name. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -12,19 +12,23 @@ export default defineRule({
   title: 'two clusters that share a seed service',
   description: joinSentences(
     'Reports two clusters in one Kubernetes namespace whose seed services get the same name.',
-    'The Kubernetes operator builds that name from the cluster name, but removes some characters.',
-    'For example, it removes the space and the digit from "Ring 8" and "Ring 9", so both get `ring-seed-service`.',
+    'For example, the clusters "Ring 8" and "Ring 9" both get `ring-seed-service`.',
   ),
-  rationale: joinSentences(
-    'The Kubernetes operator names the seed service after the cluster.',
-    'It converts the name to lowercase and drops spaces and any digits that start a word, so both "Ring 8" and',
-    '"Ring 9" become `ring`.',
-    'In one namespace, these two clusters share one seed service, which lists the seeds of both.',
-    'A node that finds only seeds of the other cluster will not start.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A node will not start if it finds only seeds of the other cluster.',
+      'The shared seed service lists the seeds of both clusters.',
+    ),
+    joinSentences(
+      'The Kubernetes operator names that service after the cluster.',
+      'It converts the name to lowercase, and removes spaces and any digits that start a word.',
+    ),
   ),
-  remedy: joinSentences(
-    'Put the clusters in separate namespaces, or give them different names such as `ring8` and `ring9`.',
-    'Start each name with a letter, and use only lowercase letters and digits.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Put the clusters in separate namespaces, or give them names such as `ring8` and `ring9`.',
+      'Start each name with a letter, and use only lowercase letters and digits.',
+    ),
     'Choose the name before you create the cluster, because the Kubernetes operator rejects a later change.',
   ),
   errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
@@ -63,9 +67,9 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
         span,
         message: joinSentences(
           msg`This cluster will share a seed service with cluster "${otherName.value}",`,
-          msg`because the Kubernetes operator converts both cluster names to "${sharedName}".`,
+          msg`because the Kubernetes operator converts both names to "${sharedName}".`,
           'A node that finds only seeds of the other cluster will not start.',
-          'Use another namespace, or a different cluster name that has only lowercase letters.',
+          'Use another namespace, or another name with only lowercase letters.',
         ),
         related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }

@@ -11,15 +11,16 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter override that the Kubernetes operator ignores',
   description: joinSentences(
-    'Reports a datacenter setting in a K8ssandraCluster that the Kubernetes operator ignores.',
-    'A datacenter cannot override a cluster-level value with `false`, `0` or an empty string.',
+    'Reports a datacenter in a K8ssandraCluster that tries to override a cluster-level setting with `false`,',
+    '`0` or an empty string.',
     'For example, if the cluster sets `true` and a datacenter sets `false`, the datacenter still gets `true`.',
   ),
   rationale: joinSentences(
-    'k8ssandra-operator merges the cluster-level settings with those of each datacenter.',
-    "If a datacenter's value is `false`, `0` or empty, the operator ignores it and keeps the cluster-level value.",
+    'The datacenter keeps the cluster-level value.',
+    'When k8ssandra-operator merges the cluster and datacenter settings, it treats `false`,',
+    '`0` and an empty string as not set.',
   ),
-  remedy: 'Remove the setting at the cluster level, and set it in each datacenter.',
+  remedy: 'Remove the cluster-level setting from the K8ssandraCluster, and set it in each datacenter.',
   sources: [
     'Measured: k8ssandra-operator keeps the cluster-level `true` when a datacenter sets `false`',
     'k8ssandra/k8ssandra-operator: pkg/cassandra/datacenter.go, Coalesce',
@@ -63,9 +64,8 @@ spec:
       yield {
         span,
         message: joinSentences(
-          'The Kubernetes operator will ignore this datacenter value,',
-          msg`so ${setting} will keep the cluster-level value ${clusterValue.value}.`,
-          'A datacenter cannot override a cluster-level value with `false`, `0` or an empty string.',
+          msg`In this datacenter, ${setting} will keep the cluster-level value ${clusterValue.value}.`,
+          'The Kubernetes operator ignores an override that is `false`, `0` or an empty string.',
           msg`Remove the cluster-level value, and set ${setting} in each datacenter instead.`,
         ),
         related: [{ span: clusterValue.span, message: 'cluster-level value' }],

@@ -1,5 +1,5 @@
 /** Reports a Bitnami cluster that asks for a user or password, although no container is told to create it. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -12,19 +12,24 @@ export default defineRule({
   versions: 'all',
   title: 'Cassandra login that the Bitnami image will not set up',
   description: joinSentences(
-    'Reports CASSANDRA_USER or CASSANDRA_PASSWORD in a cluster of Bitnami containers',
-    'if no container has CASSANDRA_PASSWORD_SEEDER=yes.',
+    'Reports a cluster of Bitnami containers that sets CASSANDRA_USER or CASSANDRA_PASSWORD,',
+    'but has no container with CASSANDRA_PASSWORD_SEEDER=yes.',
   ),
-  rationale: joinSentences(
-    'Only a container with CASSANDRA_PASSWORD_SEEDER=yes creates your user or sets its password, and only on its',
-    'first start.',
-    'If that variable is missing, each new container tries to log in with your password, fails and exits.',
-    'A restarted container skips this first-start step, so it runs with the default user `cassandra` and the default',
-    'password.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Each new container tries to log in with your password, fails and exits.',
+      'After a restart, it runs with the default user `cassandra` and the default password.',
+    ),
+    joinSentences(
+      'Only a container with CASSANDRA_PASSWORD_SEEDER=yes creates your user or sets its password,',
+      'and only on its first start.',
+    ),
   ),
-  remedy: joinSentences(
-    'Set CASSANDRA_PASSWORD_SEEDER=yes on exactly one node before its first start.',
-    'That node then creates the user from CASSANDRA_USER and CASSANDRA_PASSWORD.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'For a new cluster, set CASSANDRA_PASSWORD_SEEDER=yes on exactly one node before its first start.',
+      'That node creates the user from CASSANDRA_USER and CASSANDRA_PASSWORD.',
+    ),
     'If the cluster already has data, set the password with `ALTER ROLE` instead.',
   ),
   errorMessages: ['Could not access CQL server'],
@@ -62,11 +67,10 @@ services:
     yield {
       span: variables[0]!.span,
       message: joinSentences(
-        msg`${variables.map(({ value }) => value)} [has|have] no effect,`,
-        'because no container has CASSANDRA_PASSWORD_SEEDER set to `yes`.',
+        msg`${variables.map(({ value }) => value)} [has|have] no effect without CASSANDRA_PASSWORD_SEEDER.`,
         'The first start will fail ("Could not access CQL server"),',
-        'and the default user `cassandra` will keep its default password.',
-        'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start, so that it sets up your login.',
+        'and user `cassandra` will keep its default password.',
+        'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start.',
         'If the cluster already has data, set the password with `ALTER ROLE` instead.',
       ),
       relatedEntities: [node],

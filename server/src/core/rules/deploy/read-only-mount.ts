@@ -1,6 +1,6 @@
 /** Reports a read-only mount of a file that the image's entrypoint must write to. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -14,13 +14,13 @@ export default defineRule({
   description:
     'Reports a configuration file that is mounted read-only, although the entrypoint of the image writes to it.',
   rationale: joinSentences(
-    'At every start, the entrypoint of the official image writes seeds and addresses into cassandra.yaml.',
+    'The container exits at startup if its entrypoint script cannot write the configuration files.',
+    'The official image writes seeds and addresses into cassandra.yaml at every start.',
     'It also writes CASSANDRA_DC and CASSANDRA_RACK into cassandra-rackdc.properties.',
-    'If it cannot write, the container exits.',
   ),
-  remedy: joinSentences(
-    'Mount the file as writable, or copy it into your own image.',
-    'A ConfigMap is always read-only, so use an init container to copy it to a volume.',
+  remedy: joinParagraphs(
+    'Mount the configuration file as writable, or copy it into your own image.',
+    'A ConfigMap is always read-only, so copy its files to a volume with an init container.',
   ),
   sources: [
     'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml exits with status 1',

@@ -9,16 +9,17 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'config section that the Kubernetes operator rejects for this version',
+  title: 'config section that the Kubernetes operator rejects for this Cassandra version',
   description: joinSentences(
-    'Checks the sections under `config` in a Kubernetes operator resource.',
-    'Reports a section that applies only to another Cassandra version or another `serverType`.',
+    'Reports a section under `config` in a Kubernetes operator resource that is for another',
+    'Cassandra version or `serverType`.',
+    'An example is `jvm-options` with Cassandra 4.1.',
   ),
   rationale: joinSentences(
-    'JVM options belong in jvm-options up to Cassandra 3.11, and in jvm-server-options from 4.0 on.',
-    'The webhook of the Kubernetes operator rejects a resource that uses the wrong section.',
+    'The Kubernetes operator rejects a resource that uses the wrong `config` section.',
+    'JVM options belong in `jvm-options` up to Cassandra 3.11, and in `jvm-server-options` from 4.0.',
   ),
-  remedy: 'Move the options to the section for this Cassandra version. If there is none, remove them.',
+  remedy: 'Move the options to the section for your Cassandra version. If there is no such section, remove them.',
   sources: [
     'Measured: the cass-operator webhook (ValidateSingleDatacenter) rejects jvm-options with serverVersion 4.0.0',
     'k8ssandra/cass-operator: CassandraDatacenter',

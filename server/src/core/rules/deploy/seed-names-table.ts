@@ -58,7 +58,7 @@ function checkServiceSeed(node: Node, service: ComposeServiceFacts, seed: Resolv
   const [ownNetworks, otherNetworks] = [service.bridgeNetworks, other.bridgeNetworks]
   if (!ownNetworks || !otherNetworks || ownNetworks.some(name => otherNetworks.includes(name))) return undefined
   return {
-    reason: msg`Service ${code(other.name)} is not on any network of this service.`,
+    reason: msg`Service ${code(other.name)} shares no network with this service.`,
     remedy: msg`Add network ${code(otherNetworks[0]!)} to this service.`,
   }
 }
@@ -128,7 +128,7 @@ function checkUnknownName(pod: PodFacts, labels: readonly string[]): SeedNamePro
     const firstPod = [`${workloadName}-0`, governingService, ...labels.slice(1)].join('.')
     return {
       reason: msg`These files have no Service ${code(first)}.`,
-      remedy: msg`Unless it is defined elsewhere, use ${code(firstPod)}.`,
+      remedy: msg`If that Service is not defined elsewhere, use ${code(firstPod)}.`,
       mayBeExternal: true,
       mayResolve: true,
     }
@@ -141,7 +141,7 @@ function checkUnknownName(pod: PodFacts, labels: readonly string[]): SeedNamePro
   const replacement = [workloadName + ordinal, governingService, ...domain].join('.')
   return {
     reason: msg`The StatefulSet in these files is named ${code(workloadName)}, not ${code(seedWorkload)}.`,
-    remedy: msg`Unless the seed is defined elsewhere, use ${code(replacement)}.`,
+    remedy: msg`If the seed is not defined elsewhere, use ${code(replacement)}.`,
     replacement,
     mayBeExternal: true,
     mayResolve: true,
@@ -216,7 +216,7 @@ function checkPodName(owner: PodFacts, pods: readonly Node[], name: ClusterDnsNa
   if (name.service === undefined && pods.length === 1) return undefined
   const replacement = formatName({ ...name, service: governingService })
   return {
-    reason: msg`The pods only have DNS names under Service ${code(governingService)}, the \`serviceName\` of their StatefulSet.`,
+    reason: msg`The pods have DNS names only under Service ${code(governingService)}, the \`serviceName\` of their StatefulSet.`,
     remedy: msg`Use ${code(replacement)}.`,
     replacement,
   }
@@ -235,7 +235,7 @@ function checkGoverningService(owner: PodFacts, name: string): SeedNameProblem |
     }
   if (services.some(({ isHeadless }) => isHeadless)) return undefined
   return {
-    reason: msg`Service ${code(name)} is not headless, and Kubernetes only guarantees pod names under a headless Service.`,
+    reason: msg`Service ${code(name)} is not headless, and Kubernetes guarantees pod DNS names only under a headless Service.`,
     remedy: 'Recreate the Service with `clusterIP: None`, and use a second Service for clients.',
     mayResolve: true,
     related,

@@ -1,6 +1,6 @@
 /** Reports a seed whose host name Docker or Kubernetes will not resolve to a node. */
 import { groupBy } from '../../collections/group-by.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -15,22 +15,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed name that a container cannot resolve',
-  description: joinSentences(
-    'Reports a seed name that will not resolve inside a container.',
-    'In Kubernetes, a typical cause is a seed name with a different namespace than the Cassandra pods.',
-    'In Compose, a typical cause is a seed container on a different network.',
+  description: joinParagraphs(
+    'Reports a seed name that will not resolve inside a container. These causes are typical:',
+    bulletList(
+      'Kubernetes: the seed name has a different namespace than the Cassandra pods.',
+      'Compose: the seed container is on a different network.',
+    ),
   ),
-  rationale: joinSentences(
-    'Cassandra skips a seed that does not resolve, and will not start if no seed is left.',
-    'In Kubernetes, only the pods of a StatefulSet have stable names, of the form POD.SERVICE.NAMESPACE.svc.DOMAIN.',
-    'SERVICE is the headless Service in the `serviceName` field of the StatefulSet.',
-    'The selector of that Service must match the pods.',
-    'In Compose, the name of a Compose service resolves only on a shared network, and not with `network_mode: host`.',
-  ),
-  remedy: joinSentences(
-    'In Kubernetes, use the DNS names of the first pods of the StatefulSet,',
-    'such as `db-0.db.shop.svc.cluster.local`.',
-    'In Compose, use the names of services on the same network.',
+  rationale: 'Cassandra will not start if none of its seeds resolves. If only some resolve, it skips the others.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'In Kubernetes, use the DNS names of the first StatefulSet pods, such as `db-0.db.shop.svc.cluster.local`.',
+      'Only StatefulSet pods have stable names.',
+    ),
+    joinSentences(
+      'The form is POD.SERVICE.NAMESPACE.svc.DOMAIN.',
+      "SERVICE is the headless Service in the StatefulSet's `serviceName`, and its selector must match the pods.",
+    ),
+    'In Compose, use the names of services on the same network. These names do not resolve with `network_mode: host`.',
   ),
   errorMessages: ["Seed provider couldn't lookup host …", 'The seed provider lists no seeds.'],
   sources: [
@@ -116,7 +118,7 @@ function createRenameFix(nodes: readonly Node[], replacements: ReadonlyMap<strin
       const newText = replacements.get(host)
       return newText === undefined ? [] : [{ span: createSpan(file, start, start + host.length), newText }]
     })
-  return { title: 'Use the DNS names of the pods', safe: false, edits }
+  return { title: 'Replace the seeds with the DNS names of the pods', safe: false, edits }
 }
 
 function describeEffect({ mayResolve }: SeedNameProblem, hasUsableSeed: boolean): string {

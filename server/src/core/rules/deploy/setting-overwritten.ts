@@ -1,5 +1,5 @@
 /** Reports a setting that the operator overwrites, whatever the resource specifies. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -11,17 +11,19 @@ export default defineRule({
   versions: 'all',
   title: 'setting that the Kubernetes operator overwrites',
   description: joinSentences(
-    'Reports a Cassandra setting, such as listen_address, that the Kubernetes operator overwrites with its own value.',
-    'The rule checks the settings that you write under `config` in a CassandraDatacenter or K8ssandraCluster.',
+    'Reports a Cassandra setting, such as listen_address, that the Kubernetes operator overwrites.',
+    'The rule checks the `config` section of a CassandraDatacenter or K8ssandraCluster.',
   ),
   rationale: joinSentences(
-    'The Kubernetes operator sets the addresses, the seeds, the snitch and the cluster name itself.',
-    'Values for these settings in the resource have no effect.',
+    'Your value has no effect.',
+    'The Kubernetes operator sets the node addresses, the seeds, the snitch and the cluster name itself.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Remove the setting from your CassandraDatacenter or K8ssandraCluster.',
-    'To name a new cluster, use the field `clusterName` instead of cluster_name.',
-    'To add seeds, use the field `additionalSeeds` instead of seed_provider.',
+    joinSentences(
+      'To name a new cluster, use the field `clusterName` instead of cluster_name.',
+      'To add seeds, use the field `additionalSeeds` instead of seed_provider.',
+    ),
   ),
   sources: [
     'Measured: the configuration builder of k8ssandra-client writes listen_address, seed_provider and endpoint_snitch',

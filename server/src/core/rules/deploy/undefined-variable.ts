@@ -1,6 +1,6 @@
 /** Reports an Ansible variable that a configuration file needs and that nothing defines. */
 import type { UndefinedVariable } from '../../deployments/deployment.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
@@ -13,19 +13,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'undefined Ansible variable',
-  description: joinSentences(
-    'Reports an Ansible variable that a Cassandra or WireGuard file needs but that is undefined for at least one host.',
-    'The rule skips a variable that may get its value elsewhere, such as from a default, a vault, a fact, or',
-    '`--extra-vars` in one of your scripts.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports an Ansible variable that is undefined for at least one host,',
+      'although a Cassandra or WireGuard file needs it.',
+    ),
+    joinSentences(
+      'The rule skips a variable that may get its value elsewhere.',
+      'Examples are a default, a vault, an Ansible fact, or `--extra-vars` in one of your scripts.',
+    ),
   ),
   rationale: joinSentences(
-    'Ansible stops the play on each host that needs the variable, so those hosts keep their old configuration or get none.',
-    'The other hosts continue, and may end up with a different configuration.',
+    'Hosts without the variable keep their old configuration or get none, because Ansible stops the play on them.',
+    'The other hosts continue, so their configuration may differ.',
   ),
-  remedy: joinSentences(
-    'Correct the name, or define the variable in the inventory, `group_vars` or `host_vars`.',
-    'If you set the variable with `--extra-vars`, add the `mandatory` filter, as in `{{ my_variable | mandatory }}`.',
-    'Foretell assumes that you supply a mandatory variable at run time, and does not report it.',
+  remedy: joinParagraphs(
+    'Correct the variable name, or define the variable in the inventory, `group_vars` or `host_vars`.',
+    joinSentences(
+      'If you pass it with `--extra-vars`, add the `mandatory` filter: `{{ my_variable | mandatory }}`.',
+      'Foretell then assumes that you supply the variable at run time.',
+    ),
   ),
   errorMessages: ["AnsibleUndefinedVariable: '…' is undefined"],
   sources: ['Measured: ansible-core 2.19 fails a template task that reads an undefined variable'],

@@ -1,5 +1,5 @@
 /** Reports an environment variable whose value the image's entrypoint corrupts when it writes the value into a file. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -11,22 +11,31 @@ export default defineRule({
   versions: 'all',
   title: 'environment variable that the entrypoint corrupts',
   description: joinSentences(
-    'Reports an environment variable that the entrypoint script of the image cannot copy correctly into a',
+    "Reports an environment variable that the image's entrypoint script cannot copy correctly into a",
     'configuration file.',
     'Either the value changes, or the file becomes invalid.',
   ),
-  rationale: joinSentences(
-    'The entrypoint script copies its variables into configuration files with sed, without escaping them.',
-    'A special character can then change the value or stop the container.',
-    'For example, `Prod #1` becomes `Prod`, because `#` starts a comment in cassandra.yaml.',
-    'With the official image, the cluster names `Prod: East`, `R&D` and `a/b` each stop the container.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A special character may change the value or stop the container,',
+      'because the entrypoint script passes variables to `sed` without escaping them.',
+      'Examples for the cluster name:',
+    ),
+    bulletList(
+      '`Prod #1` becomes `Prod`, because `#` starts a comment in cassandra.yaml.',
+      '`Prod: East`, `R&D` and `a/b` stop a container of the official image.',
+    ),
   ),
-  remedy: joinSentences(
-    'Remove the special characters from the value.',
-    'In a cluster, datacenter or rack name, use only letters, digits, spaces, dots, hyphens and underscores.',
-    'If you need `#` or a colon in CASSANDRA_CLUSTER_NAME, put single quotes inside the double quotes, as in',
-    '`"\'Shop #2\'"`.',
-    'This quoting works only for that variable in the official image, and does not protect `&`, `/` or `\\`.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Remove the special characters from the value.',
+      'In a cluster, datacenter or rack name, use only letters, digits, spaces, dots, hyphens and underscores.',
+    ),
+    joinSentences(
+      'To keep `#` or a colon in CASSANDRA_CLUSTER_NAME, put single quotes inside the double quotes: `"\'Shop #2\'"`.',
+      'This works only for that variable in the official image.',
+      'It does not protect `&`, `/` or `\\`.',
+    ),
   ),
   sources: [
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",

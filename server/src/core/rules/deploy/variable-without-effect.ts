@@ -1,6 +1,6 @@
 /** Reports an environment variable that the image does not read, or does not write to a mounted file. */
 import { groupBy } from '../../collections/group-by.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { defineRule, type Fix } from '../rule.ts'
@@ -13,24 +13,31 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'environment variable without effect',
-  description: joinSentences(
-    'Reports an environment variable that the Cassandra image ignores.',
-    'The name may be misspelled, have a space before `=`, or belong to another Cassandra image.',
-    'The rule also reports a correctly named variable that has no effect because of a mounted file.',
-    'For example, the Bitnami image does not apply variables to a mounted cassandra.yaml.',
+  description: joinParagraphs(
+    'Reports an environment variable that the Cassandra image ignores, for one of these reasons:',
+    bulletList(
+      'The name is misspelled, or has a space before `=`.',
+      'The name belongs to another Cassandra image.',
+      'The image does not write the variable into a configuration file that you mount.',
+    ),
   ),
-  rationale: joinSentences(
-    'The official image and the Bitnami image use different variable names, such as CASSANDRA_DC and',
-    'CASSANDRA_DATACENTER.',
-    'An image ignores variables that it does not know.',
-    'The Bitnami image does not edit a mounted cassandra.yaml or cassandra-rackdc.properties.',
-    'The official image edits only lines that already exist in the file.',
-    'It does not edit a line that has spaces around `=`, such as `dc = name`.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Cassandra runs without your value.',
+      'The images use different variable names, such as CASSANDRA_DC (official) and CASSANDRA_DATACENTER (Bitnami).',
+      'They also treat mounted files differently:',
+    ),
+    bulletList(
+      'The Bitnami image does not edit a mounted cassandra.yaml or cassandra-rackdc.properties.',
+      'The official image edits only existing lines. It skips a line with spaces around `=`, such as `dc = name`.',
+    ),
   ),
-  remedy: joinSentences(
-    'Use the variable name that this image reads, or set the value in the mounted file.',
-    'With the Bitnami image, another option is to remove the mount.',
-    'In that case, pass each setting in a variable whose name starts with CASSANDRA_CFG_YAML_.',
+  remedy: joinParagraphs(
+    'Use the variable name that your image reads, or set the value in the mounted configuration file.',
+    joinSentences(
+      'With the Bitnami image, you can instead remove the mount.',
+      'Then pass each setting in a variable whose name starts with CASSANDRA_CFG_YAML_.',
+    ),
   ),
   sources: [
     'Measured: docker-entrypoint.sh with CASSANDRA_DATACENTER=ams leaves dc=dc1',
@@ -120,7 +127,7 @@ function describeUnwrittenVariables(
       : msg`because the mounted file ${path} has no line that starts with ${code(missingLine)}.`,
     missingLine === undefined
       ? 'Edit that file instead, or remove the mount and use only variables.'
-      : 'Add such a line for the entrypoint to replace, or remove the variable.',
+      : 'Add such a line so that the entrypoint script can replace it, or remove the variable.',
     variables.some(variable => identityVariablePattern.test(variable)) && identityWarning,
   )
 }
@@ -128,8 +135,8 @@ function describeUnwrittenVariables(
 /** The variables for values that a node stores with its data. */
 const identityVariablePattern = /^CASSANDRA_(?:DC|DATACENTER|RACK|CLUSTER_NAME|NUM_TOKENS|ENDPOINT_SNITCH)$/
 const identityWarning = joinSentences(
-  'A node that already has data might not start if this setting gets a new value.',
-  'On such a node, set the value that the node is running with now.',
+  'If the node already has data, keep the value that it currently uses.',
+  'With a different value, the node might not start.',
 )
 
 function describeIgnoredVariable(variable: string, alternative: string | undefined, isCompose: boolean): string {
@@ -160,5 +167,11 @@ function createRenameFixes(span: Span, variable: string, alternative: string): r
   const edit = separator
     ? { span: createSpan(span.file, start, end + separator.length), newText: `${alternative}=` }
     : { span: createSpan(span.file, start, end), newText: alternative }
-  return [{ title: separator ? 'Remove the spaces around =' : `Rename to ${alternative}`, safe: false, edits: [edit] }]
+  return [
+    {
+      title: separator ? 'Remove the spaces around =' : `Rename the variable to ${alternative}`,
+      safe: false,
+      edits: [edit],
+    },
+  ]
 }
