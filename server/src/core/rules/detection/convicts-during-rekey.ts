@@ -4,7 +4,7 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatDecimal } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -22,20 +22,29 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'nodes marked down while a tunnel reconnects',
-  description: joinSentences(
-    'Reports nodes that can mark a healthy node down while a WireGuard tunnel reconnects.',
-    'A tunnel reconnects slowly if its `[Peer]` section has no PersistentKeepalive.',
-    'A node does not wait long enough for such a tunnel if phi_convict_threshold in cassandra.yaml is below 7.',
+  title: 'nodes marked down during a WireGuard reconnect',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports nodes that may mark a healthy node down after WireGuard restarts on a host.',
+      'The rule applies if both conditions are true:',
+    ),
+    bulletList(
+      'phi_convict_threshold in cassandra.yaml is below 7.',
+      'A `[Peer]` section in the WireGuard file of a node has no PersistentKeepalive.',
+    ),
   ),
-  rationale: joinSentences(
-    'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
-    'Without keepalive, traffic stalls for up to 16.1 seconds.',
-    'With a phi_convict_threshold below 7, a healthy node can be marked down before traffic flows again.',
+  rationale: joinParagraphs(
+    'With a phi_convict_threshold below 7, Cassandra may mark a healthy node down before its tunnel reconnects.',
+    joinSentences(
+      'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
+      'Without keepalive, traffic stops for up to 16.1 seconds.',
+    ),
   ),
-  remedy: joinSentences(
-    'Set `PersistentKeepalive = 25` in the `[Peer]` sections at both ends of each tunnel.',
-    'After a restart, keepalive helps only if the section also has an `Endpoint`.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Set `PersistentKeepalive = 25` in the `[Peer]` sections at both ends of each tunnel.',
+      'After a restart, keepalive helps only if the section also has an `Endpoint`.',
+    ),
     'Alternatively, set phi_convict_threshold in cassandra.yaml to 10 or more.',
   ),
   errorMessages: ['InetAddress … is now DOWN'],
@@ -86,7 +95,7 @@ AllowedIPs = 10.20.1.11/32
     yield {
       span: findFactSpan(phi) ?? first.span,
       message: joinSentences(
-        msg`[Node|Nodes] ${lowPhiNodes} may mark healthy nodes down when WireGuard restarts on a host.`,
+        msg`[Node|Nodes] ${lowPhiNodes} may mark healthy nodes down when WireGuard restarts.`,
         `A tunnel without keepalive needs up to ${maxStallSeconds} s to reconnect,`,
         `but Cassandra waits only ${formatDecimal(value * Math.LN10)} s`,
         `(phi_convict_threshold is ${formatDecimal(value)}).`,

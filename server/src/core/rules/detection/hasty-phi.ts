@@ -4,7 +4,7 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatDecimal } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { areOnOneMachine } from '../../model/node/exposure.ts'
@@ -29,13 +29,15 @@ export default defineRule({
     'Reports a phi_convict_threshold below 10 in a cluster with several datacenters.',
     'The finding is a warning if the value is below 8. Otherwise, it is informational.',
   ),
-  rationale: joinSentences(
-    'phi_convict_threshold determines how long a node can be silent before other nodes mark it down.',
-    'The default of 8 means about 18 seconds.',
-    'Between datacenters, such pauses can occur although no node has failed.',
-    'Nodes then flap between down and up, hints accumulate, and requests fail.',
+  rationale: joinParagraphs(
+    'Healthy nodes may be marked down repeatedly, so hints accumulate and requests fail.',
+    joinSentences(
+      'phi_convict_threshold sets how long a node may be silent before other nodes mark it down.',
+      'The default of 8 means about 18 seconds.',
+      'Between datacenters, such pauses happen even without a node failure.',
+    ),
   ),
-  remedy: 'In a cluster with several datacenters, set phi_convict_threshold to 10 or 12 on all nodes.',
+  remedy: 'Set phi_convict_threshold to 10 or 12 in cassandra.yaml on all nodes.',
   errorMessages: ['InetAddress … is now DOWN'],
   sources: [
     'Cassandra: FailureDetector',
@@ -88,7 +90,7 @@ phi_convict_threshold: 12
           nodes.length === cluster.nodes.length ? 'All nodes' : msg`[Node|Nodes] ${nodes}`,
           `will mark another node down after ${formatDecimal(phi * secondsPerPhi)} s without a heartbeat`,
           `(phi_convict_threshold is ${formatDecimal(phi)}).`,
-          'Between datacenters, such a pause can occur although no node has failed.',
+          'Between datacenters, such a pause may happen even when all nodes are healthy.',
           `Set phi_convict_threshold to 12 (${formatDecimal(12 * secondsPerPhi)} s).`,
         ),
         related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),

@@ -1,6 +1,6 @@
 /** Reports a cluster-wide setting or a cassandra-topology.properties file that differs between nodes. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import {
   createMajorityEdit,
@@ -47,13 +47,15 @@ export default defineRule({
   versions: 'all',
   title: 'cluster-wide setting that differs between nodes',
   description: joinSentences(
-    'Reports a cluster-wide setting that differs between nodes, such as the authenticator or a guardrail.',
-    'Also reports cassandra-topology.properties files that differ.',
+    'Reports a cluster-wide setting in cassandra.yaml that differs between nodes,',
+    'such as the authenticator or a guardrail.',
+    'Also reports nodes that have different cassandra-topology.properties files.',
   ),
-  rationale: joinSentences(
-    'The node that receives a request applies its own settings for authentication, guardrails, Paxos and schema',
-    'features.',
-    'If these settings differ between nodes, one node can accept a request that another node rejects.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'One node may accept a request that another node rejects.',
+      'Each node applies its own settings for authentication, guardrails, Paxos and schema features.',
+    ),
     'If only some nodes have cdc_enabled, the change data capture log has gaps.',
   ),
   remedy: joinSentences(
@@ -117,7 +119,7 @@ authenticator: PasswordAuthenticator
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
             return edits.length === 0
               ? []
-              : [{ title: `Use the value of node ${example.node.name}`, safe: false, edits }]
+              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits }]
           },
         }
       }

@@ -1,7 +1,7 @@
 /** Reports a performance setting that differs from the value on most nodes of the same datacenter. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatBytes, formatList } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -70,16 +70,24 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'setting that differs from the rest of its datacenter',
-  description:
-    'Reports a node whose setting differs from the usual value in its datacenter. A value is usual if at least two ' +
-    'thirds of the nodes in that datacenter have it. Compares performance settings, heap size, garbage collector, ' +
-    'JVM flags and the wireguard-tools version.',
-  rationale: joinSentences(
-    'The nodes of a datacenter carry the same load.',
-    'A node with different timeouts, throttles, caches or heap size behaves differently under that load.',
-    'Usually, someone tried a value on one node, and then neither reverted it nor applied it to the other nodes.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a node with a different value than the rest of its datacenter.',
+      'At least two thirds of the nodes in that datacenter must share one value.',
+    ),
+    joinSentences(
+      'The rule compares performance settings in cassandra.yaml, heap size, garbage collector,',
+      'JVM flags and the wireguard-tools version.',
+    ),
   ),
-  remedy: 'Use the value of the other nodes, or roll out the new value to all of them.',
+  rationale: joinSentences(
+    'A node with different timeouts, throttles, caches or heap size behaves differently under the same load.',
+    'Usually, someone tried a value on one node and never reverted it.',
+  ),
+  remedy: joinSentences(
+    'Give the node the same value as the rest of its datacenter.',
+    'If its value is better, roll that value out to the whole datacenter.',
+  ),
   sources: [
     'Cassandra: YamlConfigurationLoader',
     'Montecristo (Apache Cassandra health checks): configuration drift',
@@ -123,7 +131,7 @@ phi_convict_threshold: 8
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
             return edits.length === 0
               ? []
-              : [{ title: `Use the value of node ${example.node.name}`, safe: false, edits }]
+              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits }]
           },
         }
       }

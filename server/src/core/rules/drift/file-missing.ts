@@ -1,6 +1,6 @@
 /** Reports a node that lacks a rackdc or WireGuard file that every other node has. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
@@ -37,16 +37,19 @@ export default defineRule({
   description:
     'Reports a node that has no cassandra-rackdc.properties or no WireGuard file, although all other nodes have ' +
     'that file. Checks clusters of three or more nodes.',
-  rationale: joinSentences(
-    'The file may exist only on the node, where someone maintains it manually. Or the node may not have it at all.',
-    'In both cases, you cannot recreate the node from the repository.',
-    'Without cassandra-rackdc.properties, Foretell cannot tell which datacenter and rack the node is in.',
-    'Without the WireGuard file, Foretell cannot tell how the node is reached.',
+  rationale: joinParagraphs(
+    'You cannot recreate the node from your repository. The missing file may exist only on the node, or not at all.',
+    joinSentences(
+      "Without cassandra-rackdc.properties, Foretell does not know the node's datacenter and rack.",
+      'Without the WireGuard file, it does not know how the node is reached.',
+    ),
   ),
-  remedy: joinSentences(
-    'Add the missing file.',
-    'If you cannot add the file, give Foretell the missing values under `nodes.NAME` in foretell.yaml instead.',
-    'Set `datacenter` and `rack` in place of cassandra-rackdc.properties, or `address` in place of the WireGuard file.',
+  remedy: joinParagraphs(
+    'Add the missing file to your repository. If you cannot, set these values under `nodes.NAME` in foretell.yaml:',
+    bulletList(
+      'For a missing cassandra-rackdc.properties: `datacenter` and `rack`.',
+      'For a missing WireGuard file: `address`.',
+    ),
   ),
   sources: [
     'Montecristo (Apache Cassandra health checks): configuration drift',
