@@ -122,7 +122,7 @@ describe('default replication', () => {
     const schema = userSchema.replace('dc1', 'datacenter1')
     expect(
       listAuthMessages(`#- compose.yaml\nservices:\n${['db1', 'db2', 'db3'].map(service).join('')}${schema}`),
-    ).toEqual([expect.stringMatching(/^info: .*some logins will fail while one node is down/)])
+    ).toEqual([expect.stringMatching(/^info: .*some logins will fail whenever a node is down/)])
   })
 })
 
@@ -140,7 +140,7 @@ ${sizes.map((size, index) => `      - { metadata: { name: dc${index + 1} }, size
 
   test('a datacenter of two nodes blocks logins there', () => {
     expect(listAuthMessages(resource('5.0.2', [3, 2]))).toEqual([
-      expect.stringMatching(/^warning: Keyspace `system_auth` has RF 2 in dc2, .*use at least 3 nodes/),
+      expect.stringMatching(/^warning: Keyspace `system_auth` has RF 2 in dc2, .*Use at least 3 nodes/),
     ])
   })
 

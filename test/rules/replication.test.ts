@@ -65,7 +65,7 @@ test('suggests the closest datacenter that the replication map does not list yet
   const text = `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
   const [finding] = getFindings('replication/unknown-datacenter', text)
   expect(finding!.message).toContain('Did you mean "dc2"?')
-  expect(finding!.fixes?.().map(({ title }) => title)).toEqual(["Replace with 'dc2'"])
+  expect(finding!.fixes?.().map(({ title }) => title)).toEqual(["Change the datacenter name to 'dc2'"])
 })
 
 test('accepts a statement that any version accepts if the version is unknown', () => {
@@ -261,8 +261,8 @@ test('assumes that an ALTER of system_auth ran before a joining datacenter was a
 })
 
 test.each([
-  ["'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM tolerates no replica down in datacenter dc2, but 1 replica down in dc1.'],
-  ["'dc1': 4, 'dc2': 3", 'LOCAL_QUORUM tolerates 1 replica down in each datacenter, but LOCAL_ONE tolerates fewer'],
+  ["'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM tolerates 1 failed replica in datacenter dc1, but none in dc2.'],
+  ["'dc1': 4, 'dc2': 3", 'LOCAL_QUORUM tolerates 1 failed replica in each datacenter, but LOCAL_ONE tolerates fewer'],
 ])('compares the failures that uneven replication factors tolerate: %s', (factors, expected) => {
   const text = `#- cluster: 2x4\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = ${nts(`, ${factors}`)};\n`
   expect(getFindings('replication/uneven-factors', text).map(({ message }) => message)).toEqual([

@@ -1,6 +1,6 @@
 /** Reports a keyspace that has no replicas in an operational datacenter of its cluster. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
@@ -18,21 +18,28 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'keyspace without replicas in a datacenter',
-  description: joinSentences(
-    'Reports a user keyspace with NetworkTopologyStrategy that has no replicas in a datacenter that serves clients.',
-    'Skips datacenters that have `role: analytics`, `role: search`, `state: new` or `state: joining` in foretell.yaml.',
+  description: joinParagraphs(
+    'Reports a user keyspace with NetworkTopologyStrategy that has no replicas in one of the datacenters.',
+    joinSentences(
+      'Only datacenters that serve clients are checked.',
+      'A datacenter is skipped if it has `role: analytics`, `role: search`,',
+      '`state: new` or `state: joining` in foretell.yaml.',
+    ),
   ),
   rationale: joinSentences(
-    'Clients in that datacenter have to read and write across the WAN,',
-    'and their LOCAL_QUORUM and LOCAL_ONE requests always fail.',
+    'LOCAL_QUORUM and LOCAL_ONE requests always fail in a datacenter without replicas.',
+    'Its clients have to read and write across the WAN.',
   ),
-  remedy: joinSentences(
-    'If the datacenter serves clients, add it to the replication map.',
-    'Then run `nodetool rebuild -- SOURCE_DC` on each of its nodes, where SOURCE_DC is a datacenter that has the data.',
-    'If you omit SOURCE_DC, a node may stream from replicas that are still empty.',
-    'Until the rebuild has finished, reads can miss existing data.',
-    'If the datacenter does not serve clients,',
-    'you only need to set its `role` to `analytics` or `search` in foretell.yaml.',
+  remedy: joinParagraphs(
+    'If the datacenter serves clients, give it replicas. Reads can miss existing data until step 2 has finished.',
+    numberedList(
+      'Add the datacenter to the replication map.',
+      joinSentences(
+        'On each of its nodes, run `nodetool rebuild -- SOURCE_DC`, where SOURCE_DC is a datacenter that has the data.',
+        'Without SOURCE_DC, a node may stream from empty replicas.',
+      ),
+    ),
+    'If the datacenter serves no clients, set its `role` to `analytics` or `search` in foretell.yaml instead.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Adding a datacenter to a cluster', 'Cassandra: ConsistencyLevel.blockFor'],
@@ -76,8 +83,8 @@ CREATE KEYSPACE shop WITH replication =
         'so LOCAL_QUORUM and LOCAL_ONE requests will always fail there.',
         msg`If clients use the keyspace there, add ${names.length === 1 ? 'the datacenter' : 'the datacenters'}`,
         'to the replication map.',
-        'Then run `nodetool rebuild -- SOURCE_DC` on each node of every datacenter that you added.',
-        'Replace SOURCE_DC with a datacenter that already has the data.',
+        msg`Then run \`nodetool rebuild -- SOURCE_DC\` on each of ${names.length === 1 ? 'its' : 'their'} nodes.`,
+        'SOURCE_DC must already have the data.',
         'Until the rebuild has finished, reads can miss existing data.',
       ),
       entities: [keyspace],
@@ -96,7 +103,9 @@ CREATE KEYSPACE shop WITH replication =
           .map(datacenter => `, '${datacenter.name}': ${Math.min(rf, datacenter.nodes.length)}`)
           .join('')
         const span = createSpan(lastEntry.span.file, lastEntry.span.end, lastEntry.span.end)
-        return [{ title: `Add replicas in ${formatList(names, 6)}`, safe: false, edits: [{ span, newText }] }]
+        return [
+          { title: `Add ${formatList(names, 6)} to the replication map`, safe: false, edits: [{ span, newText }] },
+        ]
       },
     }
   },

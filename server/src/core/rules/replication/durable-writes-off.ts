@@ -14,8 +14,8 @@ export default defineRule({
   title: 'keyspace with durable_writes disabled',
   description: 'Reports a keyspace with `durable_writes = false`, whose writes skip the commit log.',
   rationale: joinSentences(
+    'A replica loses its recent writes if Cassandra or its host crashes.',
     'Without the commit log, a write exists only in memory until its memtable is flushed.',
-    'Every replica whose process or host crashes before then loses the write.',
   ),
   remedy: 'Set `durable_writes = true`, which is the default.',
   sources: [

@@ -5,7 +5,7 @@
  */
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
@@ -28,9 +28,12 @@ export default defineRule({
     'Reports a user keyspace whose replication factor is higher than the number of nodes in the datacenter.',
     'With SimpleStrategy, the nodes of the whole cluster are counted.',
   ),
-  rationale: joinSentences(
-    'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor.',
-    'With two nodes and RF 3, LOCAL_QUORUM needs both nodes, so it fails while either node is down.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Requests tolerate fewer node failures than the replication factor suggests.',
+      'Cassandra calculates a quorum from the replication factor, but stores at most one replica per node.',
+    ),
+    'For example, with two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
   ),
   remedy: 'Add nodes, or lower the replication factor to the number of nodes.',
   errorMessages: [
@@ -90,7 +93,7 @@ CREATE KEYSPACE shop WITH replication =
 
 function describeOutcome(quorum: number, nodeCount: number): string {
   if (quorum > nodeCount) return ' and will always fail'
-  return quorum === nodeCount ? ', so it will fail while any of these nodes is down' : ''
+  return quorum === nodeCount ? ', so it will fail whenever one of these nodes is down' : ''
 }
 
 interface NodeShortage {

@@ -6,7 +6,7 @@
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getKeyspaceRelatedSettings } from '../../model/keyspace/keyspace-settings.ts'
 import {
   findReplicationStatement,
@@ -27,18 +27,25 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
   title: 'replication factor that is not set per datacenter',
-  description: joinSentences(
-    'Reports a keyspace that uses NetworkTopologyStrategy with the replication_factor option.',
-    'On Cassandra 4.1 and later, also reports a keyspace that is created without any replication factor and so gets',
-    'RF 1 from default_keyspace_rf in cassandra.yaml.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a NetworkTopologyStrategy keyspace that uses the `replication_factor`',
+      'option instead of listing its datacenters.',
+    ),
+    joinSentences(
+      'From Cassandra 4.1, the rule also reports a keyspace that is created without any replication factor.',
+      'Such a keyspace gets RF 1 from default_keyspace_rf in cassandra.yaml.',
+    ),
   ),
-  rationale: joinSentences(
-    'Cassandra applies replication_factor or default_keyspace_rf only to the datacenters that exist when the',
-    'statement runs.',
-    'A datacenter that is added later gets no replicas until the keyspace is altered.',
-    'The schema file does not show which datacenters have replicas.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A datacenter that you add later gets no replicas until you alter the keyspace.',
+      'Cassandra applies replication_factor or default_keyspace_rf only to the datacenters',
+      'that exist when the statement runs.',
+    ),
+    'The schema file also does not show which datacenters have replicas.',
   ),
-  remedy: 'List every datacenter with its replication factor.',
+  remedy: "List every datacenter with its replication factor, for example `'dc1': 3, 'dc2': 3`.",
   sources: ['Cassandra: NetworkTopologyStrategy.prepareOptions', 'NEWS.txt of 4.0 and 4.1'],
   invalid: `
 #- cluster: 2x3
@@ -79,7 +86,9 @@ CREATE KEYSPACE shop WITH replication =
           transient > 0 ? `${total}/${transient}` : total,
         ]),
       )
-      return [{ title: 'List each datacenter', safe: false, edits: [{ span: map.span, newText }] }]
+      return [
+        { title: 'List each datacenter in the replication map', safe: false, edits: [{ span: map.span, newText }] },
+      ]
     }
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')
     const scopeText =

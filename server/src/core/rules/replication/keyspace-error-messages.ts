@@ -37,7 +37,7 @@ function describeReplicationError(
     case 'no-replication':
       return joinSentences(
         msg`Cassandra will reject this statement because keyspace ${code(name)} has no replication option.`,
-        'Add one that lists the replication factor of each datacenter.',
+        'Add a `replication` map with the replication factor of each datacenter.',
       )
     case 'replication-not-a-map':
       return joinSentences(
@@ -61,7 +61,7 @@ function describeReplicationError(
         msg`Cassandra will reject "${text}" as the value for '${detail}'.`,
         'A replication factor must be a non-negative integer.',
         text.includes('/') &&
-          'From 4.0 on, `total/transient` is also valid if the number of transient replicas is below the total.',
+          'From Cassandra 4.0, the form `total/transient` is also valid, if `transient` is lower than `total`.',
       )
     case 'simple-without-factor':
       return joinSentences(
@@ -142,7 +142,7 @@ function describeStatementError({ kind, text, detail }: KeyspaceError, keyspace:
 
 function explainRejectedStrategy(className: string, status: string | undefined): string {
   if (status === 'internal') return 'it is reserved for internal use'
-  if (status === 'removed') return 'it was removed in 4.0'
+  if (status === 'removed') return 'it was removed in version 4.0'
   if (status === 'cluster-metadata') return 'it is reserved for cluster metadata'
   if (status === 'no-strategy') return 'this class is not a replication strategy'
   if (/^EverywhereStrategy$/.test(className)) return 'it exists only in DataStax Enterprise'
@@ -161,11 +161,13 @@ export function buildKeyspaceErrorFixes(
       const name =
         findClosestName(simpleName, usableStrategies) ??
         usableStrategies.find(usable => usable.toLowerCase() === simpleName.toLowerCase())
-      return name ? [{ title: `Replace with ${name}`, safe: false, edits: [{ span, newText: `'${name}'` }] }] : []
+      return name
+        ? [{ title: `Change the strategy to ${name}`, safe: false, edits: [{ span, newText: `'${name}'` }] }]
+        : []
     }
     case 'unknown-property': {
       const name = findClosestName(text, listKeyspaceProperties(series))
-      return name ? [{ title: `Replace with ${name}`, safe: false, edits: [{ span, newText: name }] }] : []
+      return name ? [{ title: `Rename the property to ${name}`, safe: false, edits: [{ span, newText: name }] }] : []
     }
     case 'bad-durable-writes':
       return [{ title: 'Set durable_writes to true', safe: false, edits: [{ span, newText: 'true' }] }]
@@ -175,7 +177,7 @@ export function buildKeyspaceErrorFixes(
       const keyOffset = mapText.indexOf(`'${text}'`)
       if (keyOffset < 0) return []
       const keySpan = createSpan(span.file, span.start + keyOffset, span.start + keyOffset + text.length + 2)
-      return [{ title: "Replace with 'class'", safe: true, edits: [{ span: keySpan, newText: "'class'" }] }]
+      return [{ title: "Rename the key to 'class'", safe: true, edits: [{ span: keySpan, newText: "'class'" }] }]
     }
     case 'factor-option-in-network-topology': {
       const names = listKnownDatacenterNames(keyspace)
@@ -186,7 +188,7 @@ export function buildKeyspaceErrorFixes(
       const newText = names.map(name => `'${name}': ${text}`).join(', ')
       return [
         {
-          title: `List each datacenter: ${names.join(', ')}`,
+          title: `Replace 'replication_factor' with an entry for each datacenter: ${names.join(', ')}`,
           safe: true,
           edits: [{ span: createSpan(span.file, span.start, span.start + entry[0].length), newText }],
         },

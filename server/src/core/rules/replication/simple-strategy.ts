@@ -1,6 +1,6 @@
 /** Reports a user keyspace with SimpleStrategy, which ignores datacenters and racks. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -20,17 +20,22 @@ export default defineRule({
     'Reports a user keyspace that uses SimpleStrategy.',
     'The severity is warning if the cluster has more than one datacenter, and info otherwise.',
   ),
-  rationale: joinSentences(
-    'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks and datacenters.',
-    'All replicas of a row may be in one rack or one datacenter, so LOCAL_QUORUM can fail for some rows.',
-    'A cluster with one datacenter needs NetworkTopologyStrategy before you add a second datacenter.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'With several datacenters, LOCAL_QUORUM can fail for some rows.',
+      'SimpleStrategy ignores racks and datacenters, so all replicas of a row may be in one rack or one datacenter.',
+    ),
+    'If the cluster has one datacenter, it needs NetworkTopologyStrategy before you add a second one.',
   ),
-  remedy: joinSentences(
-    'Change to NetworkTopologyStrategy with a replication factor for each datacenter,',
-    'then run a full repair of the keyspace.',
-    'ALTER KEYSPACE reassigns replicas immediately but moves no data,',
-    'so reads can miss existing data until the repair has finished.',
-    'Do not run `nodetool cleanup` until the repair has finished.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Change the keyspace to NetworkTopologyStrategy.',
+      'The change moves no data, so reads can miss existing data until step 2 has finished.',
+    ),
+    numberedList(
+      'Run ALTER KEYSPACE with a replication factor for each datacenter.',
+      'Run a full repair of the keyspace. Do not run `nodetool cleanup` until the repair has finished.',
+    ),
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Dynamo, replication strategies', 'Cassandra: SimpleStrategy'],
@@ -77,8 +82,8 @@ CREATE KEYSPACE shop WITH replication =
         msg`Keyspace ${code(name)} uses SimpleStrategy, which`,
         isMultiDatacenter
           ? joinSentences(
-              `places replicas on any nodes in ${formatDatacenters(names, 5)}.`,
-              'Some rows may have too few local replicas, so LOCAL_QUORUM and LOCAL_ONE requests can fail.',
+              `does not distinguish between ${formatDatacenters(names, 5)}.`,
+              'LOCAL_QUORUM and LOCAL_ONE requests can fail for rows with too few local replicas.',
               'Use NetworkTopologyStrategy.',
             )
           : joinSentences(

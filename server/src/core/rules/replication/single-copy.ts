@@ -1,6 +1,6 @@
 /** Reports a keyspace with replication factor 1. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -17,13 +17,16 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'keyspace with a single replica',
-  description: 'Reports a user keyspace whose replication factor is 1 in total.',
+  description: 'Reports a user keyspace that has only one replica (RF 1) in the whole cluster.',
   rationale:
-    'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
-  remedy: joinSentences(
-    'Make sure that each datacenter has at least three nodes, in different racks.',
-    'Then use RF 3 in each datacenter, and run a full repair.',
-    'Until the repair has finished, reads can miss existing data.',
+    'With RF 1, a disk failure loses data permanently. Part of the data is also unavailable whenever a node is down.',
+  remedy: joinParagraphs(
+    'Raise the replication factor. Reads can miss existing data until step 3 has finished.',
+    numberedList(
+      'Make sure that each datacenter has at least three nodes, in different racks.',
+      'Set RF 3 in each datacenter.',
+      'Run a full repair of the keyspace.',
+    ),
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, replication factor'],
@@ -55,8 +58,8 @@ CREATE KEYSPACE shop WITH replication =
     yield {
       span: replication.span,
       message: joinSentences(
-        msg`Keyspace ${code(name)} has RF 1, so a disk failure will lose data,`,
-        'and part of the data will be unavailable while any node is down.',
+        msg`Keyspace ${code(name)} has RF 1, so a disk failure will lose data.`,
+        'Part of the data will be unavailable whenever a node is down.',
         formatAdvice(keyspace),
       ),
       entities: [keyspace],

@@ -2,7 +2,7 @@
 
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace, KeyspaceStatementExecution } from '../../model/cluster/cluster.ts'
 import {
   findKeyspaceErrors,
@@ -29,15 +29,23 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'keyspace statement that Cassandra rejects or ignores',
-  description: joinSentences(
-    'Reports a CREATE, ALTER or DROP KEYSPACE statement that has valid syntax, but that Cassandra rejects or ignores.',
-    "Also reports a value such as `durable_writes = 'on'`, which Cassandra 3.x reads as false.",
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a CREATE, ALTER or DROP KEYSPACE statement that Cassandra rejects or ignores,',
+      'although its syntax is valid.',
+      'An example is a misspelled replication strategy.',
+    ),
+    "The rule also reports a value such as `durable_writes = 'on'`, which Cassandra 3.x reads as false.",
   ),
-  rationale: joinSentences(
-    'A rejected statement changes nothing.',
-    'The keyspace is missing or keeps its previous replication, and later statements that depend on it fail too.',
-    'CREATE KEYSPACE never changes `system_auth`, `system_distributed` or `system_traces`,',
-    'because these keyspaces already exist.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'If Cassandra rejects the statement, the keyspace is missing or keeps its previous replication.',
+      'Later statements that depend on it fail too.',
+    ),
+    joinSentences(
+      'CREATE KEYSPACE never changes `system_auth`, `system_distributed` or `system_traces`,',
+      'because these keyspaces already exist.',
+    ),
   ),
   remedy: joinSentences(
     'Correct the part of the statement that the message names.',
@@ -171,7 +179,13 @@ function replaceWithAlter(keyspace: Keyspace, executed: KeyspaceStatementExecuti
   )
   if (keyspace.name === authKeyspaceName && cluster && findLoginWorkload(cluster) && !isRedundant) return []
   const span = createSpan(alter.span.file, alter.span.start, alter.name!.span.start)
-  return [{ title: 'Use ALTER KEYSPACE', safe: false, edits: [{ span, newText: 'ALTER KEYSPACE ' }] }]
+  return [
+    {
+      title: 'Replace CREATE KEYSPACE with ALTER KEYSPACE',
+      safe: false,
+      edits: [{ span, newText: 'ALTER KEYSPACE ' }],
+    },
+  ]
 }
 
 /** Reports a duplicate property or map key, which Cassandra's parser rejects. */

@@ -6,7 +6,7 @@ import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/con
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
@@ -47,23 +47,33 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'system_auth with too few replicas for logins',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports keyspace `system_auth` if one node failure can block logins, or if logins depend on another datacenter.',
-    "If your files do not set the replication of `system_auth`, the rule assumes Cassandra's default replication.",
+    joinSentences(
+      'If your files do not set the replication of `system_auth`,',
+      'Foretell assumes that the keyspace has its default replication.',
+    ),
   ),
-  rationale: joinSentences(
-    'With authentication enabled, every login reads its role from `system_auth`.',
-    'If too few replicas are up for that read, the user cannot log in.',
-    'By default, the keyspace has SimpleStrategy and RF 1, so each role is stored on only one node.',
-    'Since Cassandra 4.1, logins read at auth_read_consistency_level, which is LOCAL_QUORUM by default.',
-    'Earlier versions read at LOCAL_ONE.',
-    'The default superuser `cassandra` always needs QUORUM.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'With authentication enabled, a user cannot log in if too few replicas of `system_auth` are up.',
+      'By default, this keyspace has RF 1, so each role is stored on only one node.',
+    ),
+    'A login reads its role at one of these consistency levels:',
+    bulletList(
+      'From Cassandra 4.1: auth_read_consistency_level, which is LOCAL_QUORUM by default.',
+      'Before Cassandra 4.1: LOCAL_ONE.',
+      'For the default superuser `cassandra`: always QUORUM.',
+    ),
   ),
-  remedy: joinSentences(
-    'Use ALTER KEYSPACE to change `system_auth` to NetworkTopologyStrategy with RF 3 in every datacenter.',
-    'If a datacenter has fewer than three nodes, add nodes first, or logins there can fail.',
-    'After the change, run a full repair of the keyspace.',
-    'Change and repair `system_distributed` and `system_traces` in the same way.',
+  remedy: joinParagraphs(
+    'Replicate `system_auth` to every datacenter:',
+    numberedList(
+      'If a datacenter has fewer than three nodes, add nodes first. Otherwise, logins there can fail.',
+      'Use ALTER KEYSPACE to set NetworkTopologyStrategy with RF 3 in every datacenter.',
+      'Run a full repair of `system_auth`.',
+      'Repeat steps 2 and 3 for `system_distributed` and `system_traces`.',
+    ),
   ),
   errorMessages: [
     'Unable to perform authentication: …',
@@ -155,7 +165,7 @@ function checkReads(request: ReplicaAdviceQuery, logins: LoginWorkload, isSetByO
   const weakerLevel =
     isVersionCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
   const operatorAdvice =
-    'The Kubernetes operator sets RF to the size of the datacenter, up to 3, so use at least 3 nodes.'
+    'Use at least 3 nodes per datacenter, because the Kubernetes operator sets RF to the number of nodes, up to 3.'
   const advice = withAllUp ? adviseOnUnmetLevel(request, withAllUp) : adviseOnNodeFailure(request, shortages)
   // Without a stated version, the level may be LOCAL_ONE, which needs only one replica.
   const dependsOnAssumption = logins.isLevelAssumed && shortages.every(({ remaining }) => remaining > 0)
@@ -163,10 +173,11 @@ function checkReads(request: ReplicaAdviceQuery, logins: LoginWorkload, isSetByO
     effect: dependsOnAssumption ? 'informs' : 'breaks-later',
     message: joinSentences(
       facts,
-      withAllUp ? 'Logins will fail even with every node up.' : 'While one node is down, some or all logins will fail.',
+      withAllUp ? 'Logins will fail even with every node up.' : 'If one node is down, some or all logins will fail.',
       isSetByOperator && level !== 'ALL' && level !== 'THREE' ? operatorAdvice : advice,
       weakerLevel && level !== 'ALL' && msg`Alternatively, set auth_read_consistency_level to ${weakerLevel}.`,
-      dependsOnAssumption && msg`(${level} is assumed because the Cassandra version or the setting is unknown.)`,
+      dependsOnAssumption &&
+        msg`(${level} is assumed because the Cassandra version or auth_read_consistency_level is unknown.)`,
     ),
   }
 }
@@ -178,9 +189,9 @@ function checkSuperuserReads({ cluster, replication }: ReplicaAdviceQuery): Prob
   return {
     effect: 'informs',
     message: joinSentences(
-      msg`Keyspace \`system_auth\` has ${formatFactors(replication, withNodeDown)},`,
-      'and the default superuser `cassandra` is read at QUORUM.',
-      'Its login can fail while one node is down. Other roles are not affected.',
+      msg`Keyspace \`system_auth\` has ${formatFactors(replication, withNodeDown)}.`,
+      'The login of the default superuser `cassandra` needs QUORUM, so it can fail if one node is down.',
+      'Other roles are not affected.',
       adviseOnNodeFailure(request, withNodeDown),
     ),
   }
@@ -203,7 +214,7 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
   const [node] = cluster.nodes as [Node]
   const consequence = toleratesNodeDown
     ? 'logins depend on other datacenters'
-    : 'some logins will fail while one node is down'
+    : 'some logins will fail whenever a node is down'
   return {
     span: userKeyspace
       ? toAnchorSpan(userKeyspace.nameSpan)
@@ -211,10 +222,10 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
     message: joinSentences(
-      msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default, and your files keep that default.`,
+      msg`Keyspace \`system_auth\` has SimpleStrategy with RF ${rf} by default.`,
       `${logins ? 'Unless you changed it manually' : 'If you enable authentication'}, ${consequence}.`,
       'Use ALTER KEYSPACE to replicate `system_auth` to every datacenter, then repair the keyspace.',
-      'Do the same for `system_distributed` and `system_traces`, which also use SimpleStrategy by default.',
+      'Do the same for `system_distributed` and `system_traces`.',
     ),
     fixes: () => (userKeyspace ? fixReplication(cluster, logins, map => appendAlterStatements(userKeyspace, map)) : []),
   }
@@ -297,7 +308,11 @@ function fixReplication(
   const replication: RingReplication = { kind: 'networkTopology', rfByDatacenter }
   if (logins && !isAvailable({ cluster, replication, level: logins.level })) return []
   return [
-    { title: 'Replicate to every datacenter', safe: false, edits: [createEdit(formatNetworkTopologyMap(rfEntries))] },
+    {
+      title: 'Replicate system_auth to every datacenter',
+      safe: false,
+      edits: [createEdit(formatNetworkTopologyMap(rfEntries))],
+    },
   ]
 }
 

@@ -1,7 +1,7 @@
 /** Reports a keyspace whose replication factor differs between operational datacenters. */
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -16,13 +16,20 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'different replication factors across datacenters',
-  description: 'Reports a keyspace whose replication factor differs between the datacenters that serve clients.',
-  rationale: joinSentences(
-    'A datacenter with fewer replicas tolerates fewer failures at LOCAL_ONE, and often at LOCAL_QUORUM too.',
-    'Clients that fail over to this datacenter can therefore be less protected against node failures.',
-    'With RF 1 or 2, LOCAL_QUORUM needs every replica.',
-    'With RF 3 or 4, one replica can be down.',
-    'With RF 5 or 6, two replicas can be down.',
+  description: joinSentences(
+    'Reports a keyspace whose replication factor differs between datacenters, such as RF 3 in dc1 and RF 2 in dc2.',
+    'Only datacenters that serve clients are compared.',
+  ),
+  rationale: joinParagraphs(
+    joinSentences(
+      'Clients lose protection when they fail over to a datacenter with fewer replicas.',
+      'That datacenter tolerates fewer node failures at LOCAL_ONE, and often at LOCAL_QUORUM too:',
+    ),
+    bulletList(
+      'RF 1 or 2: LOCAL_QUORUM needs every replica.',
+      'RF 3 or 4: LOCAL_QUORUM tolerates one failed replica.',
+      'RF 5 or 6: LOCAL_QUORUM tolerates two failed replicas.',
+    ),
   ),
   remedy: joinSentences(
     'Use the same replication factor in all datacenters that serve clients.',
@@ -82,8 +89,8 @@ interface DatacenterRf {
 function compareTolerance(lowest: DatacenterRf, highest: DatacenterRf): string {
   const countTolerated = ({ total }: DatacenterRf) => total - computeQuorum(total)
   const [min, max] = [countTolerated(lowest), countTolerated(highest)]
-  const tolerance = `LOCAL_QUORUM tolerates ${min === 0 ? 'no replica' : pluralize(min, 'replica')} down`
+  const tolerance = `LOCAL_QUORUM tolerates ${max === 0 ? 'no failed replica' : pluralize(max, 'failed replica')}`
   return min < max
-    ? `${tolerance} in datacenter ${lowest.name}, but ${pluralize(max, 'replica')} down in ${highest.name}.`
+    ? `${tolerance} in datacenter ${highest.name}, but ${min === 0 ? 'none' : `only ${min}`} in ${lowest.name}.`
     : `${tolerance} in each datacenter, but LOCAL_ONE tolerates fewer failures in datacenter ${lowest.name}.`
 }

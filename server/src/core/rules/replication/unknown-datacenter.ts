@@ -1,7 +1,7 @@
 /** Reports a keyspace that replicates to a datacenter that has no nodes. */
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
@@ -16,12 +16,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'replication to an unknown datacenter',
-  description: 'Reports a replication map that assigns replicas to a datacenter that has no nodes.',
-  rationale: joinSentences(
-    'Datacenter names must match exactly, including case.',
-    'Cassandra 4.0 and later reject an unknown name.',
-    'Cassandra 3.x accepts the name but stores no replicas for it,',
-    'so consistency levels that count those replicas fail.',
+  description: joinSentences(
+    'Reports a replication map that names a datacenter without nodes.',
+    "An example is `'DC2': 3` when the datacenter is named `dc2`.",
+  ),
+  rationale: joinParagraphs(
+    'Datacenter names must match exactly, including case. The effect of an unknown name depends on the version:',
+    bulletList(
+      'Cassandra 4.0 and later reject the statement.',
+      joinSentences(
+        'Cassandra 3.x accepts the statement, but stores no replicas for that name.',
+        'Requests that need those replicas fail.',
+      ),
+    ),
   ),
   remedy: joinSentences(
     'Spell the datacenter name exactly as in the configuration of its nodes.',
@@ -91,7 +98,7 @@ CREATE KEYSPACE shop WITH replication =
           suggestion
             ? [
                 {
-                  title: `Replace with '${suggestion}'`,
+                  title: `Change the datacenter name to '${suggestion}'`,
                   safe: false,
                   edits: [{ span: datacenter.span, newText: `'${suggestion.replaceAll("'", "''")}'` }],
                 },

@@ -4,7 +4,7 @@
  */
 
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { createSpan } from '../../source/span.ts'
@@ -18,15 +18,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'datacenter with replication factor 0',
-  description: joinSentences(
+  description: joinParagraphs(
     "Reports a datacenter with replication factor 0 in a replication map, such as `'dc2': 0`.",
-    "The exception is a map that also sets a default for all datacenters, such as `'replication_factor': 3`.",
-    'In such a map, the 0 is needed to exclude the datacenter.',
+    joinSentences(
+      "A map that also has `'replication_factor'` is not reported.",
+      'That option applies to all datacenters, so the 0 is needed to exclude one.',
+    ),
   ),
-  rationale: joinSentences(
-    'Cassandra 3.x keeps a datacenter with RF 0 in the replication map.',
-    'EACH_QUORUM then needs one response from a datacenter without replicas, so it always fails.',
-    'Cassandra 4.0 and later drop the datacenter from the map.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'On Cassandra 3.x, EACH_QUORUM requests always fail.',
+      'They need one response from the datacenter with RF 0, which has no replicas.',
+    ),
+    'Cassandra 4.0 and later drop that datacenter from the replication map.',
   ),
   remedy: 'Remove the datacenter from the replication map.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level EACH_QUORUM in DC …'],
@@ -83,7 +87,7 @@ CREATE KEYSPACE shop WITH replication =
           if (!previous) return []
           return [
             {
-              title: `Remove '${datacenter}'`,
+              title: `Remove '${datacenter}' from the replication map`,
               safe: false,
               edits: [{ span: createSpan(entry.span.file, previous.span.end, entry.span.end), newText: '' }],
             },
