@@ -1,6 +1,6 @@
 /** Reports nodes that accept unencrypted client connections. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
@@ -19,21 +19,34 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'unencrypted client connections',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports nodes that accept unencrypted client connections from other hosts.',
-    'Applies only to clusters with several datacenters. Skips nodes that listen for clients on a WireGuard address.',
+    joinSentences(
+      'Only clusters with several datacenters are checked.',
+      'A node is skipped if it listens for clients on a WireGuard address.',
+    ),
   ),
-  rationale: joinSentences(
-    'Without TLS, anyone on the network path can read queries, data and passwords.',
-    'A tunnel between the nodes protects clients only if they connect to an address inside that tunnel.',
-    'If native_transport_port_ssl differs from native_transport_port, only native_transport_port_ssl uses TLS.',
-    'The regular client port then stays open and unencrypted.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Without TLS, anyone on the network path can read queries, data and passwords.',
+      'A tunnel between the nodes protects only the clients that connect to a tunnel address.',
+    ),
+    joinSentences(
+      'A separate TLS port (native_transport_port_ssl) is not enough,',
+      'because the regular client port stays open and unencrypted.',
+    ),
   ),
-  remedy: joinSentences(
-    'In client_encryption_options, configure a keystore and set `enabled: true` and `optional: true`.',
-    'The regular port then accepts both encrypted and unencrypted connections.',
-    'If cassandra.yaml sets native_transport_port_ssl, remove that setting and move its clients to the regular port.',
-    'When all clients use TLS, set `optional: false`.',
+  remedy: joinParagraphs(
+    'Enable TLS in client_encryption_options in cassandra.yaml:',
+    numberedList(
+      'Configure a keystore.',
+      joinSentences(
+        'Set `enabled: true` and `optional: true`.',
+        'The regular client port then accepts connections with and without TLS.',
+      ),
+      'If native_transport_port_ssl is set, remove it and move its clients to the regular port.',
+      'When all clients use TLS, set `optional: false`.',
+    ),
   ),
   sources: [
     'cassandra.yaml: client_encryption_options',
@@ -121,9 +134,9 @@ function describeExposure(isOpen: boolean, isOutsideMesh: boolean): string {
 function describeRemedy(node: Node): string {
   if (hasSeparateTlsPort(node))
     return joinSentences(
-      'native_transport_port_ssl encrypts only its own port. Remove that setting to use TLS on the regular port.',
-      'Clients of the TLS port must then connect to the regular port.',
-      'Also set `optional: true` in client_encryption_options until all clients use TLS on the regular port.',
+      'Only the separate native_transport_port_ssl uses TLS.',
+      'Remove that setting, and move its clients to the regular port.',
+      'Also set `optional: true` in client_encryption_options until all clients use TLS.',
     )
   return knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true
     ? 'When all clients use TLS, set `optional: false` in client_encryption_options.'

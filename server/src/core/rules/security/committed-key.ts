@@ -1,6 +1,6 @@
 /** Reports WireGuard private and preshared keys that are written in a shared configuration file. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
@@ -16,24 +16,29 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard secret key in a configuration file',
   description: joinSentences(
-    'Reports a WireGuard private key or preshared key that is written in a configuration file, including in a',
-    'comment.',
+    'Reports a WireGuard private key or preshared key that is written in a configuration file.',
+    'Keys in comments are reported too.',
   ),
-  rationale: joinSentences(
-    'Anyone who ever gets a copy of the repository knows the key.',
-    'With a private key, an attacker can impersonate this host in the mesh and receive its traffic.',
-    'The key stays in the repository history after you delete the line.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Anyone with a copy of the repository knows the key.',
+      'The key stays in the repository history after you delete the line.',
+    ),
+    'With a private key, an attacker can impersonate the host in the WireGuard mesh and receive its traffic.',
   ),
-  remedy: joinSentences(
-    'Generate a new key, and store it in a file on the host, outside the repository.',
-    'If you replace a private key, give the new public key to every peer.',
-    'If you replace a preshared key, replace it on both hosts.',
-    'With wg-quick, load a private key with `PostUp = wg set %i private-key FILE`, where FILE is the path of the key',
-    'file.',
-    'For a preshared key, use `PostUp = wg set %i peer KEY preshared-key FILE`, where KEY is the public key of the',
-    'peer.',
-    'With systemd-networkd, use `PrivateKeyFile=` and `PresharedKeyFile=`.',
-    'With netplan, put the path of the file in place of the key.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Generate a new key, and store it in a file on the host, outside the repository.',
+      'For a private key, give the new public key to every peer.',
+      'For a preshared key, use the new key on both hosts.',
+    ),
+    'Then load the key from its file:',
+    bulletList(
+      'wg-quick, private key: add `PostUp = wg set %i private-key FILE`.',
+      'wg-quick, preshared key: add `PostUp = wg set %i peer PEER_PUBLIC_KEY preshared-key FILE`.',
+      'systemd-networkd: use `PrivateKeyFile=` or `PresharedKeyFile=`.',
+      'netplan: replace the key with the path of the file.',
+    ),
   ),
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
@@ -86,9 +91,9 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
       yield {
         span,
         message: joinSentences(
-          'This private key is in the repository, so anyone with a copy of the repository knows it.',
+          'Anyone with a copy of this repository knows this private key.',
           presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length} preshared [key|keys].`,
-          'Generate a new key on the host, and load it from a file',
+          'Generate a new key in a file on the host, and load it',
           `${describeKeyFile(parsed, 'PrivateKey') ?? 'with a PostUp hook'}.`,
           'Give the new public key to every peer.',
         ),
@@ -118,7 +123,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         span: commented,
         message: joinSentences(
           'A comment in this file contains a secret key, so treat the key as compromised.',
-          'Generate a new key and remove the line.',
+          'Generate a new key and remove the comment.',
         ),
         related: toRelatedLocations(otherCommented),
       }
@@ -126,7 +131,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
 })
 
 function describeKeyFile({ managed }: ParsedWireGuard, key: string): string | undefined {
-  return managed && (managed.tool === 'netplan' ? 'by writing its path in place of the key' : `with \`${key}File=\``)
+  return managed && (managed.tool === 'netplan' ? 'by replacing the key with the file path' : `with \`${key}File=\``)
 }
 
 /** Builds a fix that replaces every secret key with the path of a file, which systemd-networkd and netplan accept. */

@@ -1,6 +1,6 @@
 /** Reports a node that sends plaintext to another node that accepts only TLS. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -17,16 +17,18 @@ export default defineRule({
   versions: 'all',
   title: 'incompatible internode encryption settings',
   description: 'Reports a node that sends unencrypted traffic to a node that accepts only TLS.',
-  rationale: joinSentences(
-    'A node with `internode_encryption: all` accepts only TLS, unless server_encryption_options has `optional: true`.',
-    'It rejects connections from a node that does not encrypt, and the two nodes mark each other as down.',
+  rationale: joinParagraphs(
+    'The two nodes mark each other as down, because the node that requires TLS rejects unencrypted connections.',
+    'A node requires TLS if it has `internode_encryption: all` without `optional: true` in server_encryption_options.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Use the same internode_encryption on all nodes.',
-    'To enable TLS on a running cluster with Cassandra 4.0 or later, use three rolling restarts.',
-    'First give all nodes their keystores while internode_encryption is still `none`.',
-    'Then set the new value together with `optional: true`.',
-    'Finally, remove `optional: true`.',
+    'To enable TLS on a running cluster (Cassandra 4.0 or later), do a rolling restart after each step:',
+    numberedList(
+      'Give every node its keystore, and keep `internode_encryption: none`.',
+      'Set the new internode_encryption value and `optional: true` in server_encryption_options.',
+      'Remove `optional: true`.',
+    ),
   ),
   errorMessages: [
     'Failed to properly handshake with peer …. Closing the channel.',
@@ -114,7 +116,7 @@ const effectAndRemedy = joinSentences(
   'The nodes will mark each other as down.',
   'Use the same internode_encryption on all nodes.',
   'On a running cluster (4.0 or later), give every node a keystore first.',
-  'Then use `optional: true` in server_encryption_options during the change.',
+  'Then use `optional: true` in server_encryption_options until all nodes match.',
 )
 
 const withFirst = (first: Node, nodes: readonly Node[]): readonly Node[] => [

@@ -1,7 +1,7 @@
 /** Reports traffic between datacenters that neither TLS nor a tunnel encrypts. */
 
 import { routeCodes } from '../../analysis/network/reachability.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -27,15 +27,18 @@ export default defineRule({
     'These nodes have `internode_encryption: none`, and the traffic does not go through a WireGuard tunnel.',
   ),
   rationale: joinSentences(
-    'Traffic between datacenters crosses networks that you do not control. Without TLS or a tunnel, anyone on the',
-    'network path can read it, and anyone who can reach the storage port can impersonate a node.',
+    'Anyone on the network path between the datacenters can read the traffic.',
+    'Anyone who can reach the storage port can impersonate a node.',
+    'This traffic crosses networks that you do not control.',
   ),
-  remedy: joinSentences(
-    'Set `internode_encryption: all`.',
-    'On a running cluster with Cassandra 4.0 or later, this takes three rolling restarts.',
-    'First add the keystores while internode_encryption is still `none`.',
-    'Then set `all` together with `optional: true`.',
-    'Finally, remove `optional: true`.',
+  remedy: joinParagraphs(
+    'Set `internode_encryption: all` in server_encryption_options.',
+    'On a running cluster (Cassandra 4.0 or later), do a rolling restart after each step:',
+    numberedList(
+      'Give every node its keystore, and keep `internode_encryption: none`.',
+      'Set `internode_encryption: all` and `optional: true`.',
+      'Remove `optional: true`.',
+    ),
   ),
   sources: [
     'cassandra.yaml: server_encryption_options',
@@ -96,8 +99,8 @@ server_encryption_options:
           ? 'The node addresses belong to an overlay network, so make sure that the overlay encrypts the traffic.'
           : joinSentences(
               'Route the traffic through a tunnel, or set `internode_encryption: all`.',
-              'On a running cluster, switching to TLS takes more than one rolling restart.',
-              'Run `foretell plan internode-encryption` for the safe order of steps.',
+              'On a running cluster, enabling TLS takes several rolling restarts,',
+              'so follow `foretell plan internode-encryption`.',
             ),
       ),
       related: rest

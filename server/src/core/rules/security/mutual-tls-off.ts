@@ -1,6 +1,6 @@
 /** Reports TLS that does not require a certificate from the connecting node or client. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
@@ -16,21 +16,26 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'TLS without client certificates',
-  description: joinSentences(
-    'Reports TLS without `require_client_auth: true`.',
-    'Traffic between nodes is checked only if the node has `internode_encryption: all`.',
-    'Client connections are checked only if the node requires TLS from clients.',
+  description: joinParagraphs(
+    'Reports TLS settings that lack `require_client_auth: true`. The rule checks two kinds of connection:',
+    bulletList(
+      'Connections between nodes, if the node has `internode_encryption: all`.',
+      'Client connections, if the node requires TLS from clients.',
+    ),
   ),
-  rationale: joinSentences(
+  rationale: joinParagraphs(
+    'Any host can connect without a certificate. On the storage port, that host can act as a cluster node.',
     'Without require_client_auth, only the side that accepts a connection presents a certificate.',
-    'Any host can therefore connect without a certificate. On the storage port, the host can act as a cluster node.',
   ),
-  remedy: joinSentences(
-    'First give both sides of the connection a certificate, and a truststore that contains the certificate authority',
-    '(CA).',
-    'Then set `require_client_auth: true`.',
-    'For traffic between nodes, set it in server_encryption_options.',
-    'For clients, set it in client_encryption_options.',
+  remedy: joinParagraphs(
+    'Require a certificate from both sides of the connection:',
+    numberedList(
+      'Give both sides a certificate, and a truststore that contains the certificate authority (CA).',
+      joinSentences(
+        'Set `require_client_auth: true` in server_encryption_options (for nodes) or',
+        'client_encryption_options (for clients).',
+      ),
+    ),
   ),
   sources: ['Cassandra: EncryptionOptions.require_client_auth', 'Apache Cassandra documentation: TLS/SSL encryption'],
   invalid: `

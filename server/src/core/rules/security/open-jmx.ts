@@ -1,6 +1,6 @@
 /** Reports remote JMX without authentication, which amounts to a remote shell. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -23,19 +23,20 @@ export default defineRule({
   versions: 'all',
   title: 'remote JMX without authentication',
   description: joinSentences(
-    'Reports a node that enables remote JMX and disables JMX authentication, in its JVM options or in',
-    'jmx_server_options.',
+    'Reports a node that allows remote JMX connections without authentication.',
+    'The rule checks the JVM options, and jmx_server_options in cassandra.yaml.',
   ),
-  rationale: joinSentences(
-    'JMX can stop a node, delete its data and make it load code. With remote access and no authentication, anyone who',
-    'can reach the JMX port can do all of this.',
-  ),
-  remedy: joinSentences(
-    'If you do not need remote JMX, set `LOCAL_JMX=yes` in cassandra-env.sh.',
-    'If you added a JVM option for a remote JMX port yourself, remove that option too.',
-    'If you need remote JMX, set the JVM option `-Dcom.sun.management.jmxremote.authenticate=true`.',
-    'Also configure a password file and TLS.',
-    'If you configure JMX in jmx_server_options, set `authenticate: true` there instead.',
+  rationale: 'Anyone who can reach the JMX port can stop the node, delete its data and make it load code.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'If you do not need remote JMX, set `LOCAL_JMX=yes` in cassandra-env.sh.',
+      'Also remove any JVM option that you added for a remote JMX port.',
+    ),
+    'If you need remote JMX, configure a password file and TLS, and enable authentication:',
+    bulletList(
+      'With JVM options: set `-Dcom.sun.management.jmxremote.authenticate=true`.',
+      'With jmx_server_options in cassandra.yaml: set `authenticate: true`.',
+    ),
   ),
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
   invalid: `

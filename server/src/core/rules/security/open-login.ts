@@ -1,7 +1,7 @@
 /** Reports a cluster that accepts clients without authentication. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -19,22 +19,25 @@ export default defineRule({
   versions: 'all',
   title: 'cluster without authentication',
   description: joinSentences(
-    'Reports nodes that use AllowAllAuthenticator and accept clients from other hosts, in a cluster of two or more',
-    'nodes.',
+    'Reports nodes that accept clients from other hosts without a password (AllowAllAuthenticator).',
+    'Single-node clusters are skipped.',
   ),
   rationale: joinSentences(
-    'With AllowAllAuthenticator, which is the default, anyone who can reach the client port can read, change and drop',
-    'all data.',
+    'Anyone who can reach the client port can read, change and drop all data.',
+    'The default authenticator, AllowAllAuthenticator, asks for no password.',
   ),
-  remedy: joinSentences(
-    'Follow this order, or clients will be locked out.',
-    '(1) Replicate keyspace `system_auth` to every datacenter and repair it.',
-    '(2) Choose one node that no client uses, and set `authenticator: PasswordAuthenticator` on it.',
-    '(3) On that node, create the roles and change the password of the `cassandra` role.',
-    '(4) Give all clients their credentials.',
-    '(5) Set the authenticator on the other nodes, one at a time.',
-    '(6) Set `authorizer: CassandraAuthorizer` on one node that no client uses, and grant the permissions there.',
-    '(7) Set the authorizer on the other nodes, one at a time.',
+  remedy: joinParagraphs(
+    'Enable authentication in this order, or clients will be locked out:',
+    numberedList(
+      'Replicate keyspace `system_auth` to every datacenter, and repair it.',
+      'On one node that no client uses, set `authenticator: PasswordAuthenticator`.',
+      'On that node, create the roles and change the password of the `cassandra` role.',
+      'Give all clients their credentials.',
+      'Set the authenticator on the other nodes, one at a time.',
+      'On one node that no client uses, set `authorizer: CassandraAuthorizer`.',
+      'On that node, grant the permissions.',
+      'Set the authorizer on the other nodes, one at a time.',
+    ),
   ),
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
   supersededBy: [supersededByMisspelledKey, { rule: 'change/authentication-disabled', sharing: 'node' }],
@@ -82,8 +85,7 @@ authorizer: CassandraAuthorizer
         `Anyone who can reach client port ${port}`,
         address !== undefined && `(bound to ${address})`,
         'can read and change all data.',
-        'Enable PasswordAuthenticator in stages, because it locks out clients that have no password yet.',
-        'Run `foretell plan login` for the safe order of steps.',
+        'To enable PasswordAuthenticator without locking out your clients, follow `foretell plan login`.',
       ),
       related: rest.slice(0, 20).map(group => ({
         span: group.span,

@@ -3,7 +3,7 @@
  * the same datacenter or rack.
  */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
@@ -19,17 +19,28 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'unencrypted internode traffic within a datacenter or rack',
-  description: 'Reports `internode_encryption: dc` and `internode_encryption: rack`.',
-  rationale: joinSentences(
-    'With `internode_encryption: dc`, a node accepts unencrypted connections from its own datacenter.',
-    'To find the datacenter of a connecting host, the node trusts the IP address that the host sends in the handshake.',
-    'An attacker can send the address of a node in the same datacenter, and so connect without a certificate.',
-    '`internode_encryption: rack` has the same weakness within a rack.',
+  description: joinSentences(
+    'Reports `internode_encryption: dc` and `internode_encryption: rack`.',
+    'With these values, a node accepts unencrypted connections from its own datacenter or rack.',
   ),
-  remedy: joinSentences(
-    'Set `internode_encryption: all` on every node.',
-    'On a running cluster with Cassandra 4.0 or later, also set `optional: true` in server_encryption_options.',
-    'After all nodes have restarted, set `optional: false` and do a second rolling restart.',
+  rationale: joinParagraphs(
+    'An attacker can connect as a cluster node without a certificate.',
+    joinSentences(
+      'With `internode_encryption: dc` or `rack`,',
+      'a node accepts unencrypted connections from its own datacenter or rack.',
+      'The node trusts the IP address that a host sends in the handshake.',
+      'An attacker can therefore send the address of a node in that datacenter or rack.',
+    ),
+  ),
+  remedy: joinParagraphs(
+    joinSentences(
+      'Use `internode_encryption: all` on every node.',
+      'On a running cluster (Cassandra 4.0 or later), do a rolling restart after each step:',
+    ),
+    numberedList(
+      'Set `internode_encryption: all` and `optional: true` in server_encryption_options.',
+      'Set `optional: false`.',
+    ),
   ),
   errorMessages: ["Setting require_client_auth is incompatible with 'rack' and 'dc' internode_encryption values."],
   sources: [
@@ -77,10 +88,10 @@ server_encryption_options:
       message: joinSentences(
         msg`With ${code(`internode_encryption: ${mode.value}`)},`,
         msg`${describeNode(node)} accepts connections without TLS from the same ${scope}.`,
-        msg`Any host can pretend to be in that ${scope} by sending a false IP address in the handshake.`,
+        msg`Any host can pretend to be in that ${scope} by sending a false IP address.`,
         requiresCertificates && 'Such a host needs no certificate, although require_client_auth is true.',
         'Set `internode_encryption: all`.',
-        'On a running cluster, this change takes several steps, so follow `foretell plan internode-encryption`.',
+        'On a running cluster, follow the steps of `foretell plan internode-encryption`.',
       ),
       entities: [nodeSettingEntity(node, 'server_encryption_options')],
       relatedEntities: [node],

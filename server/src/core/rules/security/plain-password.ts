@@ -1,6 +1,6 @@
 /** Reports a plaintext password in a configuration file, which many people and machines can read. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { findLiteralPasswords } from '../../model/node/password-settings.ts'
 import { defineRule } from '../rule.ts'
@@ -12,19 +12,20 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'password in plain text',
-  description: joinSentences(
-    'Reports a password that is written in a configuration file.',
-    'The default keystore or truststore password, `cassandra`, is reported only if the encryption that uses it is',
-    'enabled.',
+  description: joinParagraphs(
+    'Reports a password that is written in a configuration file, such as keystore_password in cassandra.yaml.',
+    joinSentences(
+      'Keystores and truststores have the default password `cassandra`.',
+      'That password is reported only if the store is used for encryption.',
+    ),
   ),
   rationale: joinSentences(
-    'Configuration files are copied, backed up and stored in repositories. Anyone who has both a keystore and its',
-    'password can impersonate the node.',
+    'Anyone who has both a keystore and its password can impersonate the node.',
+    'Many people may see a configuration file, because it is copied, backed up and stored in repositories.',
   ),
-  remedy: joinSentences(
-    'Insert the password at deployment time, from a vault or a variable.',
-    'Since Cassandra 6.0, the `…_password_file` settings can name a file that contains the password.',
-    'Change any password that has been exposed.',
+  remedy: joinParagraphs(
+    'Insert the password at deployment time, from a vault or a variable. Change any password that has been exposed.',
+    'From Cassandra 6.0, you can instead put the password in a separate file, and use a `…_password_file` setting.',
   ),
   sources: [
     'cassandra.yaml: server_encryption_options, client_encryption_options',

@@ -14,14 +14,15 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'role password in plain text',
-  description: 'Reports a CREATE or ALTER of a role or user that has its password in plain text.',
+  description: 'Reports a password in plain text in a CQL statement that creates or alters a role or user.',
   rationale: joinSentences(
-    'Everyone who can read the script or its history can log in with the password.',
-    'A superuser can read and delete all data, and change every other role.',
+    'Everyone who can read the CQL script or its history can log in with the password.',
+    'If the role is a superuser, they can read and delete all data, and change every other role.',
   ),
   remedy: joinSentences(
     'Insert the password at deployment time, from a vault or a variable.',
-    'Change any password that has been exposed, and give applications a role that is not a superuser.',
+    'Change any password that has been exposed.',
+    'Give applications a role that is not a superuser.',
   ),
   sources: ['Cassandra: CreateRoleStatement, AlterRoleStatement', 'Apache Cassandra documentation: Security'],
   invalid: `

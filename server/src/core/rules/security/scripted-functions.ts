@@ -1,6 +1,6 @@
 /** Reports JavaScript user-defined functions that run in the server's own threads (CVE-2021-44521). */
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting, getNodeSettingName } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -15,19 +15,33 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesBefore('5.0'),
   title: 'JavaScript user-defined functions that can escape the sandbox',
-  description: joinSentences(
-    'Reports a node that runs JavaScript user-defined functions (UDFs) without separate threads.',
-    'This happens when UDFs and scripted UDFs are enabled, and UDF threads are disabled.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a node that runs JavaScript user-defined functions (UDFs) without separate threads.',
+      'The node has all three of these settings, or their older names:',
+    ),
+    bulletList(
+      '`user_defined_functions_enabled: true`',
+      '`scripted_user_defined_functions_enabled: true`',
+      '`user_defined_functions_threads_enabled: false`',
+    ),
   ),
   rationale: joinSentences(
-    'If UDFs and scripted UDFs are enabled and UDF threads are disabled, a function can escape the JavaScript sandbox.',
-    'Anyone who is allowed to create a function can then run commands on the host (CVE-2021-44521).',
+    'Anyone who has permission to create a function can run commands on the host (CVE-2021-44521).',
+    'Without separate threads, a user-defined function can escape the JavaScript sandbox.',
   ),
-  remedy: joinSentences(
-    'Remove `user_defined_functions_threads_enabled: false`.',
-    'Also disable JavaScript UDFs with `scripted_user_defined_functions_enabled: false`.',
-    'Before Cassandra 4.1, these settings are named enable_user_defined_functions_threads and',
-    'enable_scripted_user_defined_functions.',
+  remedy: joinParagraphs(
+    'Make both changes in cassandra.yaml:',
+    bulletList(
+      joinSentences(
+        'Remove `user_defined_functions_threads_enabled: false`.',
+        'Before Cassandra 4.1, its name is enable_user_defined_functions_threads.',
+      ),
+      joinSentences(
+        'Set `scripted_user_defined_functions_enabled: false` to disable JavaScript functions.',
+        'Before Cassandra 4.1, its name is enable_scripted_user_defined_functions.',
+      ),
+    ),
   ),
   sources: ['CVE-2021-44521', 'CASSANDRA-17352'],
   supersededBy: [{ rule: 'settings/startup-conflict', sharing: 'setting' }],
@@ -60,9 +74,8 @@ scripted_user_defined_functions_enabled: true
       span,
       message: joinSentences(
         `Anyone who can create a function on ${describeNode(node)} can run commands on its host (CVE-2021-44521).`,
-        'To prevent this, run user-defined functions in separate threads',
-        `by setting ${code(`${threadsName}: true`)}.`,
-        `Also disable JavaScript functions by setting ${code(`${scriptedName}: false`)}.`,
+        `Set ${code(`${threadsName}: true`)} to run functions in separate threads.`,
+        `Also set ${code(`${scriptedName}: false`)} to disable JavaScript functions.`,
       ),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],
