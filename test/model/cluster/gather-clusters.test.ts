@@ -108,7 +108,7 @@ describe('the default seed', () => {
     expect(findings.filter(({ rule }) => rule.startsWith('seeds/')).map(({ message }) => message)).toEqual([
       'Nodes db1, db2 and db3 will not start ("Unable to gossip with any peers"). ' +
         `The seed ${seed} is a loopback address, and no node listens there. ` +
-        'These nodes listen on the network instead. Set the seeds to the addresses of real nodes.',
+        'Set the seeds to the network addresses of real nodes.',
     ])
   })
 

@@ -1,7 +1,7 @@
 /** Reports a leftover `auto_bootstrap: false`, which is meant only for the first nodes of a new datacenter. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -23,15 +23,19 @@ export default defineRule({
     'Reports `auto_bootstrap: false` on a node that is not a seed.',
     'Skips datacenters that have `state: new` or `state: joining` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'With `auto_bootstrap: false`, a new node takes over its token ranges without streaming their data, so it returns',
-    'empty results for reads. Cassandra also does not allow such a node to replace a dead node.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A new node with `auto_bootstrap: false` returns empty results for reads.',
+      'It takes over its token ranges without streaming their data.',
+    ),
+    'Cassandra also does not allow such a node to replace a dead node.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Remove `auto_bootstrap: false` from cassandra.yaml.',
-    'The exception is a new datacenter that you will fill with `nodetool rebuild`.',
-    'For that datacenter, set `state: joining` in foretell.yaml.',
-    'Then remove `auto_bootstrap: false` after the rebuild.',
+    joinSentences(
+      'If you are filling a new datacenter with `nodetool rebuild`, keep the setting until the rebuild has finished.',
+      'During that time, set `state: joining` for the datacenter in foretell.yaml.',
+    ),
   ),
   errorMessages: ['Replacing a node without bootstrapping risks invalidating consistency guarantees'],
   sources: [
@@ -55,7 +59,7 @@ auto_bootstrap: false
       span: first.span,
       message: joinSentences(
         msg`auto_bootstrap is false on [node|nodes] ${nodes}.`,
-        'A node that joins with this setting will not stream any data, so it will return empty results for reads.',
+        'A new node with this setting will join without data, so it will return empty results for reads.',
         'Remove the line or set it to `true`, unless you are building a new datacenter.',
       ),
       related: rest

@@ -1,7 +1,7 @@
 /** Reports a datacenter whose seeds are all in other datacenters. */
 
 import { isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import {
   collectSeedNodes,
@@ -22,15 +22,22 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'datacenter without a local seed',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports a datacenter whose nodes list only seeds in other datacenters.',
-    'Skips datacenters that have `state: new` or `state: joining` in foretell.yaml.',
-    'Does not apply to Cassandra 6.0 and later.',
+    joinSentences(
+      'The rule applies only before Cassandra 6.0.',
+      'It skips datacenters that have `state: new` or `state: joining` in foretell.yaml.',
+    ),
   ),
-  rationale: joinSentences(
-    'While the other datacenters are unreachable, a new node in this datacenter cannot contact a seed, so it cannot',
-    'join. Up to Cassandra 5.0, a restarted node also needs an answer from a seed or from a running node. If the',
-    'whole datacenter restarts while it is cut off, for example after a power failure, none of its nodes will start.',
+  rationale: joinParagraphs(
+    'If the datacenter is cut off from the other datacenters, its nodes cannot reach any seed. This has two effects:',
+    bulletList(
+      'A new node cannot join.',
+      joinSentences(
+        'If all nodes of the datacenter restart, for example after a power failure, none of them will start.',
+        'Up to Cassandra 5.0, a starting node needs an answer from a seed or a running node.',
+      ),
+    ),
   ),
   remedy: joinSentences(
     'Add two nodes of this datacenter, from different racks, to the seed list of every node.',
@@ -79,9 +86,9 @@ seed_provider:
       span: findFactSpan(first.seeds) ?? first.span,
       message: joinSentences(
         msg`The nodes of datacenter ${name} list only seeds in [datacenter|datacenters] ${[...seedDatacenters]}.`,
-        msg`While ${name} is cut off from those seeds, no new node can join ${name}.`,
+        msg`If ${name} is cut off from those seeds, no new node can join it.`,
         isSeriesBefore(cluster.version.series, '6.0') &&
-          'If the whole datacenter restarts while it is cut off, its nodes will not start.',
+          'If all its nodes restart during that time, they will not start.',
         msg`Add two nodes of ${name} to every seed list.`,
       ),
       related: nodes

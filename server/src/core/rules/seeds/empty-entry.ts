@@ -3,7 +3,7 @@
  */
 
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { describeNode } from '../node-messages.ts'
 import { defineRule } from '../rule.ts'
@@ -16,14 +16,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'empty entry in a seed list',
-  description: 'Reports an empty entry, such as a trailing comma, in a seed list that also has other entries.',
-  rationale: joinSentences(
-    'Cassandra 3.11 and earlier read an empty entry as 127.0.0.1.',
-    'The node then tries to use its own host as a seed.',
-    'If its broadcast address is 127.0.0.1, it may start a separate cluster.',
-    'Cassandra 4.0 and later skip the entry.',
+  description: joinSentences(
+    'Reports an empty entry in a seed list, such as the one after the comma in `"10.20.1.11,"`.',
+    'A list that is completely empty is not reported by this rule.',
   ),
-  remedy: 'Remove the empty entry and its comma.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Cassandra 3.11 and earlier read an empty entry as 127.0.0.1, so the node tries to use its own host as a seed.',
+      'If its broadcast address is 127.0.0.1, the node may start a separate cluster.',
+    ),
+    'Cassandra 4.0 and later skip the empty entry.',
+  ),
+  remedy: 'Remove the extra comma from the seed list.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],
   supersededBy: [supersededByLoopback, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
   invalid: `
@@ -71,7 +75,7 @@ seed_provider:
       relatedEntities: [node],
       fixes: () => [
         {
-          title: 'Remove the empty entry',
+          title: 'Remove the empty entry from the seed list',
           safe: true,
           edits: [{ span, newText: `"${nonEmpty.map(seed => seed.value.text).join(',')}"` }],
         },

@@ -4,7 +4,7 @@
  * A seed does not bootstrap, so none of these nodes can be replaced.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
 import { getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -22,11 +22,13 @@ export default defineRule({
     'Reports a cluster in which every seed list names every node.',
     'Skips clusters with fewer than four nodes, and clusters with only one node in each datacenter.',
   ),
-  rationale: joinSentences(
+  rationale: joinParagraphs(
+    joinSentences(
+      'You cannot replace a dead node until you change the seed list.',
+      'A seed does not bootstrap, so it joins without data.',
+      'Cassandra also does not allow a seed to replace a dead node.',
+    ),
     'A node is a seed if its own address is in its seed list.',
-    'A seed does not bootstrap, so it joins without data.',
-    'Cassandra also does not allow a seed to replace a dead node.',
-    'If every node is a seed, you cannot replace a dead node until you change the seed list.',
   ),
   remedy: 'List only two seeds per datacenter, and use the same seed list on all nodes.',
   errorMessages: [
@@ -66,9 +68,8 @@ seed_provider:
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
       message: joinSentences(
-        msg`All ${cluster.nodes.length} nodes are seeds.`,
-        'A seed does not bootstrap and cannot replace a dead node.',
-        'You cannot replace any of these nodes until you change the seed list.',
+        msg`All ${cluster.nodes.length} nodes are seeds, and a seed does not bootstrap.`,
+        'You cannot replace a dead node until you change the seed list.',
         sharedNames.length === 0
           ? 'List only two seeds per datacenter.'
           : msg`${sharedNames} [resolves|resolve] to several nodes, so list two nodes per datacenter by name instead.`,

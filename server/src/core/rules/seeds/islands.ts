@@ -1,6 +1,6 @@
 /** Reports seed lists that split a cluster into groups of nodes that cannot discover each other. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
 import { getResolvedSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
@@ -21,16 +21,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed lists that split a cluster',
-  description: joinSentences(
-    'Reports seed lists that split a cluster into separate groups of nodes.',
-    'One example is a template that gives each node only its own address as a seed.',
-    'Another example is a node that listens on the network but has only loopback seeds, such as 127.0.0.1.',
+  description: joinParagraphs(
+    'Reports seed lists that split a cluster into groups of nodes that cannot find each other. For example:',
+    bulletList(
+      'Each datacenter lists only its own nodes as seeds.',
+      'A template gives each node only its own address as a seed.',
+      'A node listens on the network, but has only loopback seeds such as 127.0.0.1.',
+    ),
   ),
-  rationale: joinSentences(
-    'On its first start, a node finds the cluster only through its seeds.',
-    'If two groups of nodes list only their own members as seeds, they form two clusters with the same name.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Two groups of nodes that list only their own members as seeds form two clusters with the same name.',
+      'On its first start, a node finds the cluster only through its seeds.',
+    ),
     'Nodes that have already joined remember each other, so the problem may appear only when you add a node.',
-    'A node that has only the default seed, 127.0.0.1, will not start unless it listens on that address.',
+    'If the only seed is the default, 127.0.0.1, a node that listens on another address will not start.',
   ),
   remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
   errorMessages: ['Unable to gossip with any peers'],
@@ -161,8 +166,7 @@ function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation 
     message: joinSentences(
       msg`[Node|Nodes] ${nodes} will not start ("Unable to gossip with any peers").`,
       msg`The seed ${seed} is a loopback address, and no node listens there.`,
-      `${nodes.length > 1 ? 'These nodes listen' : 'This node listens'} on the network instead.`,
-      'Set the seeds to the addresses of real nodes.',
+      'Set the seeds to the network addresses of real nodes.',
     ),
     related: others.slice(0, 20).map(span => ({ span, message: 'this seed list has the same problem' })),
     effect: 'never-works',

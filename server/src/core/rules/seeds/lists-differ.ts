@@ -1,6 +1,6 @@
 /** Reports nodes of one cluster that have different seed lists. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
 import { getResolvedSeedMap, getSeedNodes, normalizeSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
@@ -20,14 +20,16 @@ export default defineRule({
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
     'Reports a node whose seed list differs from the most common seed list in the cluster.',
-    'Also reports a node that is a seed only in its own configuration.',
+    'Also reports a node that lists itself as a seed, although no other node lists it.',
   ),
-  rationale: joinSentences(
-    'A new node joins through its seeds, and every node gossips with its seeds more often than with other nodes.',
-    'If the lists differ, the failure of one seed can affect some nodes but not others.',
-    'Also, a new node that lists itself as a seed does not bootstrap, so it joins without data.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'If the seed lists differ, the failure of one seed can affect some nodes but not others.',
+      'Each node depends on its own seeds to join, and gossips with them more often.',
+    ),
+    'A new node that lists itself as a seed does not bootstrap, so it joins without data.',
   ),
-  remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter, in different racks.',
+  remedy: 'Use the same seed list on all nodes. List two nodes from each datacenter, in different racks.',
   errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.'],
   sources: [
     'Apache Cassandra documentation, FAQ, What are seeds?: "sync the seed list to all your nodes"',
@@ -97,7 +99,7 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     certainty: 'proven',
     message: joinSentences(
       msg`[Node|Nodes] ${nodes} [lists itself|list themselves] as a seed, but no other node lists [it|them].`,
-      'A new node that is a seed joins without bootstrapping, so it will return empty results until it is repaired.',
+      'A new node that is a seed joins without bootstrapping. It will return empty results until it is repaired.',
       'Use the same seed list on all nodes.',
     ),
     related: rest.slice(0, 20).map(node => ({

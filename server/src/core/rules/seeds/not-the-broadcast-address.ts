@@ -22,9 +22,8 @@ export default defineRule({
   description:
     'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',
   rationale: joinSentences(
-    'A node recognizes itself as a seed only if its broadcast address is in the seed list.',
-    'If the list has its listen address instead, the node behaves like a non-seed.',
-    'When all nodes start at the same time, this node has to wait until another seed is up.',
+    'The node does not recognize itself as a seed, because it looks only for its broadcast address in the seed list.',
+    'If all nodes start at the same time, this node has to wait until another seed is up.',
   ),
   remedy: 'Replace the listen address in the seed list with the broadcast address.',
   errorMessages: ['Unable to gossip with any peers'],
@@ -69,7 +68,7 @@ seed_provider:
         message: joinSentences(
           msg`Seed ${address} is the listen address of node ${target}, not its broadcast address ${replacement}.`,
           msg`Node ${target} will not recognize itself as a seed.`,
-          msg`If all nodes start at once, node ${target} will have to wait until another seed is up.`,
+          'If all nodes start together, it must wait for another seed.',
           msg`Change the seed entry to ${code(firstReplacement)}.`,
         ),
         related: entries.slice(1, 20).map(({ span }) => ({ span, message: 'same seed in another list' })),
@@ -77,7 +76,7 @@ seed_provider:
         relatedEntities: [nodeSettingEntity(target, 'seed_provider')],
         fixes: () => [
           {
-            title: `Replace with ${firstReplacement}`,
+            title: `Change the seed entry to ${firstReplacement}`,
             safe: true,
             edits: entries.map(({ span, value }) => replaceSpan(span, formatSeedEntry(replacement, value.port))),
           },

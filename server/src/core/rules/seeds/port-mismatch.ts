@@ -4,7 +4,7 @@
  */
 
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -22,16 +22,20 @@ export default defineRule({
   versions: 'all',
   title: 'seed entry with the wrong port',
   description: joinSentences(
-    'Reports a seed entry whose port is not the storage_port of that seed.',
-    'For Cassandra versions before 4.0, every seed entry that has a port is reported.',
+    'Reports a seed entry whose port differs from the storage_port of the seed node.',
+    'Before Cassandra 4.0, the rule reports every seed entry that has a port.',
   ),
-  rationale: joinSentences(
-    'A node cannot contact a seed on the wrong port.',
-    'If an entry has no port, the node uses its own storage_port.',
-    'Before Cassandra 4.0, entries cannot have a port.',
-    'Those versions read `address:port` as a host name, fail to resolve it, and skip the entry.',
+  rationale: joinParagraphs(
+    'A node cannot contact a seed on the wrong port. If a seed entry has no port, the node uses its own storage_port.',
+    joinSentences(
+      'Before Cassandra 4.0, a node skips every seed entry that has a port.',
+      'It reads `address:port` as a host name, and fails to resolve it.',
+    ),
   ),
-  remedy: 'Change the port in the entry to the storage_port of the seed node. Before Cassandra 4.0, remove the port.',
+  remedy: joinSentences(
+    'Change the port in the seed entry to the storage_port of the seed node.',
+    'Before Cassandra 4.0, remove the port instead.',
+  ),
   errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
   supersededBy: [supersededByLoopback],
@@ -70,7 +74,7 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
     ),
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node],
-    fixes: () => [{ title: msg`Replace with ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
+    fixes: () => [{ title: msg`Change the seed entry to ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
   }
 }
 
@@ -93,7 +97,11 @@ function checkPortMismatch(node: Node, { entry, target }: ResolvedSeed): Violati
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, target],
     fixes: () => [
-      { title: msg`Replace with ${replacement}`, safe: true, edits: [replaceSpan(entry.span, replacement)] },
+      {
+        title: msg`Change the seed entry to ${replacement}`,
+        safe: true,
+        edits: [replaceSpan(entry.span, replacement)],
+      },
     ],
   }
 }

@@ -1,6 +1,6 @@
 /** Reports a seed address that belongs to no node, in a list that also names known nodes. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatSeedEntry, getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
@@ -19,19 +19,20 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'seed address that does not match any node',
-  description: joinSentences(
-    'Reports a seed address that matches no node of the cluster.',
-    'Applies only when Foretell knows the addresses of all nodes.',
-    'A seed list is skipped if none of its entries matches a known node.',
+  description: joinParagraphs(
+    'Reports a seed address that matches no node of the cluster, for example because of a typo.',
+    joinSentences(
+      'The rule applies only when Foretell knows the addresses of all nodes.',
+      'It checks only seed lists that contain at least one known node.',
+    ),
   ),
   rationale: joinSentences(
-    'A new node contacts its seeds first, and gets no answer from a wrong address.',
+    'A new node gets no answer from a wrong seed address.',
     'If the other seeds are down at that time, the node cannot find the cluster.',
   ),
-  remedy: joinSentences(
-    'Replace the entry with the address of an existing node, or remove the entry.',
-    'If the seed is a node that is configured in another repository,',
-    'add the node and its address under `nodes` in foretell.yaml.',
+  remedy: joinParagraphs(
+    'Replace the seed entry with the address of an existing node, or remove the entry.',
+    'If the seed is configured in another repository, add that node and its address under `nodes` in foretell.yaml.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
@@ -117,7 +118,7 @@ function buildFixes(
   if (suggestion === undefined) return []
   return [
     {
-      title: msg`Replace with ${suggestion}`,
+      title: msg`Change the seed address to ${suggestion}`,
       safe: false,
       edits: locations.map(({ span, port }) => replaceSpan(span, formatSeedEntry(suggestion, port))),
     },

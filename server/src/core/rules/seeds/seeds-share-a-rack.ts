@@ -18,15 +18,12 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'datacenter with all its seeds in one rack',
-  description: joinSentences(
-    'Reports a datacenter whose seeds are all in one rack.',
-    'Applies when the datacenter has several racks and several seeds.',
-  ),
+  description: 'Reports a datacenter that has several racks and several seeds, but has all its seeds in one rack.',
   rationale: joinSentences(
-    'If that rack fails, all seeds of the datacenter are down at the same time, and new nodes in the datacenter have',
-    'no local seed.',
+    'If the rack with the seeds fails, all seeds of the datacenter are down together.',
+    'New nodes in that datacenter then have no local seed.',
   ),
-  remedy: 'Replace one of the seeds with a node from another rack, in every seed list.',
+  remedy: 'In every seed list, replace one of the seeds with a node from another rack.',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',

@@ -1,6 +1,6 @@
 /** Reports a datacenter that has only one seed, which is a single point of failure for joining nodes. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
@@ -19,14 +19,17 @@ export default defineRule({
   versions: 'all',
   title: 'datacenter with a single seed',
   description: 'Reports a cluster or a datacenter that has three or more nodes but only one seed.',
-  rationale: joinSentences(
-    'A new node, or a node that has lost its data, needs a live seed to join. While the only seed of the cluster is',
-    'down, no node can join. While the only seed of a datacenter is down, its new nodes depend on the seeds in other',
-    'datacenters.',
+  rationale: joinParagraphs(
+    'A new node, or a node that has lost its data, needs a running seed to join.',
+    bulletList(
+      'If the only seed of the cluster is down, no node can join.',
+      'If the only seed of a datacenter is down, its new nodes depend on seeds in other datacenters.',
+    ),
   ),
   remedy: joinSentences(
-    'Add a second node of the datacenter, from another rack, to the seed list of every node.',
-    'Choose a node that has already joined, because a seed does not bootstrap.',
+    'Add a second seed to the seed list of every node.',
+    'Choose a node from another rack of the same datacenter.',
+    'That node must have joined already, because a seed does not bootstrap.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
@@ -81,12 +84,12 @@ rack=r2
       effect: isOnlyClusterSeed ? 'breaks-later' : 'costs',
       message: isOnlyClusterSeed
         ? joinSentences(
-            msg`Node ${seed} is the only seed. While it is down, no node can join the cluster.`,
+            msg`Node ${seed} is the only seed. If it is down, no node can join the cluster.`,
             first.deployed?.helm ? 'Set `cluster.seedCount` to 2.' : 'Add a second seed to every seed list.',
           )
         : joinSentences(
             msg`Node ${seed} is the only seed of datacenter ${name}.`,
-            'While it is down, new nodes in this datacenter will depend on seeds in other datacenters.',
+            'If it is down, new nodes in this datacenter will depend on seeds in other datacenters.',
           ),
       entities: [datacenter],
       relatedEntities: [first],

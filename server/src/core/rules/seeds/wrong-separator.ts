@@ -1,7 +1,7 @@
 /** Reports seeds that are separated by spaces or semicolons. Cassandra splits the list only at commas. */
 
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import type { Node, SeedEntry } from '../../model/node/node.ts'
@@ -22,15 +22,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seeds separated by spaces or semicolons',
-  description:
-    'Reports a seed list, or a template for one, that separates seeds with spaces or semicolons instead of commas.',
-  rationale: joinSentences(
-    'Cassandra splits the seed list only at commas.',
-    'Cassandra looks up each part as one host name, even if the part contains several addresses.',
-    'If the lookup fails, Cassandra skips that part.',
-    'If no seed is left, the node will not start.',
-    'The container variable CASSANDRA_SEEDS needs commas too.',
-    'The official image, the Bitnami image and the Google sample image do not convert other separators to commas.',
+  description: joinSentences(
+    'Reports a seed list that uses spaces or semicolons instead of commas, such as `"10.20.1.11 10.20.1.12"`.',
+    'Seed lists in templates are checked too.',
+  ),
+  rationale: joinParagraphs(
+    joinSentences(
+      'Cassandra skips seeds that are separated by spaces or semicolons.',
+      'It splits the list only at commas, and looks up each part as one host name.',
+      'If no seed remains, the node will not start.',
+    ),
+    joinSentences(
+      'The container variable CASSANDRA_SEEDS needs commas too.',
+      'The official image, the Bitnami image and the Google sample image do not convert other separators.',
+    ),
   ),
   remedy: 'Separate the seeds with commas.',
   errorMessages: ['The seed provider lists no seeds.', "Seed provider couldn't lookup host …"],
@@ -118,7 +123,7 @@ function checkTemplateText(list: Span): Problem | undefined {
     message: joinSentences(
       msg`This template separates the seeds with "${getSpanText(edits[0]!.span)}",`,
       'but Cassandra splits the list only at commas.',
-      'It cannot resolve seeds that are joined this way, and a node without a usable seed will not start.',
+      'Cassandra will skip these seeds, and a node without a usable seed will not start.',
       'Separate the seeds with commas.',
     ),
     fixes: () => [{ title: fixTitle, safe: false, edits }],
