@@ -1,6 +1,6 @@
 /** Reports a broadcast or tunnel address that Ec2MultiRegionSnitch overrides with the node's public address. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -15,13 +15,20 @@ export default defineRule({
   title: 'broadcast address that the snitch overrides',
   description: 'Reports Ec2MultiRegionSnitch on a node that sets broadcast_address or has a WireGuard interface.',
   rationale: joinSentences(
-    'Ec2MultiRegionSnitch gets the public address of the node from EC2 and broadcasts it to all nodes.',
-    'The snitch overrides broadcast_address, so traffic to the node does not go through a WireGuard tunnel.',
+    'Other nodes connect to the public EC2 address of the node,',
+    'so that traffic does not go through a WireGuard tunnel.',
+    'Ec2MultiRegionSnitch always broadcasts the public address, and ignores broadcast_address.',
   ),
-  remedy: joinSentences(
-    'In a WireGuard mesh, use GossipingPropertyFileSnitch and broadcast the mesh address of the node.',
-    'A node with data will not start if its datacenter or rack changes.',
-    'So before you change the snitch, put the current datacenter and rack of the node in cassandra-rackdc.properties.',
+  remedy: joinParagraphs(
+    'In a WireGuard mesh, use GossipingPropertyFileSnitch instead:',
+    numberedList(
+      joinSentences(
+        'Put the current datacenter and rack of the node in cassandra-rackdc.properties.',
+        'A node with data will not start if they change.',
+      ),
+      'Set endpoint_snitch to GossipingPropertyFileSnitch.',
+      'Set broadcast_address to the WireGuard address of the node.',
+    ),
   ),
   errorMessages: ['EC2Snitch using publicIP as identifier: …'],
   sources: ['Cassandra: Ec2MultiRegionSnitch'],
@@ -44,7 +51,7 @@ broadcast_address: 10.20.1.11
         msg`Ec2MultiRegionSnitch will broadcast the public address of node ${node}`,
         broadcast.kind === 'known'
           ? msg`instead of its broadcast_address ${broadcast.value}.`
-          : 'instead of its mesh address.',
+          : 'instead of its WireGuard address.',
         tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
         'Use GossipingPropertyFileSnitch.',
         'If the node has data, first put its current datacenter and rack in cassandra-rackdc.properties.',

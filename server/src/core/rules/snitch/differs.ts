@@ -15,8 +15,8 @@ export default defineRule({
   title: 'nodes of one cluster with different snitches',
   description: 'Reports nodes whose snitch differs from the most common snitch in the cluster.',
   rationale: joinSentences(
-    'The snitch tells a node the datacenter and rack of every other node. Nodes with different snitches may disagree',
-    'about the location of a node, and then look for the same data on different replicas.',
+    'Nodes with different snitches may look for the same data on different replicas.',
+    'The snitch tells a node the datacenter and rack of every other node, and two snitches may disagree.',
   ),
   remedy: joinSentences(
     'Use the same snitch on all nodes, usually GossipingPropertyFileSnitch.',

@@ -2,7 +2,7 @@
 
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
@@ -25,21 +25,32 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'dc and rack settings that the snitch ignores',
-  description: joinSentences(
-    'Reports dc and rack settings that have no effect, because the configured snitch does not read them.',
-    'The settings can be in cassandra-rackdc.properties or in the environment variables of a container.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a datacenter and rack that the configured snitch does not read.',
+      'They can be set in cassandra-rackdc.properties, or in the environment variables of a container.',
+    ),
     'Before Cassandra 6.0, the rule also reports an outdated datacenter or rack in cassandra-topology.properties.',
   ),
-  rationale: joinSentences(
-    'If the snitch ignores your dc and rack settings, a node can end up in the wrong datacenter or rack.',
-    'For example, SimpleSnitch, the default in container images, puts every node in datacenter1 and rack1.',
-    'Before Cassandra 6.0, an outdated cassandra-topology.properties can also give nodes the wrong datacenter or rack.',
-    'A restarted node trusts that file until it receives gossip from the other nodes.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'A node can end up in the wrong datacenter or rack.',
+      'For example, SimpleSnitch puts every node in datacenter1 and rack1, and it is the default in container images.',
+    ),
+    joinSentences(
+      'Before Cassandra 6.0, an outdated cassandra-topology.properties has a similar effect.',
+      'A restarted node takes the datacenter and rack of other nodes from that file until it receives their gossip.',
+    ),
   ),
-  remedy: joinSentences(
-    'On nodes without data, set endpoint_snitch to GossipingPropertyFileSnitch.',
-    'A node with data will not start if its datacenter or rack changes.',
-    'Before you change the snitch of such a node, put its current datacenter and rack in cassandra-rackdc.properties.',
+  remedy: joinParagraphs(
+    'Switch to a snitch that reads your dc and rack settings:',
+    numberedList(
+      joinSentences(
+        'If the node has data, put its current datacenter and rack in cassandra-rackdc.properties.',
+        'The node will not start if they change.',
+      ),
+      'Set endpoint_snitch to GossipingPropertyFileSnitch.',
+    ),
   ),
   errorMessages: [
     "Cannot start node if snitch's data center (…) differs from previous data center (…).",
@@ -96,12 +107,12 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
         : joinSentences(
             msg`${snitch} does not read the cassandra-rackdc.properties of [node|nodes] ${nodes}.`,
             describeEffectiveLocation(nodes),
-            'To use the file, switch to GossipingPropertyFileSnitch.',
+            'Switch to GossipingPropertyFileSnitch, which reads that file.',
             'If a node already has data, first set',
             nodes.every(({ location }) => location.source === 'simple-snitch')
-              ? '`dc=datacenter1` and `rack=rack1` in the file,'
-              : 'dc and rack in the file to the values that the node uses now,',
-            'or the node will not start after the switch.',
+              ? '`dc=datacenter1` and `rack=rack1` in that file,'
+              : 'dc and rack in that file to the values that the node uses now,',
+            'or the node will not start.',
           ),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),
@@ -203,7 +214,7 @@ function checkStaleEntry(reader: Node, node: Node, entry: PropertiesFileEntry): 
     span: entry.valueSpan,
     message: joinSentences(
       msg`Node ${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}.`,
-      msg`Node ${reader} will use the wrong location until ${node} gossips.`,
+      msg`After a restart, node ${reader} will use the wrong location until it receives gossip about ${node}.`,
       msg`Delete ${baseName(file.path)}.`,
     ),
     related: datacenterSpan ? [{ span: datacenterSpan, message: msg`actual datacenter of node ${node}` }] : [],

@@ -25,14 +25,14 @@ export default defineRule({
   versions: 'all',
   title: 'cassandra-rackdc.properties without dc or rack',
   description: joinSentences(
-    'Reports a missing or misspelled `dc` or `rack` key in cassandra-rackdc.properties.',
-    'Applies only when the snitch reads that file.',
+    'Reports a missing or misspelled `dc` or `rack` key in cassandra-rackdc.properties, such as `Rack=r3`.',
+    'The rule applies only if the snitch reads that file.',
   ),
   rationale: joinSentences(
-    'GossipingPropertyFileSnitch (RackDCFileLocationProvider in Cassandra 6.0) needs both keys, in lowercase. The',
-    'node will not start if one is missing.',
+    'The node will not start without both `dc` and `rack`, in lowercase.',
+    'GossipingPropertyFileSnitch (RackDCFileLocationProvider in Cassandra 6.0) requires both keys.',
   ),
-  remedy: 'Set both `dc=…` and `rack=…`.',
+  remedy: 'Set both `dc=…` and `rack=…` in cassandra-rackdc.properties.',
   errorMessages: ['DC or rack not found in snitch properties, check your configuration in: …'],
   sources: [
     'Cassandra: GossipingPropertyFileSnitch (DC or rack not found in snitch properties)',

@@ -4,7 +4,7 @@
  * One file per node is easier to keep correct than one file that describes every node.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -16,14 +16,16 @@ export default defineRule({
   versions: 'all',
   title: 'multi-datacenter cluster with a snitch that does not gossip',
   description: 'Reports PropertyFileSnitch or RackInferringSnitch in a cluster with several datacenters.',
-  rationale: joinSentences(
-    'With PropertyFileSnitch, every node needs a file with the datacenter and rack of all other nodes, so adding or',
-    'moving a node means updating every node. With RackInferringSnitch, the IP addresses must encode the datacenter',
-    'and rack.',
+  rationale: joinParagraphs(
+    'These snitches make it harder to add or move a node:',
+    bulletList(
+      'PropertyFileSnitch needs a file on every node that lists all nodes. Each change means updating every node.',
+      'RackInferringSnitch needs IP addresses that encode the datacenter and rack.',
+    ),
   ),
   remedy: joinSentences(
-    'Use GossipingPropertyFileSnitch. Each node then tells the other nodes its own datacenter and rack.',
-    'Keep the same datacenter and rack names when you switch.',
+    'Switch to GossipingPropertyFileSnitch, and keep the same datacenter and rack names.',
+    'Each node then sets only its own datacenter and rack.',
   ),
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',

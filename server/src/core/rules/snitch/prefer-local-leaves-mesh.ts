@@ -1,6 +1,6 @@
 /** Reports `prefer_local=true` where it moves the traffic within a datacenter out of the WireGuard tunnels. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -17,18 +17,22 @@ export default defineRule({
   versions: 'all',
   title: 'prefer_local that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports `prefer_local=true` when it makes traffic bypass the WireGuard tunnel.',
-    "With this setting, nodes of one datacenter connect to each other's listen_address.",
-    'The rule applies if listen_address is outside the WireGuard mesh and the broadcast address is in the mesh.',
+    'Reports `prefer_local=true` in cassandra-rackdc.properties if it makes traffic bypass the WireGuard tunnel.',
+    'This happens when the broadcast address of a node is a WireGuard address, but its listen_address is not.',
   ),
-  rationale: joinSentences(
-    'With `prefer_local=true`, a node reconnects to the other nodes of its datacenter at their listen_address instead',
-    'of their broadcast_address. If only the broadcast address is in the WireGuard mesh, that traffic bypasses the',
-    'tunnel. It is then unencrypted, or it fails if the local network does not connect the hosts.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Traffic within the datacenter bypasses the WireGuard tunnel.',
+      'It is then unencrypted, or it fails if the local network does not connect the hosts.',
+    ),
+    joinSentences(
+      'With `prefer_local=true`,',
+      'nodes of one datacenter connect to each other at their listen_address instead of their broadcast_address.',
+    ),
   ),
   remedy: joinSentences(
-    'Set `prefer_local=false`.',
-    'If the traffic should bypass the tunnel, keep `prefer_local=true` and enable internode encryption.',
+    'Set `prefer_local=false` in cassandra-rackdc.properties.',
+    'If you want the traffic to bypass the tunnel, keep `prefer_local=true` and enable internode encryption.',
   ),
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
   invalid: `
@@ -75,9 +79,9 @@ prefer_local=false
     yield {
       span: first.span,
       message: joinSentences(
-        msg`With prefer_local enabled, [node|nodes] ${locations.map(({ node }) => node)}`,
-        'will bypass the WireGuard tunnel',
-        msg`and connect to the other nodes of datacenter ${datacenter} at their listen_address.`,
+        msg`[Node|Nodes] ${locations.map(({ node }) => node)} will bypass the WireGuard tunnel.`,
+        msg`With prefer_local enabled, nodes in datacenter ${datacenter}`,
+        'connect to each other at their listen_address.',
         'Set `prefer_local=false`.',
       ),
       related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),

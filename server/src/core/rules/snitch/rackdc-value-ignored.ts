@@ -1,6 +1,6 @@
 /** Reports lines of cassandra-rackdc.properties that have no effect. */
 
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { locationSourceBySnitch } from '../../model/node/location.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,10 +17,12 @@ export default defineRule({
     'Reports a key in cassandra-rackdc.properties that the snitch does not read.',
     'Also reports a prefer_local value that is neither `true` nor `false`.',
   ),
-  rationale: joinSentences(
-    'Only the value `true` enables prefer_local. Cassandra reads `yes` and `1` as `false`.',
-    'Even `true` is read as `false` if there is a space after it.',
-    'The snitch silently ignores keys that it does not know.',
+  rationale: joinParagraphs(
+    'Cassandra ignores these mistakes without a warning:',
+    bulletList(
+      'Only the value `true` enables prefer_local. `yes`, `1`, and `true` with a space after it all mean `false`.',
+      'A key that the snitch does not know has no effect.',
+    ),
   ),
   remedy: joinSentences(
     'Set `prefer_local=true` or `prefer_local=false`, without trailing spaces. Remove keys that belong to other',

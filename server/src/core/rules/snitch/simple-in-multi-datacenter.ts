@@ -4,7 +4,7 @@
  * SimpleSnitch puts every node in datacenter1, so the other datacenters get no replicas.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -26,19 +26,27 @@ export default defineRule({
     'Reports SimpleSnitch in a cluster that needs a datacenter other than datacenter1.',
     'For example, a keyspace has replicas in dc2, or your files name more than one datacenter.',
   ),
-  rationale: joinSentences(
-    'SimpleSnitch puts every node in datacenter datacenter1, rack rack1.',
-    'It ignores cassandra-rackdc.properties.',
-    'If a keyspace names any other datacenter, that datacenter has no nodes.',
-    'Cassandra 4.0 and later reject the keyspace statement.',
-    'Earlier versions accept it, but store no replicas for that datacenter.',
-    'LOCAL_QUORUM requests that need those replicas never succeed.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Every datacenter except datacenter1 has no nodes.',
+      'SimpleSnitch ignores cassandra-rackdc.properties, and puts every node in datacenter1 and rack1.',
+    ),
+    'If a keyspace names another datacenter, the effect depends on the version:',
+    bulletList(
+      'Cassandra 4.0 and later reject the keyspace statement.',
+      joinSentences(
+        'Earlier versions store no replicas for that datacenter,',
+        'so LOCAL_QUORUM requests that need those replicas always fail.',
+      ),
+    ),
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Switch to GossipingPropertyFileSnitch, which reads dc and rack from cassandra-rackdc.properties.',
-    'A node that already has data must keep the names that SimpleSnitch gave it, or the node will not start.',
-    'On such a node, set exactly `dc=datacenter1` and `rack=rack1` before you switch.',
-    'Because these nodes must stay in datacenter1, you need new, empty nodes for the other datacenters.',
+    joinSentences(
+      'If a node already has data, set exactly `dc=datacenter1` and `rack=rack1` before you switch.',
+      'With other names, the node will not start.',
+      'Use new, empty nodes for the other datacenters.',
+    ),
   ),
   errorMessages: [
     'Unrecognized strategy option {…} passed to NetworkTopologyStrategy for keyspace …',
@@ -99,11 +107,11 @@ function describeEffect(cluster: Cluster, nodes: readonly Node[], names: readonl
     return joinSentences(
       msg`[Node|Nodes] ${nodes} will have no replicas`,
       msg`for [datacenter|datacenters] ${names},`,
-      'because SimpleSnitch puts a node in datacenter datacenter1, rack rack1.',
+      'because SimpleSnitch always puts a node in datacenter1 and rack1.',
     )
   return joinSentences(
     msg`[Datacenter|Datacenters] ${names} will have no nodes and no replicas,`,
-    'because SimpleSnitch puts every node in datacenter datacenter1, rack rack1.',
+    'because SimpleSnitch puts every node in datacenter1 and rack1.',
   )
 }
 

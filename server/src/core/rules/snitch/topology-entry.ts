@@ -5,7 +5,7 @@
  */
 
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { findTopologyEntry, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -22,18 +22,30 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'missing or invalid entry in cassandra-topology.properties',
-  description: joinSentences(
-    'Reports a cassandra-topology.properties that has no entry for the node and no `default` entry.',
-    'Also reports an invalid host, location or escape sequence in the file.',
-    'Applies only when the snitch reads that file.',
+  description: joinParagraphs(
+    'Reports these problems in cassandra-topology.properties, if the snitch reads that file:',
+    bulletList(
+      'The file has neither an entry for the node itself nor a `default` entry.',
+      'A key is not a valid host.',
+      'A value is not in the form `DC:RACK`.',
+      'An escape sequence is invalid.',
+    ),
   ),
-  rationale: joinSentences(
-    'PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0) reads cassandra-topology.properties.',
-    'A node will not start if that file has no entry for its broadcast address and no `default` entry.',
-    'If a value is not in the form `DC:RACK`,',
-    'Cassandra silently puts the node in a datacenter and a rack that are both named `default`.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'With PropertyFileSnitch (TopologyFileLocationProvider in Cassandra 6.0),',
+      'a node will not start unless it finds itself in cassandra-topology.properties.',
+      'It needs an entry for its broadcast address, or a `default` entry.',
+    ),
+    joinSentences(
+      'If a value is not in the form `DC:RACK`,',
+      'Cassandra silently uses the name `default` for both the datacenter and the rack.',
+    ),
   ),
-  remedy: 'Add one line per node in the form `ADDRESS=DC:RACK`, and use the same file on all nodes.',
+  remedy: joinSentences(
+    'In cassandra-topology.properties, add one line per node in the form `ADDRESS=DC:RACK`.',
+    'Use the same file on all nodes.',
+  ),
   errorMessages: [
     "Snitch definitions at … do not define a location for this node's broadcast address …",
     'Unknown host …',
