@@ -3,7 +3,7 @@
  * applies first.
  */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -18,18 +18,19 @@ export default defineRule({
   appliesTo: 'production',
   title: 'cross-datacenter streaming limit that has no effect',
   description: joinSentences(
-    'Reports that inter_dc_stream_throughput_outbound has no effect because it is at least as high as',
-    'stream_throughput_outbound.',
-    'The rule applies only when both are set.',
+    'Reports an inter_dc_stream_throughput_outbound that is equal to or higher than stream_throughput_outbound.',
+    'The rule applies only if cassandra.yaml has both settings.',
   ),
   rationale: joinSentences(
-    'stream_throughput_outbound is the overall limit for all streams, including streams to other datacenters.',
-    'The cross-datacenter limit can slow those streams further only if it is below the overall limit.',
+    'The cross-datacenter limit has an effect only if it is below the overall limit, stream_throughput_outbound.',
+    'The overall limit applies to all streams, including streams to other datacenters.',
   ),
-  remedy: joinSentences(
-    'To slow down cross-datacenter streams, set inter_dc_stream_throughput_outbound below the overall streaming limit.',
-    'If the current speed is fine, keep the line.',
-    'Deleting the line restores the default of about 24 MiB/s, which can slow down rebuilds and repairs.',
+  remedy: joinParagraphs(
+    'To slow down cross-datacenter streams, set inter_dc_stream_throughput_outbound below stream_throughput_outbound.',
+    joinSentences(
+      'If the current speed is fine, keep the setting.',
+      'Deleting it restores the default of about 24 MiB/s, which can slow down rebuilds and repairs.',
+    ),
   ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
   invalid: `

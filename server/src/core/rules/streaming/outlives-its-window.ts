@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import {
@@ -22,18 +22,28 @@ export default defineRule({
   title: 'rebuild or node replacement that takes longer than planned',
   description: joinSentences(
     'Reports a datacenter rebuild or a node replacement that cannot stream its data in the planned time.',
-    'The planned time is `windows.rebuild` or `windows.replace` of the datacenter in foretell.yaml.',
+    'You set the planned time for each datacenter in foretell.yaml, with `windows.rebuild` or `windows.replace`.',
   ),
-  rationale: joinSentences(
-    'A new node gets its data only from the nodes that have replicas of that data.',
-    'stream_throughput_outbound limits how fast each of these nodes streams, even on a fast network.',
-    'If a node replacement takes longer than the hint window, the new node needs a repair afterward.',
-    'A datacenter must not serve clients until its rebuild has finished, even if that takes longer than planned.',
+  rationale: joinParagraphs(
+    'Slow streaming has these effects:',
+    bulletList(
+      'Rebuild: the datacenter must not serve clients until the rebuild has finished.',
+      'Node replacement: if it takes longer than the hint window, the new node needs a repair afterward.',
+    ),
+    joinSentences(
+      'Only the nodes that have replicas of the data can send it.',
+      'stream_throughput_outbound limits the speed of each sender, even on a fast network.',
+    ),
   ),
-  remedy: joinSentences(
-    'If the streaming limits are the bottleneck, raise them during the operation.',
-    'Use `nodetool setstreamthroughput` and `nodetool setinterdcstreamthroughput` on the sending nodes.',
-    'If the network is the bottleneck, or you cannot raise the limits, plan a longer window.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'If the streaming limits are the bottleneck, raise them during the operation.',
+      'Run `nodetool setstreamthroughput` and `nodetool setinterdcstreamthroughput` on the sending nodes.',
+    ),
+    joinSentences(
+      'If the network is the bottleneck, or you cannot raise the limits,',
+      'plan more time under `windows` in foretell.yaml.',
+    ),
   ),
   sources: [
     'Cassandra: StreamManager.StreamRateLimiter',
@@ -81,10 +91,9 @@ interface PlannedStreaming {
 }
 
 const bottleneckMessages = {
-  throttle:
-    'The streaming throughput limits are the bottleneck. Raise them during the operation, or plan a longer window.',
-  link: 'The link between the datacenters is the bottleneck. Plan a longer window.',
-  interface: 'The network interface of the receiving node is the bottleneck. Plan a longer window.',
+  throttle: 'The streaming throughput limits are the bottleneck. Raise them during the operation, or plan more time.',
+  link: 'The link between the datacenters is the bottleneck. Plan more time.',
+  interface: 'The network interface of the receiving node is the bottleneck. Plan more time.',
   'nothing known': '',
 }
 
@@ -98,7 +107,7 @@ function* checkWindow(
   yield {
     span: window.span,
     message: joinSentences(
-      `${description} will take ${duration}, but the planned window is ${formatDuration(window.value)}.`,
+      `${description} will take ${duration}, but the planned time is ${formatDuration(window.value)}.`,
       `The operation streams ${size}`,
       `from at most ${pluralize(forecast.senders, 'node')} in datacenter ${forecast.from}.`,
       bottleneckMessages[forecast.limitedBy],
