@@ -185,7 +185,7 @@ describe('risky settings', () => {
     ['row_cache_size: 2GiB', 'row cache'],
     [`${authentication}\npermissions_validity: 0ms`, 'Permissions are not cached'],
     [`${authentication}\nroles_validity: 0ms`, 'Every login'],
-    [`${authentication}\npermissions_validity: 1d`, 'revoked access'],
+    [`${authentication}\npermissions_validity: 1d`, 'Revoked access'],
   ])('reports %s once for all nodes', (settings, message) => {
     expect(findRisks(settings)).toEqual([expect.stringContaining(message)])
   })

@@ -44,8 +44,8 @@ const formattersByCheck: { readonly [check: string]: ConflictFormatter } = {
     ),
   'shared-keystore-without-password': (a, b) =>
     joinSentences(
-      `Cassandra also opens the keystore of ${b.split('.')[0]} for ${a.split('.')[0]},`,
-      'which has no password for that keystore.',
+      `${a.split('.')[0]} also uses the keystore of ${b.split('.')[0]},`,
+      'but has no password for it.',
       `Set \`optional: false\` in ${a.split('.')[0]}.`,
     ),
   'factory-repeats-option': (a, _b, error) =>
@@ -72,7 +72,7 @@ const formattersByCheck: { readonly [check: string]: ConflictFormatter } = {
   'bti-in-compatibility-mode': (a, b) => `\`${a}: bti\` is not allowed when ${b} is \`CASSANDRA_4\`.`,
   'gc-thresholds': (a, b) => `${a} must be greater than ${b}.`,
   'jmx-twice': a => `${a} cannot be combined with the JMX options in cassandra-env.sh.`,
-  'snitch-and-locator': (a, b) => `Use either ${a}, or ${b} with node_proximity, but not both.`,
+  'snitch-and-locator': (a, b) => `Set either ${a} or the pair ${b} and node_proximity, but not all three.`,
   'guardrail-order': (a, b, error) => `${a} (${error.actual}) must not be less than ${b} (${error.conflictingValue}).`,
   'guardrail-minimum-order': (a, b, error) =>
     `${a} (${error.actual}) must not be greater than ${b} (${error.conflictingValue}).`,

@@ -1,5 +1,5 @@
 /** Reports a setting that limits a node's throughput or wastes its memory or disk. */
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByOutOfRange } from '../shared-supersessions.ts'
 import { checkRiskyValues, costlyValues } from './risky-values-table.ts'
@@ -12,17 +12,23 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'value that costs throughput, memory or disk space',
-  description: joinSentences(
-    'Reports values that make a node slow or waste its resources.',
-    'The rule reports concurrent_reads or concurrent_writes below 8, and native_transport_max_threads below 16.',
-    'It also reports `snapshot_before_compaction: true` and an enabled row cache.',
-    'A disabled cache for authentication or permissions is reported only if the node would otherwise use that cache.',
+  description: joinParagraphs(
+    'Reports a value in cassandra.yaml that makes a node slow or wastes its resources:',
+    bulletList(
+      'concurrent_reads or concurrent_writes below 8',
+      'native_transport_max_threads below 16',
+      '`snapshot_before_compaction: true`',
+      'row_cache_size above 0',
+      'permissions_validity set to 0, if the node uses CassandraAuthorizer',
+      'roles_validity or credentials_validity set to 0, if the node uses PasswordAuthenticator',
+    ),
   ),
   rationale: joinSentences(
-    'These values usually come from a test setup or a debugging session.',
-    'The node starts and works, and the cost shows only under production load.',
+    'The node starts and works, so the cost appears only under production load.',
+    'Such values usually come from testing or debugging.',
   ),
-  remedy: 'Remove the setting to use its default. If you have measured that the value suits you, suppress the finding.',
+  remedy:
+    'Remove the setting to use its default. If your measurements show that the value works well, suppress the finding.',
   sources: [
     'cassandra.yaml: concurrent_reads, concurrent_writes, native_transport_max_threads, snapshot_before_compaction, permissions_validity, row_cache_size',
     'DataStax Montecristo: Caches, Authentication',

@@ -18,13 +18,11 @@ export default defineRule({
   versions: 'all',
   title: 'deprecated setting',
   description: 'Reports a setting in cassandra.yaml that is deprecated in the Cassandra version of the node.',
-  rationale: joinSentences(
-    'A deprecated setting may already have no effect.',
-    'A later Cassandra version may reject it and fail to start.',
-  ),
+  rationale:
+    'A later Cassandra version may not start with a deprecated setting. Your current version may already ignore it.',
   remedy: joinSentences(
-    'Remove the line if nothing depends on the setting.',
-    'Some deprecated settings still have an effect. For example, clients may still use native_transport_port_ssl.',
+    'Remove the setting, but first check that nothing depends on it.',
+    'For example, clients may still connect to the deprecated native_transport_port_ssl.',
   ),
   sources: ['Cassandra: Config (@Deprecated)'],
   invalid: `

@@ -5,7 +5,7 @@ import { listQuantityUnits, toBaseAmount } from '../../catalog/quantity.ts'
 import { acceptsSetting, listSettingAliases, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { findFirstPatchWithSetting } from '../../catalog/settings-since-patch.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
@@ -27,17 +27,16 @@ export default defineRule({
   versions: 'all',
   title: 'setting from another Cassandra version',
   description: joinSentences(
-    'Reports a key in cassandra.yaml that belongs to an earlier or later Cassandra version.',
-    'The version that the node runs rejects the key.',
+    'Reports a key in cassandra.yaml that exists only in an earlier or later Cassandra version.',
+    'For example, Cassandra 4.1 rejects start_rpc, which was removed in 4.0.',
   ),
-  rationale: joinSentences(
-    'Cassandra will not start if cassandra.yaml has a key that it does not know, even if an earlier or later version',
-    'has that setting.',
-  ),
-  remedy: joinSentences(
-    'If the setting has another name in this version, use that name.',
-    'If that name includes a unit, such as `_in_ms`, convert the value to a plain number in that unit.',
-    'If this version does not have the setting, remove the line.',
+  rationale: 'Cassandra will not start. Each version rejects the keys in cassandra.yaml that it does not know.',
+  remedy: joinParagraphs(
+    'Remove the setting if your Cassandra version does not have it.',
+    joinSentences(
+      'If your version has another name for the setting, use that name.',
+      'A name with a unit, such as `_in_ms`, needs the value as a plain number in that unit.',
+    ),
   ),
   errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],
   sources: [

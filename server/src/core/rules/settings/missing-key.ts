@@ -41,14 +41,14 @@ export default defineRule({
   versions: 'all',
   title: 'missing required setting',
   description: joinSentences(
-    'Reports a cassandra.yaml that lacks a setting required for startup.',
+    'Reports a cassandra.yaml without a setting that Cassandra needs to start, such as partitioner.',
     'Also reports an empty cassandra.yaml, and a seed list with no usable seed.',
   ),
   rationale: joinSentences(
-    'These settings have no default. Cassandra will not start without a partitioner, a commit log sync mode, a snitch',
-    'and at least one seed.',
+    'Cassandra will not start without a partitioner, commitlog_sync, a snitch and at least one seed.',
+    'These settings have no default.',
   ),
-  remedy: 'Add the settings that the message names, with the values that the other nodes of the cluster use.',
+  remedy: 'Add the missing settings to cassandra.yaml. Copy their values from the other nodes of the cluster.',
   errorMessages: [
     'Missing required directive CommitLogSync',
     'Missing directive: partitioner',

@@ -69,17 +69,17 @@ const mistakenKeys: { readonly [key: string]: UnknownSettingAdvice } = {
   },
   replication_factor: {
     advice:
-      'The replication factor is set per keyspace in CQL. Since Cassandra 4.1, default_keyspace_rf sets its default.',
+      'The replication factor is set per keyspace in CQL. From Cassandra 4.1, default_keyspace_rf sets its default.',
     remove: true,
   },
   read_repair_chance: { advice: 'It was a CQL table option, and was removed in Cassandra 4.0.', remove: true },
   dclocal_read_repair_chance: { advice: 'It was a CQL table option, and was removed in Cassandra 4.0.', remove: true },
   gc_grace_seconds: { advice: 'It is a table option that you set in CQL.', remove: true },
   max_hints_size_per_host_in_mb: {
-    advice: 'Since Cassandra 4.1, use max_hints_size_per_host, with a unit in the value.',
+    advice: 'In Cassandra 4.1 and later, use max_hints_size_per_host, with a unit in the value.',
   },
   max_hint_file_size_in_mb: {
-    advice: 'The setting is called max_hints_file_size_in_mb (max_hints_file_size since Cassandra 4.1).',
+    advice: 'The setting is called max_hints_file_size_in_mb (max_hints_file_size in Cassandra 4.1 and later).',
     setting: 'max_hints_file_size_in_mb',
   },
   heap_size: { advice: 'Set the heap size with the JVM options `-Xms` and `-Xmx`.', remove: true },
@@ -98,11 +98,11 @@ const mistakenKeys: { readonly [key: string]: UnknownSettingAdvice } = {
     setting: 'broadcast_rpc_address',
   },
   address_config: {
-    advice: 'Since Cassandra 6.0, the setting is called addresses_config. The release notes misspell it.',
+    advice: 'In Cassandra 6.0 and later, the setting is called addresses_config. The release notes misspell it.',
     setting: 'addresses_config',
   },
   guardrails: {
-    advice: 'Since Cassandra 4.1, each guardrail is a separate top-level setting, such as tables_warn_threshold.',
+    advice: 'From Cassandra 4.1, each guardrail is a separate top-level setting, such as tables_warn_threshold.',
     remove: true,
   },
 }

@@ -19,13 +19,11 @@ export default defineRule({
   versions: 'all',
   title: 'setting without a value',
   description: joinSentences(
-    'Reports a key in cassandra.yaml with an empty or null value.',
-    'Applies only if the Cassandra version of the node rejects null for that key.',
+    'Reports a key in cassandra.yaml that needs a value but is empty or null, such as `native_transport_port:` with',
+    'nothing after the colon.',
   ),
-  rationale: joinSentences(
-    'An empty value sets the setting to null. If the setting has a default, Cassandra treats null as a mistake and',
-    'will not start.',
-  ),
+  rationale:
+    'Cassandra will not start. It reads an empty value as null, and rejects null for a setting that has a default.',
   remedy: 'Remove the line to use the default, or set a value.',
   errorMessages: ['Invalid yaml. Those properties […] are not valid'],
   sources: [

@@ -20,10 +20,13 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
   title: 'setting under both its old and its new name',
-  description: 'Reports a cassandra.yaml that has the same setting under both its old name and its new name.',
+  description: joinSentences(
+    'Reports a setting that is in cassandra.yaml under both its old and its new name, such as',
+    'read_request_timeout_in_ms and read_request_timeout.',
+  ),
   rationale: joinSentences(
-    'Cassandra 4.1 and later will not start if a setting appears under both names. In Cassandra 4.0, the later line',
-    'takes effect.',
+    'Cassandra 4.1 and later will not start if a setting appears under both names.',
+    'Cassandra 4.0 uses the line that comes last.',
   ),
   remedy: 'Remove the line with the old name. If the two values differ, check that the remaining value is right.',
   errorMessages: ['Config contains both old and new keys for the same configuration parameters, migrate old -> new: …'],
@@ -120,5 +123,5 @@ function buildRemoveLegacyFix({ yaml, version }: Node, legacyName: string, name:
     if (amount === undefined) return []
     edits.push(replaceSpan(value.span, amount))
   }
-  return [{ title: `Keep only ${name}`, safe: false, edits }]
+  return [{ title: `Remove the old name and keep ${name}`, safe: false, edits }]
 }

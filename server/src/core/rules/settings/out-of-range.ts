@@ -19,10 +19,12 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'setting value out of range',
-  description:
-    'Reports a number in cassandra.yaml that is too small or too large for the Cassandra version of the node.',
-  rationale: 'Cassandra checks these ranges before it opens any port, and will not start if a value is out of range.',
-  remedy: 'Set a value within the limit that the message gives.',
+  description: joinSentences(
+    'Reports a number in cassandra.yaml that is too small or too large for Cassandra.',
+    'For example, phi_convict_threshold must be between 5 and 16.',
+  ),
+  rationale: 'Cassandra will not start if a value is outside the range that it accepts.',
+  remedy: 'Set a value within the allowed range. The finding shows that range.',
   errorMessages: [
     'phi_convict_threshold must be between 5 and 16, but was …',
     'concurrent_reads must be at least 2, but was …',

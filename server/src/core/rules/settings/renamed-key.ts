@@ -17,15 +17,17 @@ export default defineRule({
   versions: listSeriesSince('4.0'),
   title: 'old name of a setting',
   description: joinSentences(
-    'Reports a setting that uses its old name.',
-    'The Cassandra version of the node has a new name for the setting, but still accepts the old one.',
+    'Reports an old setting name that Cassandra still accepts.',
+    'For example, Cassandra 4.1 renamed commitlog_sync_period_in_ms to commitlog_sync_period.',
   ),
   rationale: joinSentences(
-    'Cassandra 4.1 renamed most settings that had a unit in their name.',
-    'The old names still work, but Cassandra logs a warning about them at every start.',
-    'Cassandra 4.1 and later will not start if a setting appears under both its old and its new name.',
+    'The old name still works, but Cassandra logs a warning about it at every start.',
+    'Cassandra 4.1 and later will not start if someone adds the new name and keeps the old one.',
   ),
-  remedy: 'Use the new name. If the new name no longer includes the unit, put the unit in the value.',
+  remedy: joinSentences(
+    'Replace the old name with the new name.',
+    'If the old name included a unit, move the unit to the value, as in `commitlog_sync_period: 10000ms`.',
+  ),
   errorMessages: ['… parameters have been deprecated. They have new names and/or value format'],
   sources: ['Cassandra: Replaces annotations of Config, CASSANDRA-15234', 'Apache Cassandra NEWS 4.1'],
   supersededBy: [{ rule: 'settings/old-and-new-name', sharing: 'setting' }],

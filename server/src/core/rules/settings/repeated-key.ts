@@ -20,13 +20,12 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'duplicate key in cassandra.yaml',
-  description: 'Reports a key that appears more than once in the same mapping of cassandra.yaml.',
+  description: 'Reports a key that appears more than once in cassandra.yaml, at the top level or within one section.',
   rationale: joinSentences(
-    'By default, Cassandra silently uses the last value, so editing an earlier line has no effect.',
-    'If the JVM option `-Dcassandra.allow_duplicate_config_keys=false` is set, Cassandra will not start with a',
-    'duplicate key.',
+    'Cassandra silently uses the last value, so editing an earlier line has no effect.',
+    'With the JVM option `-Dcassandra.allow_duplicate_config_keys=false`, a duplicate key prevents startup.',
   ),
-  remedy: 'Remove the earlier lines, and check that the last line has the value that you want.',
+  remedy: 'Keep only the last line with the key, and check that it has the value that you want.',
   sources: [
     'SnakeYAML: SafeConstructor.processDuplicateKeys',
     'Cassandra: CassandraRelevantProperties (cassandra.allow_duplicate_config_keys)',
@@ -96,7 +95,9 @@ concurrent_reads: 64
             ),
         related: [{ span: effective.key.span, message: 'this value takes effect' }],
         entities: [nodeSettingEntity(node, key)],
-        fixes: () => [{ title: 'Remove the overridden line', safe: false, edits: [deleteYamlEntry(entry)] }],
+        fixes: () => [
+          { title: 'Remove the earlier duplicate of the key', safe: false, edits: [deleteYamlEntry(entry)] },
+        ],
       }
     }
   },

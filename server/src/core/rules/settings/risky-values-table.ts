@@ -43,8 +43,9 @@ export const disabledSafeguards: readonly RiskyValue[] = [
     isRisky: value => value > mebibyte,
     describe: (name, value) =>
       joinSentences(
-        `Cassandra will accept multi-partition batches of up to ${formatBytes(value)}, which can overload their`,
-        `coordinator. Split large batches in the application, then set ${name} back to its default of 50 KiB.`,
+        `Cassandra will accept multi-partition batches of up to ${formatBytes(value)}.`,
+        'Such a batch can overload its coordinator.',
+        `Split large batches in the application, then set ${name} back to its default of 50 KiB.`,
       ),
   },
   {
@@ -63,7 +64,8 @@ export const disabledSafeguards: readonly RiskyValue[] = [
     isRisky: value => value === 0,
     describe: name =>
       joinSentences(
-        `Compaction is not throttled because ${name} is 0, so it can take the disk and CPU time that requests need.`,
+        `Compaction is not throttled because ${name} is 0.`,
+        'It may take the disk and CPU time that requests need.',
         'Set a limit that keeps up with your writes, such as 64 MiB/s.',
       ),
   },
@@ -81,15 +83,15 @@ export const disabledSafeguards: readonly RiskyValue[] = [
 
 function describeLongTimeout(name: string, value: number): string {
   return joinSentences(
-    `An overloaded node will keep requests queued for up to ${formatDuration(value)} (${name}) before it drops them,`,
-    'long after most clients have given up and retried. Lower the timeout to a few seconds.',
+    `An overloaded node will keep requests queued for up to ${formatDuration(value)} (${name}).`,
+    'Most clients give up and retry much earlier. Lower the timeout to a few seconds.',
   )
 }
 
 function describeStaleAuthCache(name: string, value: number): string {
   return joinSentences(
-    `A change to a role can take up to ${formatDuration(value)} (${name}) to reach this node, so revoked access may`,
-    'keep working. Lower the setting to a few minutes.',
+    `Revoked access may keep working on this node for up to ${formatDuration(value)}, because Cassandra caches it.`,
+    `Lower ${name} to a few minutes.`,
   )
 }
 
@@ -145,8 +147,9 @@ export const costlyValues: readonly RiskyValue[] = [
     isRisky: (value, node) => value === 0 && hasPasswords(node),
     describe: name =>
       joinSentences(
-        `Every login will read from keyspace \`system_auth\` because ${name} is 0, so many clients that reconnect at`,
-        'once can overload its replicas. Remove the setting to cache the result for 2 s, or set a longer time.',
+        `Every login will read from keyspace \`system_auth\` because ${name} is 0.`,
+        'Many logins at the same time can overload its replicas.',
+        'Remove the setting to cache the result for 2 s, or set a longer time.',
       ),
   },
   {
@@ -154,7 +157,8 @@ export const costlyValues: readonly RiskyValue[] = [
     isRisky: value => value > 0,
     describe: (name, value) =>
       joinSentences(
-        `The row cache can take ${formatBytes(value)} from the page cache, which serves most workloads better.`,
+        `The row cache uses up to ${formatBytes(value)} of memory.`,
+        'Most workloads run better if the page cache gets that memory.',
         `Set ${name} to 0 unless \`nodetool info\` shows a high hit rate for the row cache.`,
       ),
   },

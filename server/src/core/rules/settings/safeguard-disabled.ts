@@ -1,5 +1,5 @@
 /** Reports a limit that is so high that it no longer protects the node. */
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByOutOfRange } from '../shared-supersessions.ts'
 import { checkRiskyValues, disabledSafeguards } from './risky-values-table.ts'
@@ -11,22 +11,28 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   appliesTo: 'production',
-  title: 'overload or security limit that is disabled or set too high',
-  description: joinSentences(
-    'Reports a safety limit that is too high to protect the node.',
-    'Examples are a tombstone_failure_threshold of 1,000,000 or more and a batch_size_fail_threshold above 1 MiB.',
-    'The rule also reports request timeouts above 1 minute and a compaction_throughput of 0 (unlimited).',
-    'Authentication caches are reported if their entries stay valid for more than 1 hour.',
+  title: 'safety limit that is disabled or set too high',
+  description: joinParagraphs(
+    'Reports a safety limit in cassandra.yaml that is too high to protect the node:',
+    bulletList(
+      'tombstone_failure_threshold of 1,000,000 or more',
+      'batch_size_fail_threshold above 1 MiB',
+      'a request timeout, such as read_request_timeout, above 1 minute',
+      'compaction_throughput of 0 (unlimited)',
+      'permissions_validity above 1 hour, if the node uses CassandraAuthorizer',
+      'roles_validity or credentials_validity above 1 hour, if the node uses PasswordAuthenticator',
+    ),
   ),
-  rationale: joinSentences(
-    'Limits are often raised during an incident to silence an error, and then forgotten.',
-    'If an overload limit such as tombstone_failure_threshold is too high, one request or task can overload the node.',
-    'If a security limit such as permissions_validity is too high, revoked access keeps working for too long.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'If a limit such as tombstone_failure_threshold is too high, one request or task can overload the node.',
+      'If a cache time such as permissions_validity is too long, revoked access keeps working.',
+    ),
+    'Limits are often raised during an incident, and then forgotten.',
   ),
-  remedy: joinSentences(
-    'First find out why the limit was raised, and fix that cause.',
-    'Then set the limit back to its default.',
-    'If you restore the default before you fix the cause, requests that succeed today can fail.',
+  remedy: joinParagraphs(
+    'Lowering a limit too early can break requests that succeed today. Work in this order:',
+    numberedList('Find out why the limit was raised.', 'Fix that cause.', 'Set the limit back to its default.'),
   ),
   sources: [
     'cassandra.yaml: tombstone_failure_threshold, batch_size_fail_threshold, read_request_timeout, compaction_throughput, permissions_validity',

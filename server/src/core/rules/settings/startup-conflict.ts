@@ -15,11 +15,12 @@ export default defineRule({
   versions: 'all',
   title: 'conflicting settings',
   description: joinSentences(
-    'Reports a combination of settings in cassandra.yaml that Cassandra rejects at startup.',
-    'Also reports a few single values that Cassandra rejects, such as `listen_address: 0.0.0.0`.',
+    'Reports settings in cassandra.yaml that Cassandra does not accept together, such as listen_address and',
+    'listen_interface.',
+    'Also reports a few single values that it rejects, such as `listen_address: 0.0.0.0`.',
   ),
-  rationale: 'Cassandra checks at startup that its settings work together, and will not start if they conflict.',
-  remedy: 'Add the setting that the message asks for, or change or remove one of the conflicting settings.',
+  rationale: 'Cassandra will not start if two settings conflict, or if one needs another that is missing.',
+  remedy: 'Change or remove one of the conflicting settings. If the finding names a missing setting, add it.',
   errorMessages: [
     'Batch sync specified, but commitlog_sync_period found.',
     'Missing value for commitlog_sync_period.',

@@ -1,7 +1,7 @@
 /** Reports settings that Cassandra adjusts, ignores or only warns about at startup. */
 
 import { isSeriesBetween, isSince, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findStartupConfig } from '../../model/node/settings-validation.ts'
@@ -26,17 +26,25 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'setting that Cassandra adjusts, ignores or warns about at startup',
-  description: 'Reports a value that Cassandra adjusts, ignores or warns about at startup. The node still starts.',
-  rationale: joinSentences(
-    'The node starts and logs at most one line, so the problem is easy to miss.',
-    'Cassandra may ignore your value or use a higher one.',
-    'Cassandra may also use a risky value with only a warning.',
-    'For example, allow_extra_insecure_udfs lets user-defined functions stop the node.',
+  description: joinSentences(
+    'Reports a value in cassandra.yaml that Cassandra adjusts, ignores or warns about at startup.',
+    'For example, it raises a request timeout below 10 ms to 10 ms.',
+    'The node still starts.',
   ),
-  remedy: joinSentences(
-    'Remove a setting that Cassandra ignores.',
-    'Replace an adjusted value with the value that Cassandra actually uses.',
-    'Keep a risky or deprecated setting only if you need it.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Cassandra may ignore your value, use a higher one, or run with a risky one.',
+      'For example, allow_extra_insecure_udfs lets user-defined functions stop the node.',
+    ),
+    'This is easy to miss, because Cassandra logs at most one line about it.',
+  ),
+  remedy: joinParagraphs(
+    'The fix depends on the finding:',
+    bulletList(
+      'Ignored setting: remove it.',
+      'Adjusted value: set the value that Cassandra actually uses.',
+      'Risky or deprecated setting: keep it only if you need it.',
+    ),
   ),
   errorMessages: [
     'found …::… less than lowest acceptable value …, continuing with …',
@@ -177,7 +185,7 @@ function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
       context,
       scriptedKey,
       'breaks-later',
-      'JavaScript user-defined functions are deprecated, and Cassandra 5.0 will not start while they are enabled.',
+      'JavaScript user-defined functions are deprecated, and Cassandra 5.0 will not start if they are enabled.',
     )
 }
 
@@ -215,7 +223,8 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
       'max_concurrent_automatic_sstable_upgrades',
       'breaks-later',
       joinSentences(
-        `There can be more automatic SSTable upgrades at once (${upgrades}) than compactors (${compactors}).`,
+        `Up to ${upgrades} automatic SSTable upgrades may run at the same time,`,
+        `but concurrent_compactors is ${compactors}.`,
         'Regular compaction will wait until the upgrades finish.',
       ),
     )
@@ -231,8 +240,8 @@ function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
       'informs',
       joinSentences(
         'Cassandra 6.0 will reject native_transport_port_ssl.',
-        'With `optional: true` in client_encryption_options,',
-        'native_transport_port alone can serve both encrypted and unencrypted clients.',
+        'To serve both encrypted and unencrypted clients on native_transport_port,',
+        'set `optional: true` in client_encryption_options.',
       ),
     )
   if (

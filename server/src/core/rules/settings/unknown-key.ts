@@ -32,8 +32,8 @@ export default defineRule({
   versions: 'all',
   title: 'unknown setting',
   description: joinSentences(
-    'Reports a key in cassandra.yaml that does not exist in any supported Cassandra version.',
-    'For example, the key may be a typo or a setting of another product.',
+    'Reports a key in cassandra.yaml that no supported Cassandra version has.',
+    'Examples are a typo such as `concurent_reads`, or a setting of another product.',
   ),
   rationale:
     'Cassandra will not start if cassandra.yaml has a key that it does not know. A single typo keeps the node down.',

@@ -2,7 +2,7 @@
 
 import { findEnumConstants } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -21,16 +21,17 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'setting value of the wrong type',
-  description: joinSentences(
-    'Reports a value in cassandra.yaml that has the wrong type or is not one of the allowed values.',
-    'Also reports the name of a class that Cassandra does not include.',
+  description: joinParagraphs(
+    'Reports a value in cassandra.yaml that does not fit its setting:',
+    bulletList(
+      'a value of the wrong type, such as text instead of a number',
+      'a word that is not one of the allowed values, such as `Periodic` instead of `periodic`',
+      'the name of a class that Cassandra does not include',
+    ),
   ),
-  rationale: joinSentences(
-    'Every setting has a type, and Cassandra will not start if a value does not match that type.',
-    'Examples are text instead of a number, a value that is not one of the allowed values, and a class that Cassandra',
-    'cannot load.',
-  ),
-  remedy: 'Set a value of the type that the message gives.',
+  rationale:
+    'Cassandra will not start if a value has the wrong type, is not allowed, or names a class that it cannot load.',
+  remedy: 'Correct the value. The finding shows the expected type or the allowed values.',
   errorMessages: ['Invalid yaml: …', "Unable to find … class '…'"],
   sources: [
     'Cassandra: Config, YamlConfigurationLoader, FBUtilities',
@@ -135,7 +136,7 @@ function buildFixes(error: SettingLoadError, series: VersionSeries): readonly Fi
   if (text === undefined || type === undefined)
     return type === 'String' && error.node?.kind === 'sequence' ? buildJoinFix(error) : []
   if (type === 'String[]' || type === 'List' || type === 'Set')
-    return [{ title: 'Convert to a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
+    return [{ title: 'Convert the value to a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
   const constants = findEnumConstants(series, type) ?? []
   const caseMatch = constants.find(constant => constant.toLowerCase() === text.toLowerCase())
   if (caseMatch) return [{ title: `Replace with ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
@@ -152,7 +153,7 @@ function buildJoinFix(error: SettingLoadError): readonly Fix[] {
   if (texts.length !== error.node.items.length || texts.length === 0 || !error.node.flow) return []
   return [
     {
-      title: 'Convert to a comma-separated string',
+      title: 'Convert the list to a comma-separated string',
       safe: true,
       edits: [replaceSpan(error.span, JSON.stringify(texts.join(',')))],
     },

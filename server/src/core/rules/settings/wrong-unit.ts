@@ -2,7 +2,7 @@
 
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
@@ -19,16 +19,22 @@ export default defineRule({
   versions: listSeriesSince('4.1'),
   title: 'duration, size or rate with a missing or invalid unit',
   description: joinSentences(
-    'Reports a duration, size or rate in cassandra.yaml that Cassandra 4.1 and later cannot parse, usually because of',
-    'its unit.',
+    'Reports a duration, size or rate in cassandra.yaml that Cassandra 4.1 and later cannot parse.',
+    'An example is `read_request_timeout: 5000`, which has no unit.',
   ),
-  rationale: joinSentences(
-    'Since Cassandra 4.1, durations, sizes and rates include their unit.',
-    'Cassandra will not start if the unit is missing or wrong.',
-    'Common mistakes are a space before the unit, `KB` instead of `KiB`, and a rate in megabits.',
-    'Some settings also reject small units. For example, commitlog_sync_period accepts `ms` but not `us`.',
+  rationale: joinParagraphs(
+    'Cassandra 4.1 and later will not start if a unit is missing or wrong. Common mistakes are:',
+    bulletList(
+      'a space before the unit',
+      '`KB` instead of `KiB`',
+      'a rate in megabits',
+      'a unit that is too small for the setting, such as `us` for commitlog_sync_period',
+    ),
   ),
-  remedy: 'Use an integer followed by an accepted unit, without a space. Match the case of the unit exactly.',
+  remedy: joinSentences(
+    'Write an integer and a unit with no space between them, such as `10s` or `32MiB`.',
+    'Match the upper and lower case of the unit exactly.',
+  ),
   errorMessages: [
     'Invalid duration: … Accepted units:…',
     'Invalid data storage: … Accepted units:…',
