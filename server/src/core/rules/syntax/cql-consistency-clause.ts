@@ -14,10 +14,13 @@ export default defineRule({
   title: 'consistency clause in a CQL statement',
   description: 'Reports a CQL statement that sets a consistency level in a clause such as `USING CONSISTENCY`.',
   rationale: joinSentences(
-    'CQL 3 has no consistency clause. USING accepts only TIMESTAMP and TTL, so Cassandra rejects the whole statement.',
-    'The consistency level is a property of the request, not part of the statement.',
+    'Cassandra rejects the whole statement, because CQL 3 has no consistency clause.',
+    'USING accepts only TIMESTAMP and TTL.',
   ),
-  remedy: 'Set the consistency level in the driver. In cqlsh, use the `CONSISTENCY` command on its own line.',
+  remedy: joinSentences(
+    'Remove the clause from the statement, and set the consistency level in the driver.',
+    'In cqlsh, use a command such as `CONSISTENCY QUORUM` on its own line.',
+  ),
   errorMessages: ["no viable alternative at input 'CONSISTENCY'"],
   sources: ['Measured with the CQL parsers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
   invalid: `
@@ -58,7 +61,7 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
             while (deleteStart > start && /\s/.test(file.text[deleteStart - 1]!)) deleteStart--
             return [
               {
-                title: 'Delete the clause',
+                title: 'Remove the consistency clause',
                 safe: false,
                 edits: [{ span: createSpan(file, deleteStart, clause.end), newText: '' }],
               },

@@ -1,6 +1,6 @@
 /** Reports keyspace and table statements that Cassandra's CQL parser rejects. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -23,13 +23,16 @@ export default defineRule({
     'Uses the CQL grammar of your Cassandra version.',
   ),
   rationale: joinSentences(
-    'Cassandra responds with a syntax error and changes nothing.',
-    'In a schema script, later statements may be skipped, or may fail because a keyspace or table is missing.',
+    'Cassandra rejects the statement and changes nothing.',
+    'Later statements in the same script may be skipped, or fail because a keyspace or table is missing.',
   ),
-  remedy: joinSentences(
-    'Correct the syntax. Put map keys and strings in single quotes,',
-    'and put a comma between map entries but not after the last one.',
-    'Put WITH before the first property, and AND before each further property.',
+  remedy: joinParagraphs(
+    'Correct the syntax. Check these points first:',
+    bulletList(
+      'Put map keys and strings in single quotes.',
+      'Put a comma between map entries, but not after the last one.',
+      'Put WITH before the first property, and AND before the others.',
+    ),
   ),
   errorMessages: ['SyntaxException', 'no viable alternative at input …', 'mismatched input … expecting …'],
   sources: [
@@ -111,7 +114,8 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
     const newText = toSingleQuoted(token)
     return [buildWholeMapFix(statement, `Replace with ${newText}`, { span, newText })]
   }
-  if (isTrailingComma(error)) return [{ title: 'Remove the comma', safe: true, edits: [{ span, newText: '' }] }]
+  if (isTrailingComma(error))
+    return [{ title: 'Remove the comma before }', safe: true, edits: [{ span, newText: '' }] }]
   if (token.startsWith('#'))
     return [
       {
@@ -159,12 +163,18 @@ function buildMapFixes(statement: CqlStatement, error: CqlSyntaxError, span: Spa
   if (isCutOff || /^(?:;|and\b)/i.test(text.slice(span.start, span.start + 4))) {
     const end = isCutOff && text[span.start] !== ';' ? span.end : span.start
     const brace = isCutOff || text[span.start] === ';' ? '}' : '} '
-    return [{ title: 'Insert }', safe: false, edits: [{ span: createSpan(span.file, end, end), newText: brace }] }]
+    return [
+      {
+        title: 'Close the map with }',
+        safe: false,
+        edits: [{ span: createSpan(span.file, end, end), newText: brace }],
+      },
+    ]
   }
   const isEntry = /^(?:'[^']*'|\w+)\s*:/.test(text.slice(span.start, span.start + 200))
   if (!isEntry) return []
   return [
-    buildWholeMapFix(statement, 'Insert a comma', {
+    buildWholeMapFix(statement, 'Insert the missing comma', {
       span: createSpan(span.file, span.start, span.start),
       newText: ', ',
     }),

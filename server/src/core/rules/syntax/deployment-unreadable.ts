@@ -1,7 +1,7 @@
 /** Reports a syntax error in a Compose file, Kubernetes manifest or Ansible file of a cluster or mesh. */
 
 import type { IniInventoryProblem, UnreadableDeploymentFile } from '../../deployments/unreadable/unreadable-file.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 import { describeYamlProblem } from './yaml-problem-messages.ts'
@@ -32,19 +32,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'syntax error in a Compose, Kubernetes or Ansible file',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports the first syntax error in a file that deploys Cassandra or WireGuard.',
-    'Checks Compose files, Kubernetes manifests, kustomizations, patches and Ansible files.',
-    'Templates, such as Helm and Jinja files, are skipped.',
+    joinSentences(
+      'Foretell checks Compose files, Ansible files, and Kubernetes manifests, kustomizations and patches.',
+      'It skips templates, such as Helm and Jinja files.',
+    ),
   ),
   rationale: joinSentences(
-    'The tool that deploys the cluster cannot read the file, so the deployment will fail.',
-    'Until you fix the error, Foretell checks neither the nodes that depend on this file nor their schema.',
-    'Checking only part of the file would give wrong results.',
+    'The deployment will fail, because Docker Compose, kubectl or Ansible cannot read the file.',
+    'Until you fix the error, Foretell does not check the nodes that depend on the file, or their schema.',
   ),
-  remedy: joinSentences(
-    'Correct the syntax, then run the check again. The most common causes are a tab in the indentation,',
-    'a quote that is not closed, and a line that is indented differently from its neighbors.',
+  remedy: joinParagraphs(
+    'Correct the syntax, then run the check again. The most common causes are:',
+    bulletList(
+      'a tab in the indentation',
+      'a quote that is not closed',
+      'a line that is indented differently from its neighbors',
+    ),
   ),
   errorMessages: [
     'found character that cannot start any token',

@@ -1,6 +1,6 @@
 /** Reports a file that cannot be analyzed because it is encrypted or is a pointer to content stored elsewhere. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import type { FileEncryption } from '../../syntax/encrypted-file.ts'
 import { defineRule } from '../rule.ts'
@@ -26,19 +26,22 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'encrypted file or pointer file',
+  title: 'encrypted or not yet downloaded file',
   description: joinSentences(
-    'Reports a configuration file that Foretell cannot check because it is encrypted,',
-    'or is a Git LFS or git-annex pointer.',
+    'Reports a configuration file that Foretell cannot check because it is encrypted.',
+    'Also reports a Git LFS or git-annex pointer, which is a placeholder for content that is stored elsewhere.',
   ),
   rationale: joinSentences(
-    'The file is encrypted or is a placeholder, such as a Git LFS pointer, so Foretell cannot read its content.',
-    'Foretell still checks the node or host, but treats every setting that the file could contain as unknown.',
+    'Foretell cannot find mistakes in a file that is encrypted or not downloaded.',
+    'It still checks the node or host, but treats every setting that the file could contain as unknown.',
   ),
-  remedy: joinSentences(
-    'The file itself needs no change.',
-    'If you want Foretell to check it, run Foretell on a copy of the repository in which the file has been decrypted',
-    'or downloaded.',
+  remedy: joinParagraphs(
+    'The file needs no change. If you want Foretell to check it:',
+    numberedList(
+      'Make a copy of the repository.',
+      'In that copy, decrypt or download the file.',
+      'Run Foretell on the copy.',
+    ),
   ),
   sources: [
     'Foretell: encrypted files and pointers of public repositories (test/cases)',

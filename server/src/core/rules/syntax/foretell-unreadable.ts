@@ -4,7 +4,7 @@
  * An assertion that cannot be read is not checked, so it cannot count as passed.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { UnreadableFile } from '../../model/file-subject.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
@@ -45,18 +45,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'invalid content in foretell.yaml',
-  description: joinSentences(
-    'Reports mistakes in foretell.yaml: invalid YAML, unknown keys and invalid values.',
-    'Also reports an entry under `assertions` that Foretell cannot understand, and a path to a file that cannot be',
-    'read.',
+  description: joinParagraphs(
+    'Reports these mistakes in foretell.yaml:',
+    bulletList(
+      'invalid YAML',
+      'an unknown key or an invalid value',
+      'an entry under `assertions` that Foretell cannot understand',
+      'a path to a file that Foretell cannot read',
+    ),
   ),
   rationale: joinSentences(
     'Foretell ignores the parts of foretell.yaml that it cannot understand.',
-    'If an entry under `assertions` is invalid, Foretell cannot tell whether that assertion passes.',
-    'If an entry that should hide a finding is invalid, Foretell still reports the finding.',
+    'An invalid assertion is not checked.',
+    'An invalid entry for hiding a finding does not hide it.',
   ),
-  remedy:
-    'Correct the entry as the finding describes. `foretell schema foretell.yaml` prints the accepted keys and values.',
+  remedy: joinSentences(
+    'Correct the reported entry in foretell.yaml.',
+    'To see the accepted keys and values, run `foretell schema foretell.yaml`.',
+  ),
   sources: ['Foretell: JSON Schema of foretell.yaml'],
   invalid: `
 #- foretell.yaml

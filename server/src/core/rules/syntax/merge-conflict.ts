@@ -11,13 +11,12 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unresolved merge conflict',
-  description: 'Reports merge conflict markers in a configuration file.',
+  description: 'Reports merge conflict markers, such as `<<<<<<< HEAD`, in a configuration file.',
   rationale: joinSentences(
-    'The file contains two versions of the same lines, with conflict markers between them.',
-    'Cassandra will not start with such a cassandra.yaml.',
-    'Other configuration files with conflict markers will not work as intended.',
+    'Cassandra will not start if cassandra.yaml contains conflict markers.',
+    'Other configuration files will not work as intended, because they contain two versions of the same lines.',
   ),
-  remedy: 'Resolve the conflict, and remove the conflict markers.',
+  remedy: 'Keep one version of the conflicting lines, and remove the conflict markers.',
   errorMessages: ['Invalid yaml: …'],
   sources: ['SnakeYAML: ScannerImpl (while scanning a simple key)', 'git merge: how conflicts are presented'],
   invalid: `
@@ -51,8 +50,8 @@ rack=r1
           span: problem.span,
           effect: parsed.kind === 'cassandra-yaml' ? 'refuses' : 'never-works',
           message: joinSentences(
-            'This file has an unresolved merge conflict. Keep one side and remove the conflict markers.',
-            'Foretell does not check the rest of the file until then.',
+            'This file has an unresolved merge conflict, so Foretell does not check the rest of the file.',
+            'Keep one version of the lines, and remove the conflict markers.',
           ),
           entities: [fileEntity(parsed.file)],
         }

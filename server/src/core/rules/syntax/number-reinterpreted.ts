@@ -19,10 +19,11 @@ export default defineRule({
   title: 'number that YAML may read as a different value',
   description: 'Reports an integer setting in cassandra.yaml whose value has a leading zero, an underscore or a colon.',
   rationale: joinSentences(
-    'In YAML 1.1, a leading zero makes a number octal, and a colon makes it base 60.',
-    'For example, `07000` is 3584 and `1:30` is 90. Cassandra uses the value that the YAML parser returns.',
+    'Cassandra may use a different number than you meant.',
+    'YAML 1.1 reads `07000` as octal, which gives 3584.',
+    'It reads `1:30` as base 60, which gives 90.',
   ),
-  remedy: 'Use a plain decimal number.',
+  remedy: 'Write a decimal number without leading zeros, underscores or colons.',
   sources: ['YAML 1.1, integer language-independent type', 'SnakeYAML: SafeConstructor.ConstructYamlInt'],
   invalid: `
 #- cassandra.yaml

@@ -1,6 +1,6 @@
 /** Reports a trailing comment in a properties file, which Java reads as part of the value. */
 
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import {
   type ClaimedLocationEntity,
   claimedDatacenterEntity,
@@ -20,16 +20,23 @@ export default defineRule({
   title: 'comment after a value in a properties file',
   description:
     'Reports a `#` or `!` comment after a value in cassandra-rackdc.properties or cassandra-topology.properties.',
-  rationale: joinSentences(
+  rationale: joinParagraphs(
+    joinSentences(
+      'The comment becomes part of the value.',
+      'For example, `dc=dc1 # Berlin` names the datacenter `dc1 # Berlin`, which does not match `dc1` in the',
+      'replication settings of a keyspace.',
+    ),
     'In a properties file, `#` and `!` start a comment only at the start of a line.',
-    'After a value, they are part of the value. For example, `dc=dc1 # Berlin` names the datacenter `dc1 # Berlin`.',
-    'That name does not match `dc1` in the replication settings of a keyspace.',
   ),
-  remedy: joinSentences(
-    'First look up the datacenter and rack names of the node in `nodetool status`.',
-    'If a name there already includes the comment, keep the line, because the node will not start with another name.',
-    'To correct such a name, migrate to a new datacenter.',
-    'If the node is new, or joined the cluster before the comment was added, move the comment to its own line.',
+  remedy: joinParagraphs(
+    'First look up the datacenter and rack names of the node in `nodetool status`:',
+    bulletList(
+      joinSentences(
+        'If a name includes the comment: keep the line, because the node will not start with another name.',
+        'To correct the name, migrate to a new datacenter.',
+      ),
+      'If the names do not include the comment, or the node is new: move the comment to its own line.',
+    ),
   ),
   sources: ['Java: java.util.Properties.load'],
   invalid: `
@@ -91,7 +98,7 @@ rack=r3
 
 const locationRemedy = joinSentences(
   'If the node joined the cluster with this comment, keep the line, because the node will not start with another name.',
-  'If the node is new, or joined before the comment was added, move the comment to its own line.',
+  'Otherwise, move the comment to its own line.',
 )
 
 const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }

@@ -3,7 +3,7 @@
  * text, as it will be once the file is saved correctly.
  */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { getLineText } from '../../source/line-index.ts'
 import { createSpan } from '../../source/span.ts'
@@ -80,14 +80,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'file saved as UTF-16 or with a byte order mark',
-  description: joinSentences(
-    'Reports a file that Cassandra, cqlsh or WireGuard will misread because of its encoding.',
-    'UTF-8 without a byte order mark (BOM) works for every file.',
-    'For cassandra.yaml and CQL scripts, UTF-8 with a BOM and UTF-16 with a BOM also work.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a file that Cassandra, cqlsh or WireGuard will misread because it is saved as UTF-16 or starts with a',
+      'byte order mark (BOM).',
+    ),
+    joinSentences(
+      'UTF-8 without a BOM works for every file.',
+      'For cassandra.yaml and CQL scripts, UTF-8 with a BOM and UTF-16 with a BOM also work.',
+    ),
   ),
   rationale: joinSentences(
-    'Some Windows editors and PowerShell 5 save files this way, and the file looks normal in an editor.',
-    'The program that reads the file sees extra bytes, so it rejects the file or misses settings in it.',
+    'Cassandra, cqlsh or WireGuard rejects the file or misses settings in it.',
+    'The encoding adds bytes that an editor does not show.',
+    'Some Windows editors and PowerShell 5 save files this way.',
   ),
   remedy: 'Save the file as UTF-8 without a byte order mark. In VS Code, use the command "Change File Encoding".',
   errorMessages: ['Line unrecognized: …', 'DC or rack not found in snitch properties, check your configuration in: …'],

@@ -29,8 +29,7 @@ const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
   'undefined-tag-handle':
     'YAML reads this as a tag, but its prefix (handle) is not defined. Quote a value that starts with `!`.',
   'unknown-tag': 'YAML reads this as a tag, but the tag is unknown. Quote a value that starts with `!`.',
-  'undefined-alias':
-    'This value starts with `*`, so YAML reads it as a reference to an anchor that is not defined. Quote the value.',
+  'undefined-alias': 'In YAML, a leading `*` refers to an anchor, but this anchor is not defined. Quote the value.',
   'recursive-alias': 'This alias (`*name`) is inside the value that it refers to.',
   'merge-without-block': 'The merge key `<<` needs a mapping, but this value is not one.',
   'list-entry-expected': 'A list entry is expected here. Check the indentation.',

@@ -1,6 +1,6 @@
 /** Reports YAML that SnakeYAML cannot parse. Cassandra will not start, and the rest of the file cannot be checked. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 import { describeYamlProblem } from './yaml-problem-messages.ts'
@@ -15,14 +15,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'YAML syntax error in cassandra.yaml',
-  description: 'Reports a syntax error that stops the YAML parser of Cassandra from loading cassandra.yaml.',
+  description: 'Reports a YAML syntax error that prevents Cassandra from reading cassandra.yaml.',
   rationale: joinSentences(
-    'Cassandra parses the file with SnakeYAML, which is strict about tabs, colons, quotes and indentation.',
-    'A single syntax error stops the node from starting.',
+    'A single syntax error in cassandra.yaml stops the node from starting.',
+    'Its YAML parser is strict about tabs, colons, quotes and indentation.',
   ),
-  remedy: joinSentences(
-    'Correct the syntax. The most common causes are a missing space after a colon, a tab instead of spaces,',
-    'and a value that needs quotes.',
+  remedy: joinParagraphs(
+    'Correct the syntax. The most common causes are:',
+    bulletList('a missing space after a colon', 'a tab instead of spaces', 'a value that needs quotes'),
   ),
   errorMessages: ['Invalid yaml: …'],
   sources: ['YAML 1.1', 'SnakeYAML 1.26, 2.1 and 2.4', 'Cassandra: YamlConfigurationLoader'],
