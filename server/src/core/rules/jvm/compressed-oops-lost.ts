@@ -4,7 +4,7 @@
  * A heap slightly above 32 GiB holds fewer objects than one slightly below.
  */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -20,17 +20,18 @@ export default defineRule({
   versions: 'all',
   title: 'heap slightly above the limit for compressed object pointers',
   description: joinSentences(
-    'Reports a heap between about 32 GiB and 48 GiB,',
-    'which is too large for compressed object pointers (compressed oops).',
-    'The rule does not apply to ZGC.',
+    'Reports a heap between about 32 GiB and 48 GiB.',
+    'Such a heap is too large for compressed object pointers (compressed oops).',
+    'Nodes that use ZGC are not reported.',
   ),
-  rationale: joinSentences(
-    'Up to a heap size just below 32 GiB, Java compresses each object pointer to 4 bytes.',
-    'With a larger heap, each pointer needs 8 bytes.',
-    'A 32 GiB heap therefore holds about as much data as a 20 GiB heap with compressed pointers.',
-    'Garbage collections also take longer.',
+  rationale: joinParagraphs(
+    'A 32 GiB heap holds only about as much data as a 20 GiB heap, and its garbage collections take longer.',
+    'Below about 32 GiB, Java compresses each object pointer to 4 bytes. In a larger heap, each pointer needs 8 bytes.',
   ),
-  remedy: 'Use at most 31 GiB, or well over 48 GiB with a garbage collector that is designed for large heaps.',
+  remedy: joinSentences(
+    'Set the heap size to at most 31 GiB.',
+    'If you need more, use well over 48 GiB and a garbage collector that is designed for large heaps.',
+  ),
   sources: [
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
     'Apache Cassandra documentation: Hardware choices, Memory',

@@ -14,12 +14,12 @@ export const dangerousJvmProperties: readonly DangerousJvmProperty[] = [
   {
     name: 'ignore_dc',
     unsafeValue: /^true$/i,
-    consequence: 'The node will start even if its datacenter has changed since it stored its data.',
+    consequence: 'The node will start even if its datacenter no longer matches its stored data.',
   },
   {
     name: 'ignore_rack',
     unsafeValue: /^true$/i,
-    consequence: 'The node will start even if its rack has changed since it stored its data.',
+    consequence: 'The node will start even if its rack no longer matches its stored data.',
   },
   {
     name: 'allow_unsafe_replace',
@@ -45,7 +45,7 @@ export const dangerousJvmProperties: readonly DangerousJvmProperty[] = [
   {
     name: 'consistent.rangemovement',
     unsafeValue: /^(?!true$)/i,
-    consequence: 'Several nodes can bootstrap at once and stream from replicas that are missing writes.',
+    consequence: 'Several nodes may bootstrap at the same time and stream from replicas that are missing writes.',
   },
   {
     name: 'start_gossip',

@@ -15,16 +15,15 @@ export default defineRule({
   appliesTo: 'production',
   title: 'system property that disables a safety check',
   description: joinSentences(
-    'Reports a configuration file that sets an emergency-only system property, such as',
-    '`-Dcassandra.ignore_rack=true`.',
+    'Reports a system property for emergencies, such as `-Dcassandra.ignore_rack=true`, in a configuration file.',
     'Also reports a property that keeps the node offline, such as `-Dcassandra.join_ring=false`.',
   ),
   rationale: joinSentences(
-    'A system property for emergencies disables a safety check and is meant for a single supervised start.',
-    'In a configuration file, the property applies to every start.',
-    'The check is then skipped even when it would have prevented data loss.',
+    'With a property such as ignore_rack, the node skips a safety check at every start, even when the check would',
+    'prevent data loss.',
+    'Such a property is meant for one supervised start in an emergency.',
   ),
-  remedy: 'Remove the property from the file. If a single start needs it, pass it on the command line.',
+  remedy: 'Remove the property from the configuration file. If you need it for one start, pass it on the command line.',
   sources: ['Cassandra: StartupChecks', 'Cassandra: StorageService', 'Cassandra: CassandraRelevantProperties'],
   invalid: `
 #- cluster: 1x1
@@ -61,7 +60,7 @@ export default defineRule({
             ? []
             : [
                 {
-                  title: 'Comment out the line',
+                  title: 'Comment out the system property',
                   safe: false,
                   edits: [{ span: { file, start, end: start }, newText: '#' }],
                 },

@@ -2,7 +2,7 @@
 
 import { getCalculatedHeap } from '../../analysis/failure/heap-sizing.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -17,20 +17,25 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
-  title: 'heap larger than half of the memory',
-  description: joinSentences(
-    "Reports a heap that takes more than half of the node's memory.",
-    'The memory size comes from the container limit, or from `memory` in foretell.yaml.',
-    'If no heap size is set, Cassandra calculates one.',
-    'The rule also reports a container in which that calculated heap can reach the memory limit.',
+  title: "heap larger than half of the node's memory",
+  description: joinParagraphs(
+    joinSentences(
+      "Reports a heap that takes more than half of the node's memory.",
+      'Foretell takes the memory size from the container limit, or from `memory` in foretell.yaml.',
+    ),
+    'Also reports a container with no heap size set, if the heap that Cassandra calculates may reach the memory limit.',
   ),
-  rationale: joinSentences(
-    'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
-    'If too little memory is left, the node swaps or is killed by the operating system.',
-    'If no heap size is set, cassandra-env.sh calculates one from the host memory and ignores the container limit.',
-    'For example, a host with 16 GiB gets a heap of 8 GiB (4 GiB before Cassandra 5.0.4), even in a small container.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The node may swap, or be killed by the operating system.',
+      'Cassandra also needs memory outside the heap for memtables, bloom filters, buffers and the page cache.',
+    ),
+    joinSentences(
+      'If no heap size is set, cassandra-env.sh calculates one from the host memory and ignores the container limit.',
+      'On a host with 16 GiB, even a small container gets an 8 GiB heap (4 GiB before Cassandra 5.0.4).',
+    ),
   ),
-  remedy: 'Set the heap to at most half of the memory. A quarter is common.',
+  remedy: 'Set the heap size to at most half of the memory of the node or container. A quarter is common.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
   invalid: `
 #- cluster: 1x1
@@ -116,8 +121,8 @@ function createHeapFixes(node: Node, limit: number): readonly Fix[] {
 
 function describeHostHeap(node: Node, heap: number, memory: number): string {
   return joinSentences(
-    `On ${describeNode(node)}, the heap takes ${formatBytes(heap)} of ${formatBytes(memory)} of memory,`,
-    `which leaves ${heap < memory ? formatBytes(memory - heap) : 'nothing'} for off-heap data and the page cache.`,
+    `On ${describeNode(node)}, the heap takes ${formatBytes(heap)} of ${formatBytes(memory)} of memory.`,
+    `That leaves ${heap < memory ? formatBytes(memory - heap) : 'nothing'} for off-heap data and the page cache.`,
     `Set the heap size to at most ${formatBytes(memory / 2)}.`,
   )
 }
@@ -125,8 +130,8 @@ function describeHostHeap(node: Node, heap: number, memory: number): string {
 function describeContainerHeap(node: Node, heap: number, limit: number): string {
   return joinSentences(
     `The container of node ${node.name} ${heap < limit ? 'may' : 'will'} be killed for lack of memory.`,
-    `Its heap is ${formatBytes(heap)} and its memory limit is ${formatBytes(limit)},`,
-    `which leaves ${heap < limit ? formatBytes(limit - heap) : 'nothing'} for off-heap data.`,
+    `Its heap is ${formatBytes(heap)} and its memory limit is ${formatBytes(limit)}.`,
+    `That leaves ${heap < limit ? formatBytes(limit - heap) : 'nothing'} for off-heap data.`,
     `Raise the limit to twice the heap size, or set the heap size to at most ${formatBytes(limit / 2)}.`,
   )
 }
@@ -145,7 +150,7 @@ function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Vio
     message: joinSentences(
       `The container of node ${node.name} will be killed on a host with ${formatBytes(limit.value / share)}`,
       'of memory or more.',
-      `No heap size is set, so Cassandra calculates it from the memory of the host and ignores this limit.`,
+      'No heap size is set, so Cassandra calculates one from the host memory and ignores the container limit.',
       `Set MAX_HEAP_SIZE to at most ${formatBytes(limit.value / 2)}.`,
       !isVersionCertainlySince(node.version, '5.0') &&
         'Before Cassandra 5.0, also set HEAP_NEWSIZE to a quarter of MAX_HEAP_SIZE.',

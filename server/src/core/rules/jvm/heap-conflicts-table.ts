@@ -101,7 +101,8 @@ function* checkHeapVariables({ deployed, version }: Node): Generator<HeapConflic
   yield {
     span: variable.span,
     message: joinSentences(
-      `${set} is set without ${missing}, and the CMS garbage collector of this image needs both.`,
+      `${set} is set without ${missing}.`,
+      'This image uses the CMS garbage collector, which needs both.',
       `Set both, with ${newSize} at about a quarter of ${heapSize}.`,
     ),
   }

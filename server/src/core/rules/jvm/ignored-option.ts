@@ -1,7 +1,7 @@
 /** Reports lines in JVM option files that have no effect. */
 
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { getJvmFacts, isJvmOptionsFileReadByNode, redactJvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -16,23 +16,28 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'JVM option that has no effect',
-  description: joinSentences(
-    'Reports a JVM option that has no effect.',
-    'There are three causes: the line has no leading dash, a later line overrides the option,',
-    'or this Cassandra version does not read the file.',
-    'Also reports `-Dcassandra.settings.*` properties when Cassandra is not configured to read them.',
+  description: joinParagraphs(
+    'Reports a JVM option that has no effect, for one of these reasons:',
+    bulletList(
+      'Its line does not start with `-`.',
+      'A later line in the same file sets the option to another value.',
+      'It is in jvm.options, which Cassandra 4.0 and later do not read.',
+      'It is a `-Dcassandra.settings.*` property, but `-Dcassandra.config.allow_system_properties=true` is not set.',
+    ),
   ),
   rationale: joinSentences(
-    'The startup script reads only the option files of its own Cassandra version,',
-    'and only lines that start with a dash.',
+    'The node starts without the option that you set.',
+    'The startup script skips lines that do not start with `-`, and files for other Cassandra versions.',
     'If an option is set twice, Java uses the last value.',
   ),
-  remedy: joinSentences(
-    'Start each option line with a dash.',
-    'If an option is set twice, remove one of the lines.',
-    'Since Cassandra 4.0, put options in jvm-server.options instead of jvm.options.',
-    'If you override cassandra.yaml settings with system properties, also add',
-    '`-Dcassandra.config.allow_system_properties=true`.',
+  remedy: joinParagraphs(
+    'The fix depends on the cause:',
+    bulletList(
+      'Missing `-`: add it at the very start of the line.',
+      'Option set twice: remove one of the lines.',
+      'Option in jvm.options: move it to jvm-server.options (Cassandra 4.0 and later).',
+      '`-Dcassandra.settings.*` property: also add `-Dcassandra.config.allow_system_properties=true`.',
+    ),
   ),
   sources: ['cassandra.in.sh (grep "^-")', 'Cassandra: YamlConfigurationLoader (cassandra.settings.)'],
   supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
@@ -73,7 +78,7 @@ Xss1m
           span: line.span,
           message: joinSentences(
             `\`${redactJvmFlag(line.text)}\` has no effect because the line does not start with a dash.`,
-            isIndented ? 'Remove the indentation.' : 'Add the dash.',
+            isIndented ? 'Remove the indentation.' : 'Add `-` before the option.',
           ),
           entities: [settingEntity(node, getJavaOptionName(line.span))],
           relatedEntities: [node],
@@ -82,7 +87,7 @@ Xss1m
             const lineStart = source.text.lastIndexOf('\n', start - 1) + 1
             return [
               {
-                title: isIndented ? 'Remove the indentation' : 'Add the dash',
+                title: isIndented ? 'Remove the indentation' : 'Add the missing `-` before the option',
                 safe: true,
                 edits: [{ span: { file: source, start: lineStart, end: start }, newText: isIndented ? '' : '-' }],
               },

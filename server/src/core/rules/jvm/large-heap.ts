@@ -17,11 +17,11 @@ export default defineRule({
   title: 'heap larger than 16 GiB',
   description: 'Reports a heap that is larger than 16 GiB, unless the garbage collector is ZGC or Shenandoah.',
   rationale: joinSentences(
-    'The larger the heap, the longer a full GC pauses the node.',
-    'During a long pause, requests to the node time out and other nodes mark it down.',
+    'During a long garbage collection (GC) pause, requests to the node time out and other nodes mark it down.',
+    'A larger heap makes a full GC take longer.',
   ),
   remedy: joinSentences(
-    'Start with 8 to 16 GiB and leave the remaining memory to the page cache.',
+    'Set the heap size to between 8 and 16 GiB, and leave the remaining memory to the page cache.',
     'With G1, use up to 31 GiB if measurements show that you need it.',
   ),
   sources: [
@@ -63,8 +63,9 @@ export default defineRule({
     yield {
       span: maxHeapBytes.span ?? node.span,
       message: joinSentences(
-        `With a heap of ${formatBytes(heap)}, a full GC can pause ${describeNode(node)} for so long`,
-        'that other nodes mark it down. Use 8 to 16 GiB, unless measurements show that you need more.',
+        `With a heap of ${formatBytes(heap)}, a full GC may pause ${describeNode(node)}`,
+        'until other nodes mark it down.',
+        'Use a heap of 8 to 16 GiB, unless measurements show that you need more.',
       ),
       entities: [node],
     }

@@ -34,7 +34,7 @@ export function describeJavaOptionError(error: JavaOptionError, java: string): s
     case 'too-new':
       return `${name} needs Java ${error.since} or later, but this file is read by ${java}.`
     case 'locked':
-      return `The option ${name} is ${error.lock}. Add ${code(getUnlockFlag(error.lock))} before it to unlock it.`
+      return `The option ${name} is ${error.lock}. To unlock it, add ${code(getUnlockFlag(error.lock))} before it.`
     case 'without-sign':
       return `${name} is a boolean option. ${suggestBooleanOption(name)}`
     case 'sign-and-value':

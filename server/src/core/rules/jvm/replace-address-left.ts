@@ -13,14 +13,16 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'replace_address left in the JVM options',
+  title: 'replace_address still set in the JVM options',
   description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',
   rationale: joinSentences(
-    'At its first start, a node with replace_address takes the place of a dead node.',
-    'If replace_address is still set at the next restart, the node has already bootstrapped and will not start.',
+    'A node with replace_address takes the place of a dead node, but its next restart will fail.',
+    'Cassandra rejects this option on a node that has already joined the cluster.',
   ),
-  remedy:
-    'Use replace_address_first_boot, which is ignored at later starts, or remove the line after the node has joined.',
+  remedy: joinSentences(
+    'Rename replace_address to replace_address_first_boot, which Cassandra ignores at later starts.',
+    'Or remove the option after the node has joined.',
+  ),
   errorMessages: ['Cannot replace address with a node that is already bootstrapped'],
   sources: ['Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)'],
   supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
@@ -57,7 +59,7 @@ export default defineRule({
             span: { file, start: start + name.length, end: start + name.length },
             newText: '_first_boot',
           }))
-        return [{ title: 'Use replace_address_first_boot', safe: true, edits }]
+        return [{ title: 'Rename to replace_address_first_boot', safe: true, edits }]
       },
     }
   },

@@ -20,10 +20,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'JVM size without a unit',
-  description: 'Reports a common JVM size option that has no unit and a value from 1 to 65535.',
+  description: joinSentences(
+    'Reports a small JVM size without a unit, such as `-XX:G1HeapRegionSize=32`.',
+    'Foretell checks the common size options, and reports values from 1 to 65535.',
+  ),
   rationale: joinSentences(
-    'Java reads a size without k, m or g as bytes.',
-    'If the result is too small, Java silently uses the minimum size or does not start.',
+    'Java reads a size without `k`, `m` or `g` as bytes.',
+    'If that is too small, Java silently uses its minimum size or does not start.',
   ),
   remedy: 'Add the unit, as in `-XX:G1HeapRegionSize=32m`.',
   sources: ['Measured: OpenJDK 11, 17 and 21 use 1 MiB for -XX:G1HeapRegionSize=32'],

@@ -1,7 +1,7 @@
 /** Reports JVM options that the JVM or cassandra-env.sh rejects, so that the node will not start. */
 
 import { addToGroup } from '../../collections/group-by.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
@@ -31,19 +31,28 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'JVM options that prevent startup',
-  description: joinSentences(
-    'Reports JVM options, heap settings and system properties that keep a node from starting.',
-    'Java, the startup script or Cassandra itself rejects them.',
-    'Also reports a Java version that this Cassandra version does not support.',
+  description: joinParagraphs(
+    'Reports these JVM problems, which keep a node from starting:',
+    bulletList(
+      'an option that Java does not know, or that has an invalid value',
+      'an experimental or diagnostic option that is not unlocked',
+      'heap or garbage collector settings that are incomplete or conflict, such as -Xmx without -Xms',
+      'a `-Dcassandra.*` system property that Cassandra rejects',
+      'a Java version that your Cassandra version does not support',
+    ),
   ),
-  rationale: joinSentences(
-    'Java exits at the first option that is unknown or has an invalid value.',
-    'It also exits at an experimental or diagnostic option that was not unlocked.',
-    'Some heap settings must be set together, such as -Xmx and -Xms.',
-    'The script cassandra-env.sh exits if only one of the two is set.',
-    'In all these cases, the node stops before Cassandra writes anything to its log.',
+  rationale: joinParagraphs(
+    'The node will not start.',
+    joinSentences(
+      'Java exits at the first option that it rejects.',
+      'The script cassandra-env.sh exits if a pair such as -Xms and -Xmx is incomplete.',
+      'In both cases, the node stops before Cassandra writes anything to its log.',
+    ),
   ),
-  remedy: 'Use only options that your Java version supports, one per line. Set both -Xms and -Xmx, to the same size.',
+  remedy: joinSentences(
+    'Use only options that your Java version supports, and write one option per line.',
+    'Set -Xms and -Xmx to the same size.',
+  ),
   errorMessages: [
     'Error: Could not create the Java Virtual Machine.',
     "Unrecognized VM option '…'",
