@@ -1,6 +1,6 @@
 /** Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,14 +17,20 @@ export default defineRule({
   title: 'no snapshot before DROP or TRUNCATE',
   description: 'Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible.',
   rationale: joinSentences(
-    'By default, Cassandra takes a snapshot before it drops or truncates a table.',
-    'With `auto_snapshot: false`, the statement deletes the data immediately on every node.',
+    'With `auto_snapshot: false`, an accidental DROP or TRUNCATE deletes the data immediately on every node.',
+    'By default, Cassandra first takes a snapshot of the table.',
   ),
-  remedy:
-    'Set auto_snapshot to `true`, or remove the line. If snapshots use too much disk space, list them with ' +
-    '`nodetool listsnapshots`. Remove each one that you no longer need with `nodetool clearsnapshot -t NAME`. ' +
-    'Always give a snapshot name. Without a name, Cassandra 3.11 deletes all snapshots, including backups. Later ' +
-    'versions reject the command without a name.',
+  remedy: joinParagraphs(
+    'Set auto_snapshot to `true`, or remove the line.',
+    joinSentences(
+      'If snapshots use too much disk space, delete old ones by name.',
+      'Without a name, Cassandra 3.11 deletes all snapshots, including backups.',
+    ),
+    numberedList(
+      'List the snapshots with `nodetool listsnapshots`.',
+      'Delete each one that you no longer need with `nodetool clearsnapshot -t NAME`.',
+    ),
+  ),
   sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: ColumnFamilyStore.truncateBlocking'],
   invalid: `
 #- cluster: 1x1

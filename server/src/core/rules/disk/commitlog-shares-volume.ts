@@ -21,12 +21,12 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'commit log and data on the same volume',
-  description:
-    'Reports a commitlog_directory on the same volume as a data directory. Uses the `volumes` of each node from ' +
-    'foretell.yaml.',
+  description: joinSentences(
+    'Reports a commitlog_directory on the same volume as a data directory.',
+    'Foretell knows the volumes only if you list them under `volumes` for the node in foretell.yaml.',
+  ),
   rationale: joinSentences(
-    'Writes have to wait when a commit log sync is late.',
-    'This happens more often on a volume that also serves compactions and reads.',
+    'Writes have to wait more often, because compactions and reads on the same volume delay commit log syncs.',
     'The commit log and the data also run out of space together.',
   ),
   remedy: 'Move commitlog_directory to a separate volume. Sharing a volume is less of a problem on a fast SSD.',
@@ -57,7 +57,7 @@ nodes:
       span: commitLog.span ?? node.span,
       message: joinSentences(
         `On ${describeNode(node)}, the commit log and the data directory ${dataDirectory} share volume ${volume}.`,
-        'While compactions keep the volume busy, commit log syncs will be late and writes will wait.',
+        'When compactions keep the volume busy, writes will wait for the commit log.',
         'Move the commit log to a separate volume.',
       ),
       entities: [nodeSettingEntity(node, 'commitlog_directory')],

@@ -20,13 +20,13 @@ export default defineRule({
   description:
     'Reports `disk_failure_policy: ignore`. Also reports a missing disk_failure_policy, which defaults to `ignore`.',
   rationale: joinSentences(
-    'With the policy `ignore`, a node stays in service although it cannot read or write its disk.',
-    'Requests to it fail, but the other nodes still consider it healthy.',
+    'After a disk failure, requests to the node fail, but the other nodes still consider it healthy.',
+    'With `disk_failure_policy: ignore`, the node stays in service.',
   ),
   remedy: joinSentences(
-    'Set `disk_failure_policy: stop`, as in the cassandra.yaml that comes with Cassandra.',
-    'After a disk failure, the node then stops gossip and client connections,',
-    'but keeps running so that you can inspect it.',
+    'Set `disk_failure_policy: stop` in cassandra.yaml.',
+    'After a disk failure, the node then stops gossip and client connections.',
+    'Its process keeps running, so you can inspect it.',
   ),
   sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy'],
   supersededBy: [supersededByMisspelledKey],
