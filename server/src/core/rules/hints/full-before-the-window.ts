@@ -2,7 +2,7 @@
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
@@ -16,20 +16,23 @@ export default defineRule({
   versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
   title: 'hint size limit reached before the hint window ends',
-  description: joinSentences(
-    'Reports a max_hints_size_per_host that is too small for a datacenter outage.',
-    'The stored hints would reach this size limit before max_hint_window ends.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a max_hints_size_per_host that is too small for a datacenter outage.',
+      'The stored hints would reach this size limit before max_hint_window ends.',
+    ),
     'Foretell estimates the size of the hints from the write load under `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'max_hints_size_per_host limits the hints that a coordinator stores for each node that is down.',
-    'Further hints are dropped silently.',
-    'Clients see successful writes, but the node misses them until it is repaired.',
+    'A node that is down misses writes until it is repaired, although clients see them succeed.',
+    'A coordinator silently drops new hints for the node when its stored hints reach max_hints_size_per_host.',
   ),
-  remedy: joinSentences(
-    'Raise max_hints_size_per_host to the amount of data that is written during max_hint_window.',
-    'Alternatively, run a repair after every outage in which the hints reach the size limit, even if the outage is',
-    'shorter than max_hint_window.',
+  remedy: joinParagraphs(
+    'Raise max_hints_size_per_host to the amount of data that clients write during max_hint_window.',
+    joinSentences(
+      'If you keep the limit, run a repair after every outage that reaches it.',
+      'Such an outage may be shorter than max_hint_window.',
+    ),
   ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
   invalid: `
@@ -78,9 +81,9 @@ workloads:
       span: lowestCap.span,
       message: joinSentences(
         `If datacenter ${forecast.failedDatacenter} goes down, hints will reach max_hints_size_per_host`,
-        `after ${timeToCap}. That is before the hint window of ${formatDuration(window)} ends.`,
-        'Further hints will be dropped. The datacenter will miss those writes until it is repaired.',
-        `Raise max_hints_size_per_host, or run a repair after any outage that is longer than ${timeToCap}.`,
+        `after ${timeToCap}, although the hint window is ${formatDuration(window)}.`,
+        'Further hints will be dropped, and only a repair will restore those writes.',
+        'Raise max_hints_size_per_host.',
       ),
       entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],
       relatedEntities: [lowestCap.node],

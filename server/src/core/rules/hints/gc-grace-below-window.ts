@@ -6,7 +6,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { tableEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -23,14 +23,19 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'gc_grace_seconds shorter than the hint window',
   description: 'Reports a table whose gc_grace_seconds is 0 or shorter than max_hint_window.',
-  rationale: joinSentences(
-    'Coordinators store hints for a down node during max_hint_window.',
-    'A shorter gc_grace_seconds makes the hints of a table expire early, and with 0 they are never replayed.',
-    'A hint for several tables expires after the shortest gc_grace_seconds of those tables.',
-    'Only a repair restores the writes in expired hints.',
+  rationale: joinParagraphs(
+    'Hints expire early, so only a repair restores the writes that a node missed during an outage.',
+    joinSentences(
+      'A hint expires after the gc_grace_seconds of its table, even within max_hint_window.',
+      'With 0, hints are never delivered.',
+      'A hint for several tables uses the lowest of their values.',
+    ),
   ),
-  remedy: joinSentences(
-    'Set gc_grace_seconds to at least max_hint_window, and preferably to more than the repair interval.',
+  remedy: joinParagraphs(
+    joinSentences(
+      "Raise the table's gc_grace_seconds to at least max_hint_window.",
+      'Preferably, make it longer than the time between repairs.',
+    ),
     'If you keep the lower value, run a repair after every outage.',
   ),
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],

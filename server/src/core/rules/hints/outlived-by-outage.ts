@@ -2,7 +2,7 @@
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
@@ -18,20 +18,24 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'outage longer than the hint window',
   description: joinSentences(
-    'Reports that an outage may last longer than max_hint_window on at least one node.',
-    'Uses `longestOutage` in foretell.yaml, the longest outage that you expect.',
+    'Reports a max_hint_window that is shorter than the longest outage that you expect.',
+    'You set that outage as `longestOutage` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'When a node has been down for longer than max_hint_window, coordinators stop storing hints for it.',
-    'When the node comes back, it serves reads without the writes that it missed.',
-    'If the outage was longer than gc_grace_seconds, it can also return deleted rows.',
+    'After a long outage, a node may return stale data, because coordinators stop storing hints for it after',
+    'max_hint_window.',
+    'After an outage longer than gc_grace_seconds, it may also return deleted rows.',
   ),
-  remedy: joinSentences(
-    'If a node was down for longer than gc_grace_seconds, replace it with an empty node.',
-    'Do not repair that node, because a repair can bring deleted rows back.',
-    'If a node was down for longer than max_hint_window but less than gc_grace_seconds,',
-    'repair it before it serves clients again.',
-    'To prepare for future outages, raise max_hint_window. A longer window needs more disk space on the coordinators.',
+  remedy: joinParagraphs(
+    'To prepare for an outage, raise max_hint_window. This needs more disk space on the coordinators.',
+    'After an outage, check how long each node was down:',
+    bulletList(
+      joinSentences(
+        'Longer than gc_grace_seconds: replace it with an empty node.',
+        'Do not repair it, because a repair can bring deleted rows back.',
+      ),
+      'Longer than max_hint_window, but less than gc_grace_seconds: repair it before it serves clients again.',
+    ),
   ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',
@@ -74,14 +78,17 @@ longestOutage: 2h
         `but hints are stored for only ${formatDuration(minWindow)}`,
         affectedNodes.length === cluster.nodes.length ? 'on all nodes.' : msg`on [node|nodes] ${affectedNodes}.`,
         'Nodes that are down for longer will miss writes.',
-        'Either repair those nodes before they serve clients again,',
-        `or raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}.`,
-        tablesAtRisk.length > 0 &&
-          joinSentences(
-            msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))}.`,
-            'A repair does not prevent this.',
-            'If a node was down for longer than gc_grace_seconds, replace it with an empty node.',
-          ),
+        tablesAtRisk.length > 0
+          ? joinSentences(
+              msg`Deleted rows may reappear in [table|tables] ${tablesAtRisk.map(({ name }) => code(name.value))},`,
+              'even after a repair.',
+              'If a node was down for longer than gc_grace_seconds, replace it with an empty node.',
+              'After a shorter outage, repair it before it serves clients again.',
+            )
+          : joinSentences(
+              `Raise ${getNodeSettingName(minWindowNode, 'max_hint_window')},`,
+              'or repair those nodes before they serve clients again.',
+            ),
       ),
       related:
         setting.kind === 'known' && setting.span

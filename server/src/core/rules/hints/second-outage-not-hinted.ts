@@ -7,7 +7,7 @@
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { findSignificantHintGap, forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
 import { defineRule } from '../rule.ts'
 
@@ -19,20 +19,24 @@ export default defineRule({
   versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
   title: 'no hints for a second outage',
-  description: joinSentences(
-    'Reports a datacenter that may miss writes if it goes down twice.',
-    'After the first outage, the stored hints take time to deliver.',
-    'While an undelivered hint is older than max_hint_window, Cassandra stores no hints for a second outage.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a datacenter that may miss writes if it goes down twice.',
+      'Hints from the first outage take time to deliver, and old undelivered hints block new ones.',
+    ),
     'Foretell estimates the delivery time from `longestOutage` and the write load in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'After a first outage, a coordinator needs time to deliver its hints to the recovered node.',
-    'With hint_window_persistent_enabled, an undelivered hint that is older than max_hint_window blocks new hints for',
-    'that node.',
-    'If the node goes down again while new hints are blocked, only a repair restores the writes that it misses.',
-    'No error is logged.',
+  rationale: joinParagraphs(
+    'A node that goes down a second time may miss writes until it is repaired. No error is logged.',
+    joinSentences(
+      'A coordinator stores no new hints for a node if it still has one that is older than max_hint_window.',
+      'The setting hint_window_persistent_enabled turns this behavior on.',
+    ),
   ),
-  remedy: 'Raise hinted_handoff_throttle to deliver hints faster, and run a repair after a second outage.',
+  remedy: joinSentences(
+    'Raise hinted_handoff_throttle to deliver hints faster.',
+    'Run a repair if a node goes down again before all its hints are delivered.',
+  ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',
     'Cassandra: HintsStore.findOldestHintTimestamp',
@@ -76,9 +80,8 @@ longestOutage: 2h
       span: outage.span,
       message: joinSentences(
         `Datacenter ${datacenter} may miss writes in a second outage.`,
-        `After a first outage of ${formatDuration(outage.value)} (longestOutage), its hints will be slow to deliver.`,
-        'Cassandra stores no new hints for a node while an undelivered hint is older than max_hint_window.',
-        `Foretell estimates that new hints stop ${gapStart} after the first outage begins.`,
+        `Undelivered hints from a first outage of ${formatDuration(outage.value)} (longestOutage)`,
+        `will block new hints, starting ${gapStart} after that outage begins.`,
         `Run a repair if ${datacenter} goes down again before all hints are delivered.`,
       ),
       entities: [cluster],

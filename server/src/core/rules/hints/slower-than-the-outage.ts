@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
 import { forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
@@ -17,20 +17,22 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'hint delivery that takes longer than the outage',
   description: joinSentences(
-    'Reports a cluster where delivering hints after an outage takes longer than the outage itself.',
-    'Uses `longestOutage` and the write load from foretell.yaml.',
+    'Reports a cluster that needs more time to deliver its hints than the datacenter outage lasted.',
+    'Foretell estimates this from `longestOutage` and the write load in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'A coordinator sends hints at a limited rate, which is hinted_handoff_throttle divided by the number of other',
-    'nodes in the cluster.',
-    'It sends to at most max_hints_delivery_threads nodes at a time.',
-    'Until delivery ends, the recovered nodes are missing writes.',
-    'A read can return stale data if only those nodes answer it.',
+  rationale: joinParagraphs(
+    'Recovered nodes may return stale data until they have received all their hints.',
+    joinSentences(
+      'A coordinator sends hints to at most max_hints_delivery_threads nodes at a time.',
+      'The rate for each is hinted_handoff_throttle divided by the number of other nodes in the cluster.',
+    ),
   ),
-  remedy: joinSentences(
-    'Raise hinted_handoff_throttle.',
-    'If the outage has already begun, raise it with `nodetool sethintedhandoffthrottlekb` before the nodes come back.',
-    'Keep clients away from these nodes until the hints have been delivered.',
+  remedy: joinParagraphs(
+    'Raise hinted_handoff_throttle in cassandra.yaml. If the outage has already begun:',
+    numberedList(
+      'Before the failed nodes come back, raise it on the running nodes with `nodetool sethintedhandoffthrottlekb`.',
+      'Keep clients away from the recovered nodes until all hints are delivered.',
+    ),
   ),
   sources: [
     'Cassandra: HintsDispatchExecutor.DispatchHintsTask',
@@ -68,7 +70,7 @@ longestOutage: 2h
       span: outage.span,
       message: joinSentences(
         `If datacenter ${datacenter} is down for ${formatDuration(outage.value)},`,
-        `the other nodes will need ${deliveryTime} afterward to deliver their hints to ${datacenter}.`,
+        `delivering its hints afterward will take ${deliveryTime}.`,
         `Until then, ${datacenter} will be missing some writes.`,
         `To speed up delivery, raise ${getNodeSettingName(node, 'hinted_handoff_throttle')}`,
         `before ${datacenter} comes back.`,

@@ -5,7 +5,7 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -27,13 +27,15 @@ export default defineRule({
     'and datacenters that are listed in hinted_handoff_disabled_datacenters.',
   ),
   rationale: joinSentences(
-    'A coordinator stores writes for a replica that is down and replays them when the replica is back.',
-    'Without hints, a node misses writes every time it restarts. Only a repair restores them.',
+    'Without hints, a node misses writes every time it restarts, and only a repair restores them.',
+    'A hint is a write that a coordinator stores for a replica that is down, and delivers later.',
   ),
-  remedy: joinSentences(
-    'Set hinted_handoff_enabled to `true`.',
-    'If a datacenter is reported, remove it from hinted_handoff_disabled_datacenters.',
-    'If hints are disabled on purpose, run a repair after every outage.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'Set hinted_handoff_enabled to `true`.',
+      'If the finding names a datacenter, remove that name from hinted_handoff_disabled_datacenters.',
+    ),
+    'If you disabled hints on purpose, run a repair after every outage.',
   ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
   supersededBy: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],

@@ -17,8 +17,10 @@ export default defineRule({
   versions: 'all',
   title: 'hints disabled for an unknown datacenter',
   description: 'Reports a name in hinted_handoff_disabled_datacenters that matches no datacenter of the cluster.',
-  rationale:
-    'Cassandra does not validate the names in hinted_handoff_disabled_datacenters. A misspelled name has no effect.',
+  rationale: joinSentences(
+    'A misspelled datacenter name disables no hints.',
+    'Cassandra does not check the names in hinted_handoff_disabled_datacenters.',
+  ),
   remedy: 'Use the exact name of the datacenter. Names are case-sensitive.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Cassandra: DatabaseDescriptor.hintedHandoffDisabledDCs'],
   supersededBy: supersededByLocationName,
@@ -45,7 +47,7 @@ hinted_handoff_disabled_datacenters:
           message: joinSentences(
             `There is no datacenter "${value}" (known datacenters: ${formatList([...datacenterNames], 5)}).`,
             'This entry in hinted_handoff_disabled_datacenters disables no hints.',
-            'Cassandra does not validate the name.',
+            'Correct the name or remove it.',
           ),
           entities: [datacenterEntity(cluster, value)],
           relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],
