@@ -1,7 +1,7 @@
 /** Reports `cross_node_timeout: true`, which depends on synchronized clocks. */
 
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,12 +17,15 @@ export default defineRule({
   appliesTo: 'production',
   title: 'request timeouts that depend on synchronized clocks',
   description: 'Reports `cross_node_timeout: true` in Cassandra versions before 4.0.',
-  rationale: joinSentences(
-    'With cross_node_timeout, a replica measures the age of a request from a timestamp that the sending node sets.',
-    "If the sender's clock is behind the replica's clock by more than the timeout,",
-    'the replica drops all requests from the sender.',
-    'If the clock of the sender is ahead, the replica ignores the timestamp.',
-    'The replica then measures the age from the arrival of the request.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Requests may time out if the clocks of two nodes differ.',
+      "With cross_node_timeout, a replica measures the age of a request from the sender's timestamp:",
+    ),
+    bulletList(
+      "If the sender's clock is behind by more than the timeout, the replica drops all requests from that sender.",
+      "If the sender's clock is ahead, the replica measures the age from the arrival of the request instead.",
+    ),
   ),
   remedy: 'Run NTP or chrony on every node, and monitor the clock offset.',
   errorMessages: ['… messages were dropped in last … ms: … internal and … cross node'],
@@ -45,9 +48,9 @@ cross_node_timeout: true
     yield {
       span: setting.span,
       message: joinSentences(
-        `With cross_node_timeout, ${describeNode(node)} measures the age of a request`,
-        'from a timestamp that the sending node sets.',
-        'If the clocks of the nodes differ, requests can time out. Run NTP or chrony on every node.',
+        `Requests to ${describeNode(node)} may time out if the clocks of the nodes differ.`,
+        "With cross_node_timeout, it measures the age of a request from the sender's timestamp.",
+        'Run NTP or chrony on every node.',
       ),
       entities: [nodeSettingEntity(node, 'cross_node_timeout')],
       relatedEntities: [node],

@@ -2,7 +2,7 @@
 import { getMillisSubjectToTimeout } from '../../analysis/estimates/minimum-latency.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, nodeSettingEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -21,21 +21,29 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'lightweight transactions that always time out',
-  description: joinSentences(
-    'Reports lightweight transactions that always time out.',
-    'Their round trips between datacenters take longer than the timeout on the coordinator.',
-    'Uses the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports lightweight transactions that always time out, because their round trips between datacenters take',
+      'longer than the timeout.',
+    ),
+    'Foretell reads the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'A lightweight transaction at SERIAL needs several round trips.',
-    'Paxos v1 needs four, which must all fit in write_request_timeout.',
-    'Paxos v2 needs three, and its prepare and propose phases must fit in cas_contention_timeout.',
-    'After a timeout, the client does not know whether the update was applied.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'After a timeout, the client does not know whether its update was applied.',
+      'A lightweight transaction at SERIAL needs several round trips:',
+    ),
+    bulletList(
+      'Paxos v1 needs four. All of them must fit in write_request_timeout.',
+      'Paxos v2 needs three. Its prepare and propose phases must fit in cas_contention_timeout.',
+    ),
   ),
-  remedy: joinSentences(
-    'In cassandra.yaml, raise write_request_timeout (for Paxos v1) or cas_contention_timeout (for Paxos v2).',
-    'The finding shows the minimum time that a transaction needs. Make the timeout several times as long.',
-    'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'In cassandra.yaml, raise write_request_timeout (Paxos v1) or cas_contention_timeout (Paxos v2).',
+      'Use several times the minimum time that the finding shows.',
+    ),
+    'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead of SERIAL.',
   ),
   errorMessages: ['WriteTimeoutException', 'CAS operation timed out'],
   sources: [
@@ -119,10 +127,9 @@ function createViolation(node: Node, { description, setting, millis }: TimeoutOv
     span: timeout?.span ?? node.span,
     message: joinSentences(
       `${description} will always time out on node ${node.name}.`,
-      `The round trips of one transaction take ${needed} in total,`,
+      `Each transaction needs ${needed} for its round trips,`,
       `but ${getNodeSettingName(node, setting)} is ${formatDuration(timeout?.value ?? 0)}.`,
-      'Raise the timeout to several times that total.',
-      'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead.',
+      'Raise the timeout to several times that minimum.',
     ),
     entities: [nodeSettingEntity(node, setting)],
   }

@@ -4,7 +4,7 @@ import { computeQuorum, getLiveReplicaConditions } from '../../analysis/requests
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type WorkloadOperation } from '../../model/keyspace/workload.ts'
@@ -35,21 +35,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'timeout that is too short for the cross-datacenter round trip',
-  description: joinSentences(
-    'Reports a request or connection timeout that is too short for requests that wait for another datacenter.',
-    'A timeout is too short if one round trip to that datacenter takes half of the timeout or more.',
-    'Uses the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a request or connection timeout that is at most twice the round-trip time to another datacenter.',
+      'Only requests that must wait for that datacenter are checked, such as writes at EACH_QUORUM.',
+    ),
+    'Foretell reads the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'If a consistency level needs replicas in another datacenter,',
-    'each request waits for a round trip to that datacenter. The replicas also need time for their work.',
-    'If the round trip takes half of the timeout or more,',
-    'a pause on the link or on a node is enough to time out the request.',
-    'If the round trip takes the whole timeout, every request times out.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Requests may time out if their consistency level needs replicas in another datacenter.',
+      'Each request waits for a round trip and for the work of those replicas.',
+    ),
+    bulletList(
+      'If the round trip takes half of the timeout or more, a short delay on the link or on a node causes timeouts.',
+      'If the round trip takes the whole timeout, every request times out.',
+    ),
   ),
   remedy: joinSentences(
-    'On the nodes that clients connect to, raise the timeout to several times the round trip.',
-    'Alternatively, use a consistency level that stays in the local datacenter.',
+    'On the nodes that clients connect to, raise the timeout to several times the round-trip time.',
+    'Or use a consistency level that stays in the local datacenter, such as LOCAL_QUORUM.',
   ),
   errorMessages: ['ReadTimeoutException', 'WriteTimeoutException', 'Operation timed out - received only … responses.'],
   sources: [
