@@ -1,6 +1,6 @@
 /** Reports a client whose credentials, or lack of them, contradict the authenticator of the nodes. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -14,18 +14,20 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'client and nodes that disagree about authentication',
-  description: joinSentences(
-    'Reports a client that has no credentials, although the nodes require a password.',
-    'Also reports a client that has credentials, although the nodes do not check them.',
+  title: 'authentication mismatch between client and nodes',
+  description: joinParagraphs(
+    'Reports two mismatches between a client and the nodes:',
+    bulletList(
+      'The nodes require a password, but the client has no credentials.',
+      'The client has credentials, but the nodes do not check them.',
+    ),
   ),
-  rationale: joinSentences(
-    'A node with PasswordAuthenticator rejects a client without credentials. A node with AllowAllAuthenticator',
-    'never asks for them, so credentials in the client do not mean that the cluster is protected.',
+  rationale: joinParagraphs(
+    'With PasswordAuthenticator, a client without credentials cannot connect.',
+    'With AllowAllAuthenticator, the cluster is not protected, even if the client has credentials.',
   ),
-  remedy: joinSentences(
-    'Create a separate Cassandra role for the client.',
-    'Pass the password to the client in an environment variable.',
+  remedy: joinParagraphs(
+    'Create a separate Cassandra role for the client. Pass its password in an environment variable.',
     'To enable authentication on the nodes without downtime, follow `foretell plan login`.',
   ),
   errorMessages: ['Node … requires authentication (…), but no authenticator configured'],

@@ -1,7 +1,7 @@
 /** Reports a client at a local consistency level whose lightweight transactions use the default SERIAL. */
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { checkProfiles, hasReplicasIn, locateSetting } from './client-messages.ts'
@@ -13,21 +13,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'lightweight transactions that cross datacenters by default',
-  description: joinSentences(
-    'Reports a client that uses a local consistency level, such as LOCAL_QUORUM, but sets no serial consistency',
-    'level.',
-    "Applies only if the client's keyspace has replicas in several datacenters.",
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a client that uses a local consistency level, such as LOCAL_QUORUM,',
+      'but does not set `serial-consistency`.',
+    ),
+    "The rule applies only if the client's keyspace has replicas in several datacenters.",
   ),
-  rationale: joinSentences(
-    'Lightweight transactions (`IF NOT EXISTS`, `IF …`) use a separate setting, the serial consistency level.',
-    'Its default is SERIAL, which needs a majority of all replicas, counted across all datacenters.',
-    'These transactions therefore wait for cross-datacenter round trips, and can fail while another datacenter is',
-    'down.',
+  rationale: joinParagraphs(
+    'Lightweight transactions (`IF NOT EXISTS`, `IF …`) wait for other datacenters, and may fail when one is down.',
+    joinSentences(
+      'They use a separate setting, `serial-consistency`.',
+      'Its default is SERIAL, which needs a majority of all replicas across all datacenters.',
+    ),
   ),
-  remedy: joinSentences(
-    "If each row is always updated from the same datacenter, set `serial-consistency` to LOCAL_SERIAL in the client's",
-    'configuration.',
-    'Otherwise keep SERIAL, because LOCAL_SERIAL lets two datacenters apply conflicting updates.',
+  remedy: joinParagraphs(
+    joinSentences(
+      'If each row is always updated from the same datacenter,',
+      "set `serial-consistency` to LOCAL_SERIAL in the client's configuration.",
+    ),
+    'Otherwise, keep SERIAL. With LOCAL_SERIAL, two datacenters could apply conflicting updates.',
   ),
   sources: ['Java driver: reference.conf, basic.request.serial-consistency', 'Cassandra: ConsistencyLevel'],
   invalid: `
@@ -73,11 +78,9 @@ datastax-java-driver {
         span: locateSetting(client, consistency, client.keyspace),
         effect: 'informs',
         message: joinSentences(
-          `${name} uses ${consistency.value}, but its lightweight transactions use the default SERIAL.`,
-          msg`SERIAL needs a majority of all replicas of keyspace ${code(keyspace)},`,
-          msg`counted across datacenters ${datacenters}.`,
+          `${name} uses ${consistency.value}, but its lightweight transactions (if any) use the default SERIAL.`,
+          msg`In keyspace ${code(keyspace)}, they need a majority of all replicas across datacenters ${datacenters}.`,
           'If each row is always updated from the same datacenter, set `serial-consistency` to LOCAL_SERIAL.',
-          'Ignore this finding if the client runs no lightweight transactions.',
         ),
       }
     }),

@@ -1,6 +1,6 @@
 /** Reports an application.conf that Spring Boot does not load. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { checkClients } from './client-messages.ts'
 
@@ -12,18 +12,17 @@ export default defineRule({
   versions: 'all',
   title: 'application.conf that Spring Boot ignores',
   description: joinSentences(
-    'Reports driver settings in application.conf that Spring Boot will not load.',
-    'This happens when `spring.cassandra.config` is not set.',
+    'Reports driver settings in application.conf when the Spring Boot application does not set',
+    '`spring.cassandra.config`.',
   ),
   rationale: joinSentences(
-    'Without Spring Boot, the driver loads application.conf automatically.',
-    'Spring Boot configures the driver from its own properties instead.',
+    'The driver settings in application.conf have no effect.',
+    'Spring Boot configures the driver from its own properties.',
     'It reads application.conf only if `spring.cassandra.config` names that file.',
   ),
-  remedy: joinSentences(
-    'Set `spring.cassandra.config` to `classpath:application.conf`.',
-    'Even then, if an option is set both in that file and in the Spring Boot properties, the properties take',
-    'precedence.',
+  remedy: joinParagraphs(
+    'In the Spring Boot properties, set `spring.cassandra.config` to `classpath:application.conf`.',
+    'Spring Boot properties still override the same options in application.conf.',
   ),
   sources: ['Spring Boot: CassandraAutoConfiguration.cassandraConfiguration'],
   invalid: `

@@ -1,7 +1,7 @@
 /** Reports failover settings of a client that cannot lead to a failover that works. */
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { isStated } from '../../model/client/client.ts'
 import { canFailOver, listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { driverOptions } from '../../model/client/driver-settings.ts'
@@ -23,24 +23,29 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'failover that will not work',
+  title: 'datacenter failover that will not work',
   description: joinSentences(
     'Reports a client whose failover to another datacenter will not work.',
-    "For example, the driver's options prevent the failover, or the other datacenter has no replicas.",
+    'For example, a driver option is missing, or the other datacenter has no replicas.',
   ),
-  rationale: joinSentences(
-    'Failover needs `max-nodes-per-remote-dc` above 0.',
-    'At LOCAL_ONE and LOCAL_QUORUM, failover also needs `allow-for-local-consistency-levels`.',
-    'An execution profile normally takes both options from the default profile, and ignores its own values.',
-    'To use its own values, the execution profile must also change a setting under `basic.load-balancing-policy`.',
+  rationale: joinParagraphs(
+    joinSentences(
+      "Requests will fail when the client's local datacenter is down.",
+      'The driver fails over only if `max-nodes-per-remote-dc` is above 0.',
+      'At LOCAL_ONE and LOCAL_QUORUM, it also needs `allow-for-local-consistency-levels`.',
+    ),
+    joinSentences(
+      'An execution profile takes both options from the default profile.',
+      'Its own values apply only if it also changes a setting under `basic.load-balancing-policy`.',
+    ),
   ),
-  remedy: joinSentences(
-    'Decide whether the application can tolerate stale reads after a failover.',
-    "If it can, set `max-nodes-per-remote-dc` above 0 and enable `allow-for-local-consistency-levels` in the driver's",
-    'configuration.',
-    'If stale reads are not acceptable, remove both options.',
-    'You can still fail over outside the driver: send your traffic to application instances in the other',
-    'datacenter.',
+  remedy: joinParagraphs(
+    "Edit the driver's configuration, depending on whether stale reads after a failover are acceptable:",
+    bulletList(
+      'Acceptable: set `max-nodes-per-remote-dc` above 0, and enable `allow-for-local-consistency-levels`.',
+      'Not acceptable: remove both options.',
+    ),
+    'You can also fail over outside the driver. Send your traffic to application instances in the other datacenter.',
   ),
   sources: [
     'Java driver: BasicLoadBalancingPolicy.maybeAddDcFailover',
@@ -156,14 +161,14 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
       message: joinSentences(
         `${name} will never fail over, because the driver does not read \`max-nodes-per-remote-dc\` here.`,
         outage,
-        "Move the failover options to `advanced.load-balancing-policy.dc-failover` in the driver's file.",
+        "Move the failover options to `advanced.load-balancing-policy.dc-failover` in the driver's configuration file.",
       ),
     }
   else if (maxNodes.value <= 0) {
     const span =
       (allowsLocalLevels.value && allowsLocalLevels.span) || preferredRemoteDcs.find(({ value }) => value)?.span
     const problem = `${name} will never fail over, because \`max-nodes-per-remote-dc\` is ${maxNodes.value}.`
-    const message = joinSentences(problem, outage, 'Set that option to 2 or more to allow failover.')
+    const message = joinSentences(problem, outage, 'Set `max-nodes-per-remote-dc` to 2 or more.')
     if (span) yield { span, effect: 'breaks-later', basis: [maxNodes, allowsLocalLevels], message }
   } else if (canFailOver(profile)) yield* checkTargets(subject, local)
   else if (maxNodes.span && !client.profiles.some(other => canFailOver(other)))
@@ -199,7 +204,7 @@ function* checkTargets(
         span: nameSpan,
         effect: 'informs',
         message: joinSentences(
-          `${name} prefers datacenter ${code(value)} for failover, but no node is in it.`,
+          `${name} prefers datacenter ${code(value)} for failover, but that datacenter has no nodes.`,
           'The driver will skip it.',
         ),
       }

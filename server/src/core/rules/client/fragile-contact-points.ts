@@ -1,6 +1,6 @@
 /** Reports contact points that all depend on one node or on one datacenter. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import {
   listContactDatacenters,
   listFailoverDatacenters,
@@ -17,22 +17,26 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'contact points that can all be down at once',
-  description: joinSentences(
-    'Reports a client that will be unable to start if one node or one datacenter is down.',
-    'There are three cases.',
-    '(1) The client has only one contact point.',
-    '(2) The client has no contact point in its local datacenter.',
-    '(3) The client is configured to fail over to a remote datacenter, but has no remote contact point.',
+  title: 'contact points that depend on one node or datacenter',
+  description: joinParagraphs(
+    'Reports a client that cannot start when one node or one datacenter is down. There are three cases:',
+    bulletList(
+      'The client has only one contact point.',
+      'The client has no contact point in its local datacenter.',
+      'The client is configured to fail over to a remote datacenter, but has no contact point there.',
+    ),
   ),
   rationale: joinSentences(
-    'The driver needs one contact point to open a session, and then discovers the other nodes. A running',
-    'application survives the failure of its contact points, but it cannot restart until one of them is back.',
+    'An application cannot start or restart when all its contact points are down.',
+    'The driver needs one of them to discover the other nodes.',
+    'An application that is already running keeps working.',
   ),
-  remedy: joinSentences(
-    'List two or three nodes of the local datacenter, in different racks.',
-    'If the client is configured to fail over to another datacenter, also list a node of that datacenter.',
-    'The driver logs a warning about that remote node, but still works.',
+  remedy: joinParagraphs(
+    'As contact points, list two or three nodes from different racks of the local datacenter.',
+    joinSentences(
+      'If the client fails over to another datacenter, also list a node there.',
+      'The driver logs a warning about that node, but still works.',
+    ),
   ),
   errorMessages: [
     'Could not reach any contact point',
@@ -106,7 +110,7 @@ function* checkContactPoints({ cluster, client, name }: ClientSubject): Generato
       message: joinSentences(
         `${name} has contact points only in ${formatDatacenters(contacted)}, but its local datacenter is ${local}.`,
         'It will not start while those nodes are down or unreachable.',
-        msg`Add [node|nodes] ${spare.slice(0, 2)}, or correct the local datacenter.`,
+        msg`Add [node|nodes] ${spare.slice(0, 2)} to the contact points, or correct \`local-datacenter\`.`,
       ),
     }
   else if (nodes.length === 1 && spare.length > 0)
@@ -115,8 +119,8 @@ function* checkContactPoints({ cluster, client, name }: ClientSubject): Generato
       effect: 'breaks-later',
       basis: contactPoints,
       message: joinSentences(
-        msg`${name} has only node ${nodes[0]} as a contact point, so it will not start while that node is down.`,
-        msg`Add [node|nodes] ${spare.slice(0, 2)}.`,
+        msg`${name} will not start while node ${nodes[0]} is down, because that node is its only contact point.`,
+        msg`Add [node|nodes] ${spare.slice(0, 2)} to the contact points.`,
       ),
     }
   else if (isLocated && contacted.length === 1 && listFailoverDatacenters(cluster, client, profiles[0]).length > 0)
@@ -125,7 +129,8 @@ function* checkContactPoints({ cluster, client, name }: ClientSubject): Generato
       effect: 'informs',
       message: joinSentences(
         `${name} can fail over, but all its contact points are in datacenter ${local}.`,
-        `An instance that restarts while ${local} is down will not connect. Add a node of another datacenter.`,
+        `If the application restarts during an outage of ${local}, it will not connect.`,
+        'Add a contact point in another datacenter.',
       ),
     }
 }

@@ -11,14 +11,14 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'client setting that is rejected',
+  title: 'invalid value in a client setting',
   description: 'Reports a consistency level, timeout, port, number or list that the driver or Spring Boot rejects.',
-  rationale: joinSentences(
-    'With an invalid value, the application does not start, or its requests fail.',
-    'In application.conf, a consistency level must be spelled exactly, such as `LOCAL_QUORUM`.',
+  rationale: 'The application does not start, or its requests fail.',
+  remedy: joinSentences(
+    'Correct the value.',
+    'In application.conf, spell a consistency level exactly, such as `LOCAL_QUORUM`.',
     'Spring Boot properties also accept other spellings, such as `local-quorum`.',
   ),
-  remedy: 'Correct the value.',
   sources: ['Java driver: DefaultConsistencyLevelRegistry.nameToLevel'],
   invalid: `
 #- cluster: 1x3
@@ -52,7 +52,7 @@ datastax-java-driver {
           const text = getSpanText(span)
           if (replacement === undefined || !/^[\w -]+$/.test(text)) return []
           const safe = text.toUpperCase().replaceAll('-', '_') === replacement
-          return createValueFix(span, text, { title: `Replace with ${replacement}`, safe, newText: replacement })
+          return createValueFix(span, text, { title: `Set ${option} to ${replacement}`, safe, newText: replacement })
         },
       })),
     ),

@@ -1,7 +1,7 @@
 /** Reports a client whose keyspace has no replicas in its local datacenter. */
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -14,17 +14,22 @@ export default defineRule({
   effects: ['never-works', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'no replicas in the local datacenter of a client',
+  title: "no replicas in the client's local datacenter",
   description: "Reports a client whose keyspace has no replicas in the client's local datacenter.",
-  rationale: joinSentences(
-    'LOCAL_ONE and LOCAL_QUORUM count only the replicas in the datacenter of the coordinator.',
-    'If that datacenter has no replicas, requests at these levels always fail.',
-    'Failover does not help, because the driver sends the request and its only retry to local nodes.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Requests at LOCAL_ONE and LOCAL_QUORUM always fail,',
+      "because these levels count only replicas in the coordinator's datacenter.",
+      'Driver failover does not help, because the request and its only retry go to local nodes.',
+    ),
     'At other consistency levels, every request waits for replicas in another datacenter.',
   ),
-  remedy: joinSentences(
-    'Point the client at a datacenter that has replicas, or add replicas in its local datacenter.',
-    'New replicas are empty until they are rebuilt, so follow `foretell plan change-factor` to add them safely.',
+  remedy: joinParagraphs(
+    "Set the client's `local-datacenter` to a datacenter that has replicas.",
+    joinSentences(
+      'To add local replicas instead, follow `foretell plan change-factor`.',
+      'New replicas are empty until they are rebuilt.',
+    ),
   ),
   errorMessages: ['Not enough replicas available for query at consistency …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Java driver: DefaultRetryPolicy.onUnavailable'],

@@ -2,7 +2,7 @@
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -16,24 +16,36 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'stale reads after a failover of the driver',
+  title: 'stale reads after a driver failover',
   description: 'Reports a client that fails over to another datacenter at LOCAL_ONE or LOCAL_QUORUM.',
-  rationale: joinSentences(
-    'At a level such as LOCAL_QUORUM, a write waits only for local replicas.',
-    'If the client then fails over, it reads from a datacenter that may not have that write yet.',
-    'Reads can also be stale when the outage ends.',
-    'The driver switches back to the local nodes as soon as they accept connections.',
-    'At that time, these nodes may not yet have received the hints for the writes that they missed.',
-    'If the outage was longer than the hint window, the nodes also need a repair.',
+  rationale: joinParagraphs(
+    'The client may read stale data at two times:',
+    bulletList(
+      joinSentences(
+        'After the failover: the other datacenter may not have the latest writes yet.',
+        'A write at a local consistency level waits only for local replicas.',
+      ),
+      joinSentences(
+        'After the outage: the driver returns to the local nodes as soon as they accept connections.',
+        'They may still lack the writes that they missed.',
+      ),
+    ),
   ),
-  remedy: joinSentences(
-    'After an outage, start the nodes that were down with `-Dcassandra.start_native_transport=false`.',
-    'This option keeps their client port closed.',
-    'Wait until all hints have been delivered.',
-    'If the outage was longer than the hint window, run a repair.',
-    'Finally, run `nodetool enablebinary` on these nodes so that clients can connect again.',
-    'These steps do not prevent stale reads during the failover itself.',
-    "To disable the failover, remove `allow-for-local-consistency-levels` from the driver's configuration.",
+  remedy: joinParagraphs(
+    'To prevent stale reads after an outage:',
+    numberedList(
+      joinSentences(
+        'Start the nodes that were down with `-Dcassandra.start_native_transport=false`.',
+        'This keeps their client port closed.',
+      ),
+      'Wait until all hints are delivered.',
+      'If the outage was longer than the hint window (`max_hint_window`), run a repair.',
+      'Run `nodetool enablebinary` on these nodes to let clients connect.',
+    ),
+    joinSentences(
+      'Reads may still be stale during the failover itself.',
+      "To disable failover, remove `allow-for-local-consistency-levels` from the driver's configuration.",
+    ),
   ),
   sources: ['Java driver: BasicLoadBalancingPolicy.onUp', 'cassandra.yaml: max_hint_window'],
   invalid: `
@@ -82,11 +94,9 @@ datastax-java-driver {
         effect: 'informs',
         message: joinSentences(
           `${name} may read stale data at ${level} after it fails over to ${formatDatacenters(remote, 3)},`,
-          'because recent writes may not have arrived there yet.',
-          `Reads may be stale again if the client returns before ${local} has received the writes that it missed.`,
-          `To delay the return, start the nodes in ${local} with \`-Dcassandra.start_native_transport=false\`.`,
-          msg`Wait until all hints are delivered, and run a repair if the outage exceeded the hint window${window}.`,
-          'Then run `nodetool enablebinary` on each node to let clients connect.',
+          `and again when it returns to ${local}.`,
+          `After an outage, keep the client port of the nodes in ${local} closed until all hints are delivered.`,
+          msg`If the outage was longer than the hint window${window}, also run a repair before you open the port.`,
         ),
       }
     }),

@@ -2,7 +2,7 @@
 
 import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { computeRequestMinLatency } from '../../simulation/estimates/min-latency.ts'
@@ -23,20 +23,29 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'client timeout below the minimum latency',
-  description: joinSentences(
-    'Reports a client whose request timeout is below the minimum latency of a request to another datacenter.',
-    'The rule can also report a timeout between that latency and twice that latency, because the margin is too small.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a client whose request timeout is below the minimum latency of a request to another datacenter.',
+      'The rule may also report a timeout below twice that latency, because the margin is too small.',
+    ),
     'Foretell computes the minimum latency from the round-trip times under `network.links` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'A request that waits for replicas in another datacenter takes at least one round trip, and a lightweight',
-    'transaction takes several.',
-    'A read normally takes as long as a write.',
-    'If the replicas disagree and a read repair runs, the read can take up to three times as long.',
-    'The driver stops waiting after `basic.request.timeout`.',
-    'Cassandra may still apply a write that timed out.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Requests time out, because the driver stops waiting after `basic.request.timeout`.',
+      'Cassandra may still apply a write that timed out.',
+    ),
+    'Waiting for replicas in another datacenter takes time:',
+    bulletList(
+      'A read or write takes at least one round trip.',
+      'A read that triggers a read repair takes up to three times as long.',
+      'A lightweight transaction takes several round trips.',
+    ),
   ),
-  remedy: 'Raise the timeout, with a margin for read repair, or use a consistency level that local replicas can meet.',
+  remedy: joinSentences(
+    "Raise the client's request timeout, with a margin for read repair.",
+    'Alternatively, use a consistency level that needs only local replicas.',
+  ),
   errorMessages: ['Query timed out after …'],
   sources: ['Java driver: reference.conf, basic.request.timeout', 'Cassandra: ConsistencyLevel.blockFor'],
   invalid: `

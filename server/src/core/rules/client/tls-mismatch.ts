@@ -1,6 +1,6 @@
 /** Reports a client whose TLS setting contradicts that of the nodes. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -13,16 +13,16 @@ export default defineRule({
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'client and nodes that disagree about TLS',
-  description: joinSentences(
-    'Reports a client that uses TLS, although the nodes do not offer it.',
-    'Also reports a client without TLS, although the nodes require it.',
+  title: 'TLS mismatch between client and nodes',
+  description: joinParagraphs(
+    'Reports two mismatches between a client and the nodes:',
+    bulletList(
+      'The client uses TLS, but the nodes do not offer it.',
+      'The nodes require TLS, but the client does not use it.',
+    ),
   ),
-  rationale: joinSentences(
-    'The driver does not negotiate TLS. If one side expects a TLS handshake and the other does not, every',
-    'connection fails.',
-  ),
-  remedy: 'Enable TLS on both sides. To do so without downtime, follow `foretell plan client-encryption`.',
+  rationale: 'Every connection fails if only one side uses TLS. The driver does not negotiate TLS with the node.',
+  remedy: 'Enable TLS in the client and on the nodes. To avoid downtime, follow `foretell plan client-encryption`.',
   sources: ['cassandra.yaml: client_encryption_options', 'Java driver: reference.conf, advanced.ssl-engine-factory'],
   invalid: `
 #- cluster: 1x3
@@ -98,8 +98,8 @@ spring:
           ? joinSentences(
               msg`${name} uses TLS, but client encryption is not enabled on [node|nodes] ${nodes}.`,
               failure,
-              'Enable `client_encryption_options` on these nodes, with `optional: true` so that clients without TLS',
-              'still connect.',
+              'Enable `client_encryption_options` on these nodes.',
+              'Set `optional: true` there, so that clients without TLS can still connect.',
             )
           : joinSentences(
               msg`${name} does not use TLS, but [node|nodes] ${nodes} [requires|require] it.`,

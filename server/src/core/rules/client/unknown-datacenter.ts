@@ -1,6 +1,6 @@
 /** Reports a local datacenter of a client that no node is in. */
 
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { canFailOver, listContactDatacenters } from '../../model/client/client-routing.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
@@ -22,17 +22,23 @@ export default defineRule({
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'local datacenter that does not exist',
+  title: 'missing or unknown local datacenter in a client',
   description: 'Reports a client whose `local-datacenter` is not set, or names a datacenter that has no nodes.',
-  rationale: joinSentences(
-    'Unless failover is enabled, the driver ignores all nodes outside its local datacenter.',
-    'The datacenter name is case-sensitive.',
-    'If the name matches no datacenter, the session opens, but every request fails.',
-    'With failover, the driver treats all nodes as remote instead, and uses only a few of them.',
-    'The name `datacenter1` is often copied from examples.',
-    'SimpleSnitch uses that name, but your nodes may use another one.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'If `local-datacenter` matches no datacenter, the session opens, but every request fails.',
+      'With failover enabled, the driver instead treats all nodes as remote, and uses only a few of them.',
+    ),
+    joinSentences(
+      'A common mistake is to copy `datacenter1` from an example.',
+      'SimpleSnitch uses that name, but your nodes may use another one.',
+    ),
   ),
-  remedy: 'Set `local-datacenter` to the name that `nodetool status` prints for the nodes near the application.',
+  remedy: joinSentences(
+    'Set `local-datacenter` to the datacenter of the nodes near the application.',
+    'Use the name that `nodetool status` prints.',
+    'The name is case-sensitive.',
+  ),
   errorMessages: [
     'No node was available to execute the query',
     'Since you provided explicit contact points, the local DC must be explicitly set',

@@ -1,6 +1,6 @@
 /** Reports contact points on a port or address on which the node does not accept clients. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { classifyIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import type { ContactPoint } from '../../model/client/client.ts'
 import { findContactNodes, isLocalHost } from '../../model/client/contact-nodes.ts'
@@ -18,20 +18,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'contact point on the wrong port or address',
-  description: joinSentences(
-    'Reports a contact point whose port is not the `native_transport_port` of its node.',
-    'In application.conf, the rule also reports a contact point that has no port.',
-    'If the `listen_address` and `rpc_address` of a node differ, the rule reports a contact point that uses the',
-    '`listen_address`.',
+  description: joinParagraphs(
+    'Reports a contact point in any of these cases:',
+    bulletList(
+      'Its port is not the `native_transport_port` of the node.',
+      'It has no port, and is in application.conf.',
+      "It uses the node's `listen_address`, but the node has a different `rpc_address`.",
+    ),
   ),
-  rationale: joinSentences(
-    'Clients connect to `native_transport_port`, which is 9042 by default.',
-    'Cassandra opens that port only on `rpc_address`.',
-    'Port 7000 is for other nodes, and 7199 is for JMX.',
-    'In application.conf, the driver ignores a contact point without a port.',
-    'In Spring Boot properties, the port defaults to `spring.cassandra.port`.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'The client cannot connect through this contact point.',
+      'A node accepts clients only on its `rpc_address` and `native_transport_port` (9042 by default).',
+      'Port 7000 is for other nodes, and 7199 is for JMX.',
+    ),
+    joinSentences(
+      'In application.conf, the driver ignores a contact point without a port.',
+      'Spring Boot properties default to `spring.cassandra.port`.',
+    ),
   ),
-  remedy: "Write each contact point as `host:port`, with the node's `rpc_address` and `native_transport_port`.",
+  remedy: "Set each contact point to `host:port`, with the node's `rpc_address` and `native_transport_port`.",
   errorMessages: ['Could not reach any contact point', 'Ignoring invalid contact point … (expecting host:port)'],
   sources: [
     'cassandra.yaml: native_transport_port',
@@ -124,7 +130,7 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
             msg`${name} contacts [node|nodes] ${nodes} on ${isDefault && 'the default '}port`,
             msg`${port.value}${purpose && `, which is for ${purpose}`}.`,
           )
-        : msg`${name} has no port for [node|nodes] ${nodes}, so the driver will ignore [it|them].`,
+        : msg`${name} has no port for [node|nodes] ${nodes}, so the driver will ignore [this|these] contact point[|s].`,
       isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
       `Use port ${first.expected} (native_transport_port).`,
     ),
@@ -134,7 +140,7 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
       )
       // One `port` setting cannot suit nodes with different ports.
       const isUniform = wrong.every(({ expected }) => expected === first.expected)
-      const title = `Use port ${first.expected}`
+      const title = `Set the port of the contact points to ${first.expected}`
       return edits.size > 0 && isUniform ? [{ title, safe: isTotal, edits: [...edits.values()] }] : []
     },
   }
@@ -161,7 +167,7 @@ function* checkAddresses({ cluster, client, name }: ClientSubject): Generator<Cl
       others.length > 0 && msg`[Node|Nodes] ${others} [has|have] the same problem.`,
       isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
       isLocalHost(rpcAddress)
-        ? 'Set rpc_address to an address that the client can reach.'
+        ? "Set the node's rpc_address to an address that the client can reach."
         : `Replace ${point.host} with ${knownValue(node.addresses.broadcastRpc) ?? rpcAddress}.`,
     ),
   }
