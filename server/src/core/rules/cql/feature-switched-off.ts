@@ -1,7 +1,7 @@
 /** Reports a schema that uses a feature that is disabled on every node. */
 
 import { addToGroup } from '../../collections/group-by.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -13,25 +13,28 @@ import { defineRule, type Violation } from '../rule.ts'
 interface FeatureText {
   /** The name of the feature in messages. */
   readonly label: string
-  /** Continues "Set … on every node" with an alternative to the feature or a caveat about enabling it. */
+  /** Follows "Set … on every node." with an alternative to the feature or a caveat about enabling it. */
   readonly advice: string
 }
 
 const featureTexts: { readonly [F in GatedFeature]: FeatureText } = {
   materialized_views_enabled: {
     label: 'materialized views',
-    advice: 'or maintain a second table instead, because materialized views are experimental',
+    advice: 'Materialized views are experimental, so consider a second table instead.',
   },
   user_defined_functions_enabled: {
     label: 'user-defined functions',
-    advice: 'or compute the value in the application',
+    advice: 'Alternatively, compute the value in the application.',
   },
-  sasi_indexes_enabled: { label: 'SASI indexes', advice: 'or use another index type, because SASI is experimental' },
+  sasi_indexes_enabled: {
+    label: 'SASI indexes',
+    advice: 'SASI is experimental, so consider another index type instead.',
+  },
   drop_compact_storage_enabled: {
     label: 'DROP COMPACT STORAGE statements',
-    advice: 'but only until the schema change is complete',
+    advice: 'Disable it again after the schema change.',
   },
-  cdc_enabled: { label: 'change data capture (CDC)', advice: 'or remove the cdc option from the table' },
+  cdc_enabled: { label: 'change data capture (CDC)', advice: 'Alternatively, remove the cdc option from the table.' },
 }
 
 export default defineRule({
@@ -41,21 +44,32 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'schema that uses a disabled feature',
-  description: joinSentences(
-    'Reports a schema that uses a feature that is disabled on every node.',
-    'Checks materialized views, user-defined functions, SASI indexes, DROP COMPACT STORAGE and change data capture',
-    '(CDC).',
+  description: joinParagraphs(
+    'Reports a schema that uses one of these features, although it is disabled on every node:',
+    bulletList(
+      'Materialized views',
+      'User-defined functions',
+      'SASI indexes',
+      'DROP COMPACT STORAGE',
+      'Change data capture (CDC)',
+    ),
   ),
-  rationale: joinSentences(
-    'From Cassandra 4.0, materialized views, user-defined functions, SASI indexes and DROP COMPACT STORAGE are',
-    'disabled by default.',
-    'Cassandra rejects statements that use a disabled feature.',
-    'Change data capture (CDC) is different.',
-    'With `cdc_enabled: false`, Cassandra accepts a table with `cdc = true` but writes no CDC log.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Cassandra rejects a statement that uses a disabled feature.',
+      'From Cassandra 4.0, materialized views, user-defined functions,',
+      'SASI indexes and DROP COMPACT STORAGE are disabled by default.',
+    ),
+    joinSentences(
+      'Change data capture (CDC) fails silently instead.',
+      'With `cdc_enabled: false`, Cassandra accepts a table with `cdc = true` but writes no CDC log.',
+    ),
   ),
-  remedy:
-    'The message names the setting for the feature. Enable that setting in cassandra.yaml on every node, ' +
-    'and do a rolling restart. Alternatively, remove the feature from the schema.',
+  remedy: joinSentences(
+    'Enable the feature in cassandra.yaml on every node, and do a rolling restart.',
+    'The finding names the setting.',
+    'Alternatively, remove the feature from the schema.',
+  ),
   errorMessages: [
     'Materialized views are disabled. Enable in cassandra.yaml to use.',
     'User-defined functions are disabled in cassandra.yaml',
@@ -110,10 +124,11 @@ function createViolation(node: Node, feature: GatedFeature, [first, ...rest]: re
     effect: isAccepted ? 'never-works' : 'refuses',
     message: joinSentences(
       problem,
-      `Set ${code(`${name}: true`)} on every node, ${advice}.`,
+      `Set ${code(`${name}: true`)} on every node.`,
+      advice,
       rest.length > 0 && `The same applies to ${pluralize(rest.length, 'more statement')}.`,
     ),
-    related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'also needs this feature' })),
+    related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'another statement that needs this feature' })),
     entities: [nodeSettingEntity(node, feature)],
   }
 }

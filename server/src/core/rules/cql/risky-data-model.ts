@@ -1,7 +1,7 @@
 /** Reports views, indexes and column types that work at first and cause trouble as a cluster grows. */
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { storageAttachedIndexSince } from '../../catalog/cql-schema-errors.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,23 +17,35 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'data model that does not scale',
-  description: joinSentences(
-    'Reports materialized views, SASI indexes, legacy secondary indexes, lists that are not frozen, and partition',
-    'keys that consist only of booleans.',
-    'You get one finding for each kind of problem.',
-    'Each finding lists the affected tables or indexes.',
+  description: joinParagraphs(
+    'Reports these parts of a schema:',
+    bulletList(
+      'Materialized views',
+      'SASI indexes and legacy secondary indexes',
+      'Lists that are not frozen',
+      'Partition keys with only boolean columns',
+    ),
+    'Each kind of problem gets one finding, which lists the affected tables or indexes.',
   ),
-  rationale: joinSentences(
-    'Materialized views and SASI are experimental, and Cassandra does not recommend them for production.',
-    'A query on a secondary index may contact every node, unless the query also specifies the partition key.',
-    'Appending to a list is not idempotent, and overwriting a list writes a tombstone.',
-    'A boolean partition key puts all rows into two partitions, regardless of the number of nodes.',
+  rationale: joinParagraphs(
+    'Each design has its own risk:',
+    bulletList(
+      'Materialized views and SASI indexes are experimental, and not recommended for production.',
+      'A query on a secondary index may contact every node, unless it includes the partition key.',
+      'A retried append to a list adds duplicates. Overwriting a list writes a tombstone.',
+      'A boolean partition key puts all rows into two partitions, even if you add nodes.',
+    ),
   ),
-  remedy: joinSentences(
-    'If you use a materialized view, a SASI index or a legacy secondary index, replace it with one table per query.',
-    'If you use a list that is not frozen, move its data to a frozen list.',
-    'If order and duplicates do not matter, you can use a set instead.',
-    'If the partition key is boolean, create a new table whose key has many possible values.',
+  remedy: joinParagraphs(
+    'Change the design:',
+    bulletList(
+      'Materialized view, SASI index or legacy secondary index: replace it with one table per query.',
+      joinSentences(
+        'List that is not frozen: move its data to a frozen list.',
+        'If order and duplicates do not matter, you can use a set.',
+      ),
+      'Boolean partition key: create a new table whose partition key has many possible values.',
+    ),
     'If you have tested the design with your data, suppress the finding.',
   ),
   errorMessages: [
@@ -83,8 +95,8 @@ function adviseOnView({ creation }: SchemaTable, context: SchemaContext): Schema
     span: creation.name.span,
     message: joinSentences(
       `Materialized view ${code(creation.name.value)} can drift from its base table, and Cassandra will not detect it.`,
-      'Views are experimental. They also slow down writes, because Cassandra must first read the base row.',
-      'Consider a second table that the application writes.',
+      'Views are experimental, and they slow down writes.',
+      'Consider writing to a second table from the application instead.',
     ),
     relatedEntities: listSettingEntities(context, 'materialized_views_enabled'),
   }
@@ -99,8 +111,8 @@ function* adviseOnColumns({ creation, columns, partitionKey }: SchemaTable): Ite
       span: columns.get(partitionKey[0]!)!.span,
       message: joinSentences(
         `Table ${table} will have at most ${2 ** partitionKey.length} partitions because its partition key is boolean.`,
-        'The replicas of these partitions will hold all rows and serve all requests, even if you add nodes.',
-        'Add a column with many values to the partition key.',
+        'Adding nodes will not spread its data or load.',
+        'Use a partition key with many possible values.',
       ),
     }
   const lists = [...columns.values()].filter(
@@ -123,8 +135,8 @@ function* adviseOnIndex(index: SchemaIndex, context: SchemaContext): Iterable<Sc
   const { creation, implementation } = index
   const { value, span } = creation.name
   const alternative = isVersionCertainlySince(context.version, storageAttachedIndexSince)
-    ? "Consider a table for this query, or a storage-attached index (`USING 'sai'`)."
-    : 'Consider a table for this query.'
+    ? "Consider a separate table for this query, or a storage-attached index (`USING 'sai'`)."
+    : 'Consider a separate table for this query.'
   if (implementation === 'sasiindex')
     yield {
       creation,
@@ -139,7 +151,7 @@ function* adviseOnIndex(index: SchemaIndex, context: SchemaContext): Iterable<Sc
       cause: 'secondary index',
       span,
       message: joinSentences(
-        `A query on secondary index ${code(value)} may contact every node unless it also names a partition.`,
+        `A query on secondary index ${code(value)} may contact every node unless it includes the partition key.`,
         'Such queries get slower as the cluster grows.',
         alternative,
       ),

@@ -1,5 +1,5 @@
 /** Reports table options that Cassandra accepts but that make a table slow or unsafe. */
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { createSchemaChecks } from './schema-advice.ts'
 import { readOptionValue, tableOptionRisks } from './table-option-risks-table.ts'
@@ -12,22 +12,25 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'table option that is rarely a good choice',
-  description: joinSentences(
-    'Reports table options that make a table slow or unsafe.',
-    'The rule reports disabled compaction, and LeveledCompactionStrategy with SSTables of 16 MiB or less.',
-    'For TimeWindowCompactionStrategy, it reports more than 100 windows, and a missing default TTL.',
-    'For caching, it reports a row cache for whole partitions, and a disabled key cache.',
-    'It also reports disabled compression, compression chunks above 64 KiB, and `crc_check_chance = 0`.',
-    "For reads, it reports `speculative_retry = 'ALWAYS'`, a read_repair_chance above 0,",
-    'and a bloom_filter_fp_chance below 0.001 or above 0.1.',
+  description: joinParagraphs(
+    'Reports table options that make a table slow or unsafe:',
+    bulletList(
+      'Compaction: disabled, or LeveledCompactionStrategy with SSTables of 16 MiB or less.',
+      'TimeWindowCompactionStrategy: more than 100 windows, or no default TTL.',
+      'Caching: a row cache for whole partitions, or a disabled key cache.',
+      'Compression: disabled, chunks above 64 KiB, or `crc_check_chance = 0`.',
+      "Reads: `speculative_retry = 'ALWAYS'`, or `read_repair_chance` above 0.",
+      'Bloom filters: `bloom_filter_fp_chance` below 0.001 or above 0.1.',
+    ),
   ),
   rationale: joinSentences(
-    'These values are right only for rare workloads. Often they were copied from another table or left over from an',
-    'experiment. The problems appear only after the table has grown.',
+    'The table may become slow or unsafe, usually only after it has grown.',
+    'These option values suit only rare workloads.',
+    'They often come from another table or an old experiment.',
   ),
-  remedy: joinSentences(
-    'Change the option as the message describes. Use ALTER TABLE, or ALTER MATERIALIZED VIEW for a view.',
-    'If you have measured that the value suits the table, suppress the finding.',
+  remedy: joinParagraphs(
+    'Change the option as the finding describes. Use ALTER TABLE, or ALTER MATERIALIZED VIEW for a view.',
+    'If your measurements show that the value suits the table, suppress the finding.',
   ),
   sources: [
     'Cassandra: TimeWindowCompactionStrategy, CachingParams, CompressionParams, TableParams',

@@ -45,7 +45,7 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
     'Use a list, or store the duration as a number.',
   ],
   'type-with-collection': (name, other) => [
-    `column ${name} is not frozen, and its type ${code(other)} contains a collection that is not frozen either`,
+    `neither column ${name} nor a collection inside its type ${code(other)} is frozen`,
     `Declare the column as ${code(`frozen<${other}>`)}.`,
   ],
   'field-not-frozen': (name, other) => [
@@ -110,13 +110,13 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
     'Set default_time_to_live on the base table instead.',
   ],
   'view-gc-grace-altered': name => [
-    `pending updates of materialized view ${name} would expire at once`,
+    `pending updates of materialized view ${name} would expire immediately`,
     'Keep gc_grace_seconds above 0.',
   ],
   'view-on-view': name => [`${name} is itself a materialized view`, 'Select from its base table.'],
   'view-on-counters': name => [`table ${name} has counters, so it cannot have a materialized view`, queryTable],
   'view-gc-grace': name => [
-    `table ${name} has \`gc_grace_seconds = 0\`, so pending updates of the view would expire at once`,
+    `table ${name} has \`gc_grace_seconds = 0\`, so pending updates of the view would expire immediately`,
     'Raise gc_grace_seconds of that table first.',
   ],
   'view-static': (name, other) => [
@@ -125,11 +125,11 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
   ],
   'view-key-incomplete': (name, other) => [
     `the view's primary key lacks column ${code(other)}, which is in the primary key of table ${name}`,
-    "Add it to the view's primary key.",
+    "Add that column to the view's primary key.",
   ],
   'view-key-too-wide': (name, other) => [
-    `the view's primary key adds both ${code(other)} and ${name} to the base table's key, and only one is allowed`,
-    'Remove one of them from the key.',
+    `the view's primary key adds two columns (${code(other)} and ${name}) to the base table's primary key`,
+    "Only one is allowed. Remove one of them from the view's primary key.",
   ],
   'view-key-nullable': addRestriction,
   'view-partition-key-nullable': addRestriction,

@@ -36,15 +36,15 @@ export default defineRule({
   versions: 'all',
   title: 'table, type, index or view that Cassandra rejects',
   description: joinSentences(
-    'Reports a schema statement that Cassandra rejects because of its columns, or because of the table that it refers',
-    'to. Checks counters, primary keys, nested types, ALTER TABLE, indexes and materialized views.',
+    'Reports a schema statement that Cassandra rejects,',
+    'such as a table that mixes counters with other columns.',
+    'The rule checks counters, primary keys, nested types, ALTER TABLE, indexes and materialized views.',
   ),
   rationale: joinSentences(
-    'A rejected statement leaves the schema unchanged.',
-    'A migration tool stops at the rejected statement.',
-    'Earlier statements are already applied, but later statements do not run.',
+    'A migration tool stops at the rejected statement, so the schema is only partly updated.',
+    'Earlier statements stay applied, and later statements do not run.',
   ),
-  remedy: 'Change the statement as the message describes.',
+  remedy: 'Change the CQL statement as the finding describes.',
   errorMessages: [
     'Cannot mix counter and non counter columns in the same table',
     'Cannot set default_time_to_live on a table with counters',

@@ -49,8 +49,9 @@ function describeWindowCount(use: OptionUse): string | false {
     ttl / windowSeconds > maxWindows &&
     joinSentences(
       `Each node will keep about ${Math.round(ttl / windowSeconds).toLocaleString('en-US')} SSTables for ${label},`,
-      `one for each compaction window of ${formatDuration(windowSeconds * 1000)} in its TTL of`,
-      `${formatDuration(ttl * 1000)}. That slows down reads and repairs.`,
+      'which slows down reads and repairs.',
+      `The TTL is ${formatDuration(ttl * 1000)}, and each compaction window of`,
+      `${formatDuration(windowSeconds * 1000)} keeps one SSTable.`,
       `Use a window of about ${formatDuration((ttl / 30) * 1000, 'estimate')}, which gives 30 windows.`,
     )
   )
@@ -103,8 +104,9 @@ export const tableOptionRisks: readonly TableOptionRisk[] = [
     describe: ({ label, read }) =>
       read('rows_per_partition') === 'all' &&
       joinSentences(
-        `If the row cache is enabled, a read of ${label} will load its whole partition into the cache, and any write`,
-        "to the partition will evict it. Set rows_per_partition to 'NONE' unless partitions are small and rarely written.",
+        `If the row cache is enabled, a read of ${label} will load the whole partition into the cache.`,
+        'Any write to that partition will evict it.',
+        "Set rows_per_partition to 'NONE' unless partitions are small and rarely written.",
       ),
   },
   {
@@ -153,7 +155,7 @@ export const tableOptionRisks: readonly TableOptionRisk[] = [
       read() === 'always' &&
       joinSentences(
         `Every read of ${label} will query an extra replica, which adds load even when all nodes are fast.`,
-        "Set speculative_retry to '99PERCENTILE' to query it only for slow reads.",
+        "Set speculative_retry to '99PERCENTILE' to do so only for slow reads.",
       ),
   },
   {
@@ -164,7 +166,7 @@ export const tableOptionRisks: readonly TableOptionRisk[] = [
       Number(read()) <= 1 &&
       joinSentences(
         `A read of ${label} will search about ${Math.round(Number(read()) * 100)}% of the SSTables that do not contain`,
-        'its partition. Set bloom_filter_fp_chance to 0.1 or less unless the table is only scanned.',
+        'the requested partition. Set bloom_filter_fp_chance to 0.1 or less unless the table is only scanned.',
       ),
   },
   {
@@ -174,7 +176,7 @@ export const tableOptionRisks: readonly TableOptionRisk[] = [
       Number(read()) > 0 &&
       Number(read()) < 0.001 &&
       joinSentences(
-        `The Bloom filters of ${label} will use up to twice the default amount of memory and save few reads.`,
+        `The Bloom filters of ${label} will use up to twice the default amount of memory, with little benefit.`,
         'Set bloom_filter_fp_chance to 0.01 unless most reads are for partitions that do not exist.',
       ),
   },

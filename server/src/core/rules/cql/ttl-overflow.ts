@@ -2,7 +2,7 @@
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { extendedExpirationSince, legacyMaxExpirationSeconds } from '../../catalog/cql-schema-errors.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
@@ -29,26 +29,33 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'default TTL beyond the maximum expiration date',
-  description: joinSentences(
-    'Reports a default_time_to_live that makes data expire after 2038-01-19, if the cluster cannot store later dates.',
-    'For example, with a TTL of 10 years, writes start to fail in January 2028.',
-    `The rule skips shorter TTLs whose writes will keep working until at least ${firstDistantYear}.`,
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a `default_time_to_live` that makes data expire after 2038-01-19,',
+      'if the cluster cannot store later dates.',
+      'For example, with a TTL of 10 years, writes start to fail in January 2028.',
+    ),
+    `The rule does not report a TTL whose writes keep working until at least ${firstDistantYear}.`,
   ),
-  rationale: joinSentences(
-    'Before Cassandra 5.0, data cannot expire later than 2038-01-19.',
-    'Later versions have the same limit with `storage_compatibility_mode: CASSANDRA_4`.',
-    'Cassandra creates the table, but rejects every write that would expire after that date.',
-    'A TTL that works today therefore starts to fail on a fixed date, without any change to the cluster.',
+  rationale: joinParagraphs(
+    joinSentences(
+      'Writes that work today will start to fail on a fixed date.',
+      'Cassandra creates the table, but rejects every write that would expire after 2038-01-19.',
+    ),
+    'This limit applies before Cassandra 5.0, and in later versions with `storage_compatibility_mode: CASSANDRA_4`.',
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Lower the TTL, or set it to 0 if the data does not need to expire.',
-    'From Cassandra 5.0, you can instead allow expiration dates up to the year 2106.',
-    'To do so, first finish the upgrade on all nodes.',
-    'Then set `storage_compatibility_mode: UPGRADING` in every cassandra.yaml, and do a rolling restart.',
-    'Finally, change the mode to `NONE`, and do another rolling restart.',
-    'If you can neither lower the TTL nor change the mode, a workaround is the JVM option',
-    '`-Dcassandra.expiration_date_overflow_policy=CAP`.',
-    'The writes then succeed, but their data expires early, on 2038-01-19.',
+    'From Cassandra 5.0, you can instead allow expiration dates up to the year 2106:',
+    numberedList(
+      'Finish the upgrade on all nodes.',
+      'Set `storage_compatibility_mode: UPGRADING` in every cassandra.yaml, and do a rolling restart.',
+      'Change that setting to `NONE`, and do another rolling restart.',
+    ),
+    joinSentences(
+      'If neither fix is possible, add the JVM option `-Dcassandra.expiration_date_overflow_policy=CAP`.',
+      'The writes then succeed, but their data expires early, on 2038-01-19.',
+    ),
   ),
   errorMessages: ['Request on table … with default ttl of … seconds exceeds maximum supported expiration date of …'],
   sources: [
@@ -99,7 +106,7 @@ CREATE TABLE shop.invoices (id uuid PRIMARY KEY) WITH default_time_to_live = 630
             ? 'Before Cassandra 5.0, data cannot expire later than 2038-01-19. Lower the TTL.'
             : 'With `storage_compatibility_mode: CASSANDRA_4`, data cannot expire later than 2038-01-19.',
           !isOldVersion &&
-            'Lower the TTL, or change the mode to `UPGRADING` and then to `NONE`, with a rolling restart each time.',
+            'Lower the TTL, or change that setting to `UPGRADING` and then to `NONE`, each with a rolling restart.',
         ),
       }
     }

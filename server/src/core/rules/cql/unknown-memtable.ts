@@ -13,17 +13,19 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesBetween('4.1', '6.0'),
   title: 'memtable configuration that no node defines',
-  description:
-    'Reports a table whose memtable option names an unknown configuration. No node defines that configuration in ' +
-    'its cassandra.yaml.',
+  description: joinSentences(
+    "Reports a table option such as `memtable = 'trie'` if no node defines that memtable configuration",
+    'in cassandra.yaml.',
+  ),
   rationale: joinSentences(
-    'The memtable option of a table refers to a configuration in cassandra.yaml.',
-    'If no configuration has that name, Cassandra 4.1 and 5.0 reject the statement, and the table is not created.',
+    'Cassandra 4.1 and 5.0 reject a statement that names an unknown memtable configuration,',
+    'so the table is not created.',
     'Cassandra 6.0 accepts the statement and uses the default memtable.',
   ),
-  remedy:
-    'On every node, add the configuration to memtable.configurations in cassandra.yaml. ' +
-    'Alternatively, remove the memtable option from the table.',
+  remedy: joinSentences(
+    'On every node, add the memtable configuration under `memtable.configurations` in cassandra.yaml.',
+    'Alternatively, remove the `memtable` option from the table.',
+  ),
   errorMessages: ['Memtable configuration "…" not found.'],
   sources: ['Cassandra: MemtableParams.parseConfiguration (not found.)'],
   invalid: `
@@ -55,7 +57,7 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
         message: joinSentences(
           'Cassandra 4.1 and 5.0 will reject this statement because no node has a memtable configuration',
           `named ${code(memtable.value)}.`,
-          'Add it to memtable.configurations on every node, or remove the memtable option.',
+          'Add it under memtable.configurations in every cassandra.yaml, or remove the memtable option.',
         ),
       }
     }
