@@ -41,7 +41,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail if one of the racks r1 and r2 in datacenter dc1 goes down. One rack in dc1 holds at least 3 of 5 replicas. Without that rack, only 2 replicas in dc1 would be up, but the requests need 3. At least part of the data will be unavailable to clients in datacenter dc1. Use as many racks as the replication factor.',
+      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail if one of the racks r1 and r2 in datacenter dc1 goes down. At least part of the data will be unavailable to clients in datacenter dc1. One rack in dc1 holds at least 3 of 5 replicas. Without that rack, only 2 replicas in dc1 would be up, but the requests need 3. Use as many racks as the replication factor, but do not change the rack of a node that has data.',
     ])
   })
 
@@ -51,7 +51,9 @@ describe('failure of one rack', () => {
       `#- cluster: 1x4\n${racks}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
     expect(messages).toHaveLength(1)
-    expect(messages[0]).toMatch(/rack r1 in datacenter dc1 goes down\. Rack r1 in dc1 holds at least 2 of 3 replicas/)
+    expect(messages[0]).toMatch(
+      /rack r1 in datacenter dc1 goes down\. [^.]+\. Rack r1 in dc1 holds at least 2 of 3 replicas/,
+    )
   })
 
   test('with known tokens, names only a rack that holds two replicas, and the affected share of the data', () => {
@@ -109,7 +111,7 @@ describe('failure of one datacenter', () => {
       `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-datacenter] Reads of keyspace `shop` at QUORUM will fail for clients in dc1 while datacenter dc2 is down or unreachable. 4 replicas must respond, but only 3 are up. The requests will also fail for clients in dc2 while datacenter dc1 is down or unreachable. If you do not need consistency across datacenters, use LOCAL_QUORUM, which needs only local replicas.',
+      'warning[failure/lost-with-one-datacenter] Reads of keyspace `shop` at QUORUM will fail for clients in dc1 while datacenter dc2 is down or unreachable. 4 replicas must respond, but only 3 are up. The requests will also fail for clients in dc2 while datacenter dc1 is down or unreachable. If you do not need consistency across datacenters, use LOCAL_QUORUM.',
     ])
   })
 
@@ -193,6 +195,6 @@ test('offers no local consistency level to a workload that requires strong consi
       'failure/lost-with-one-datacenter',
       `#- cluster: 2x3\n${twoDatacenterSchema}${workload(`read: LOCAL_QUORUM, write: EACH_QUORUM${options}`)}`,
     ).map(finding => finding.fixes().map(({ title }) => title))
-  expect(listFixTitles('')).toEqual([['Use LOCAL_QUORUM']])
+  expect(listFixTitles('')).toEqual([['Change EACH_QUORUM to LOCAL_QUORUM']])
   expect(listFixTitles(', strong: true')).toEqual([[]])
 })

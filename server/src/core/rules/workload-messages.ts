@@ -24,10 +24,10 @@ export function describeWorkloadUse(keyspace: Keyspace, use: WorkloadUse): strin
 /** Explains where the level of a workload with `levelsAssumed` comes from. */
 export function describeAssumedLevel({ config }: Workload): string {
   if (!config?.levelsFrom)
-    return '(LOCAL_QUORUM is assumed because foretell.yaml declares no consistency level for these requests.)'
+    return '(LOCAL_QUORUM is assumed. Set your actual consistency levels under `workloads` in foretell.yaml.)'
   const { client, profile } = config.levelsFrom
   if (client.keyspace.kind !== 'known')
-    return `(This keyspace is assumed for ${describeClient(client, profile)}, whose files name none.)`
+    return `(Foretell cannot find the keyspace of ${describeClient(client, profile)}, so this one is assumed.)`
   return `(${config.write} is assumed for ${describeClient(client, profile)}. The application may set another level.)`
 }
 
@@ -132,7 +132,9 @@ export function createLevelFixes(
   if (!config || config.levelsFrom || config.failoverFrom || level === undefined) return []
   const spans = use.kinds.flatMap(kind => (config[kind] === use.level ? (config.spans.get(kind) ?? []) : []))
   if (spans.length === 0) return []
-  return [{ title: `Use ${level}`, safe: false, edits: spans.map(span => ({ span, newText: level })) }]
+  return [
+    { title: `Change ${use.level} to ${level}`, safe: false, edits: spans.map(span => ({ span, newText: level })) },
+  ]
 }
 
 /** Finds the link between two datacenters in foretell.yaml that has a configured round trip. */

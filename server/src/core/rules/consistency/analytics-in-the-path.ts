@@ -1,6 +1,6 @@
 /** Reports operational requests whose consistency level may make them wait for an analytics or search datacenter. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
@@ -22,14 +22,13 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'requests that may wait for an analytics datacenter',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports application requests that may wait for replicas in a separate analytics or search datacenter.',
-    'Uses `workloads` and the `role` of each datacenter from foretell.yaml.',
+    'The rule uses `workloads` and the `role` of each datacenter in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'An analytics or search datacenter is kept separate so that long scans do not slow down the application.',
-    "But if a consistency level counts the replicas in that datacenter, the application's requests can go there.",
-    'Requests that wait for those replicas become slow whenever that datacenter is busy.',
+    'Long scans in an analytics or search datacenter may slow down your application.',
+    'Levels such as QUORUM also count the replicas in that datacenter, so requests may wait for them.',
   ),
   remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the datacenter that serves the application.',
   sources: ['Apache Cassandra documentation: Dynamo, multiple datacenters', 'Cassandra: ConsistencyLevel'],

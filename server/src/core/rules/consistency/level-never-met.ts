@@ -2,7 +2,7 @@
 
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
@@ -38,22 +38,27 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'consistency level that can never be met',
-  description: joinSentences(
-    'Reports a consistency level that needs more replicas than exist.',
-    'Requests at that level fail even with all nodes up.',
+  description: joinParagraphs(
+    'Reports a consistency level that needs more replicas than exist, such as THREE with RF 2.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'Cassandra calculates the required number of replicas from the consistency level and the configured replication',
-    'factor. It does not consider how many nodes exist.',
-    'LOCAL_* levels count only replicas in the datacenter of the coordinator.',
-    'If too few replicas exist, every request fails as unavailable although all nodes are up.',
+  rationale: joinParagraphs(
+    'Every request at this consistency level fails, even with all nodes up.',
+    joinSentences(
+      'Cassandra calculates the required replicas from the replication factor, regardless of how many nodes exist.',
+      "Levels such as LOCAL_QUORUM count only replicas in the coordinator's datacenter.",
+    ),
   ),
-  remedy: joinSentences(
-    'If the datacenter of the clients has too few replicas, add replicas there.',
-    'If the replication factor is higher than the number of nodes, add nodes or lower the replication factor.',
-    'If you add replicas, reads can miss data until the new replicas have been rebuilt or repaired.',
-    'Instead of changing the replicas or nodes, you can use another consistency level.',
+  remedy: joinParagraphs(
+    'The fix depends on the cause:',
+    bulletList(
+      joinSentences(
+        "Too few replicas in the clients' datacenter: add replicas there.",
+        'Reads may miss data until the new replicas are rebuilt or repaired.',
+      ),
+      'Fewer nodes than the replication factor: add nodes, or lower the replication factor.',
+    ),
+    'In both cases, you can use another consistency level instead.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: [

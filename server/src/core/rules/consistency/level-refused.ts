@@ -2,7 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
@@ -32,20 +32,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'consistency level that Cassandra rejects',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports a consistency level that Cassandra rejects, such as ANY for reads.',
-    'A node can also forbid a valid level, for example with `read_consistency_levels_disallowed` in cassandra.yaml.',
-    'The rule checks the consistency levels in your client configuration and in `workloads` in foretell.yaml.',
+    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'Some consistency levels are valid only for reads or only for writes.',
-    'NODE_LOCAL needs a system property at startup.',
-    'From 4.1 on, a guardrail can disallow any level.',
-    'If a level is invalid or not allowed, Cassandra rejects the request.',
+  rationale: joinParagraphs(
+    'Cassandra rejects a request in these cases:',
+    bulletList(
+      'The level is not valid for the operation, such as ANY for a read.',
+      'The level is NODE_LOCAL, and the node starts without `-Dcassandra.enable_nodelocal_queries=true`.',
+      joinSentences(
+        'A guardrail in cassandra.yaml forbids the level,',
+        'such as `read_consistency_levels_disallowed` (from Cassandra 4.1).',
+      ),
+    ),
   ),
   remedy: joinSentences(
-    'Use a consistency level that is valid for the operation,',
-    'or allow the level on every node that clients connect to.',
+    'Use a consistency level that is valid for the operation.',
+    'If the nodes forbid a valid level, you can instead allow it on every node that clients connect to.',
   ),
   errorMessages: [
     'InvalidRequestException',
@@ -109,7 +113,9 @@ workloads:
             msg`Cassandra will reject ${operationTexts[kind].noun} of keyspace ${code(keyspace)} at ${level}.`,
             rejection.reason,
           ),
-          related: rejection.span ? [{ span: rejection.span, message: 'disallowed here' }] : [],
+          related: rejection.span
+            ? [{ span: rejection.span, message: 'setting that forbids this consistency level' }]
+            : [],
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],
         }

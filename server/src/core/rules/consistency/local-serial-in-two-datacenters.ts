@@ -1,7 +1,7 @@
 /** Reports lightweight transactions at LOCAL_SERIAL from several datacenters, which run Paxos independently. */
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
@@ -15,17 +15,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'LOCAL_SERIAL used from several datacenters',
-  description:
-    'Reports clients in two or more datacenters that run lightweight transactions on the same keyspace at ' +
-    'LOCAL_SERIAL.',
-  rationale: joinSentences(
-    'At LOCAL_SERIAL, only the replicas in one datacenter take part in Paxos.',
-    'Transactions on the same row in two datacenters do not see each other.',
-    'Both can be reported as applied, and the write with the later timestamp wins.',
+  description: joinSentences(
+    'Reports a keyspace that gets lightweight transactions at LOCAL_SERIAL from clients in several',
+    'datacenters.',
   ),
-  remedy: joinSentences(
-    'Use SERIAL, or run the lightweight transactions of a keyspace in only one datacenter.',
-    'SERIAL needs a majority of all replicas, so it can fail during a datacenter outage.',
+  rationale: joinSentences(
+    'Two conflicting transactions on the same row may both succeed, and the later timestamp wins.',
+    'At LOCAL_SERIAL, each datacenter runs Paxos separately and does not see the transactions of the',
+    'others.',
+  ),
+  remedy: joinParagraphs(
+    'Run the lightweight transactions of a keyspace in only one datacenter.',
+    'Alternatively, use SERIAL. It needs a majority of all replicas, so it may fail during a datacenter outage.',
   ),
   sources: ['Cassandra: Paxos, electorate of LOCAL_SERIAL'],
   invalid: `
@@ -87,21 +88,21 @@ workloads:
       message: joinSentences(
         msg`Clients in ${formatDatacenters(datacenters, 3)} run lightweight transactions`,
         msg`on keyspace ${code(keyspace)} at LOCAL_SERIAL.`,
-        'Each datacenter runs Paxos on its own, so two conflicting updates of the same row can both be applied.',
+        'Two datacenters may apply conflicting updates to the same row.',
         toleratesDatacenterFailure(replication)
           ? 'Use SERIAL, or run the transactions in only one datacenter.'
-          : 'Run the transactions in only one datacenter. SERIAL is also safe, but can fail if a datacenter is down.',
+          : 'Run the transactions in only one datacenter. SERIAL is also safe, but may fail if a datacenter is down.',
       ),
       related: serialUses.slice(serialUses.indexOf(first) + 1).map(({ workload, use }) => ({
         span: locateConsistencyLevel(workload, use, 'serial').span,
-        message: `also used by clients in ${formatList(workload.clients)}`,
+        message: `clients in ${formatList(workload.clients)} also use LOCAL_SERIAL`,
       })),
       entities: [keyspace],
       relatedEntities: [workloadEntity(keyspace), ...datacenters.map(name => datacenterEntity(cluster, name))],
       fixes: () => {
         if (!toleratesDatacenterFailure(replication)) return []
         const edits = serialUses.flatMap(serialUse => createLevelFixes(serialUse, 'SERIAL')[0]?.edits ?? [])
-        return edits.length === 0 ? [] : [{ title: 'Use SERIAL', safe: false, edits }]
+        return edits.length === 0 ? [] : [{ title: 'Change LOCAL_SERIAL to SERIAL', safe: false, edits }]
       },
     }
   },

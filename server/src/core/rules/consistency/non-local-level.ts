@@ -2,7 +2,7 @@
 
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
@@ -27,15 +27,16 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'consistency level that may wait for another datacenter',
-  description: joinSentences(
-    'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL to a keyspace with replicas in a remote datacenter.',
+  description: joinParagraphs(
+    'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL if the keyspace has replicas in a remote datacenter.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
-  rationale:
-    'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the replicas in every datacenter. A request at one of these ' +
-    'levels may wait for a cross-datacenter round trip. The request then depends on the link between the ' +
-    'datacenters.',
-  remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL, unless the other datacenter must take part in the request.',
+  rationale: joinSentences(
+    'Requests may wait for a cross-datacenter round trip,',
+    'and then depend on the link between the datacenters.',
+    'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the replicas in every datacenter.',
+  ),
+  remedy: 'If you do not need consistency across datacenters, use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
   invalid: `
 #- cluster: 2x3

@@ -11,7 +11,7 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
@@ -26,19 +26,27 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'reads that may miss the latest write',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports consistency levels that allow stale reads, such as writing and reading at ONE with RF 3.',
-    'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
-    'The finding is an error if the workload has `strong: true`.',
+    joinSentences(
+      'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+      'The finding is an error if the entry under `workloads` has `strong: true`.',
+    ),
   ),
-  rationale:
-    'A read is guaranteed to see the latest acknowledged write only if at least one replica takes part in both ' +
-    'the read and the write. If a read waits for R replicas and a write waits for W replicas, R + W must be ' +
-    'greater than the replication factor (RF). ' +
-    'This formula applies only if both levels count the same replicas, such as those in one datacenter.',
-  remedy: joinSentences(
-    'Within one datacenter, read and write at LOCAL_QUORUM.',
-    'Across datacenters, write at EACH_QUORUM and read at LOCAL_QUORUM, or read and write at QUORUM.',
+  rationale: joinParagraphs(
+    'A read may return stale data if it has no replica in common with the latest write.',
+    joinSentences(
+      'To guarantee a common replica, R + W must be greater than the replication factor.',
+      'R and W are the numbers of replicas that a read and a write wait for.',
+      'Both levels must count the same replicas, such as those in one datacenter.',
+    ),
+  ),
+  remedy: joinParagraphs(
+    'Choose the consistency levels by where your clients read and write:',
+    bulletList(
+      'In one datacenter: read and write at LOCAL_QUORUM.',
+      'In several datacenters: write at EACH_QUORUM and read at LOCAL_QUORUM. Alternatively, use QUORUM for both.',
+    ),
   ),
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Quorum arithmetic: R + W > N'],
   invalid: `
@@ -79,7 +87,7 @@ workloads:
       const problem = describeFirstStaleRead(keyspace, replication, workload, { read: read.level, write: write.level })
       if (!problem) continue
       const { strong } = workload.config
-      const strongNote = strong ? ' foretell.yaml requires strong consistency for these requests (`strong: true`).' : ''
+      const strongNote = strong ? ' This violates `strong: true` in foretell.yaml.' : ''
       const location = locateConsistencyLevel(workload, read, 'read')
       const writeSpan = locateConsistencyLevel(workload, write, 'write').span
       yield {

@@ -3,7 +3,7 @@
  * datacenter.
  */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
@@ -16,25 +16,32 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'stale reads after a failover',
-  description: joinSentences(
-    'Reports clients that write at a local consistency level and can fail over to another datacenter that has',
-    'replicas.',
-    'After a failover, their reads may miss the latest writes.',
-    'Uses `workloads` in foretell.yaml.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports clients that write at a local consistency level, such as LOCAL_QUORUM,',
+      'and fail over to another datacenter with replicas.',
+    ),
+    'The rule uses `workloads` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'Only local replicas acknowledge a write at a LOCAL_* level.',
-    'Other datacenters normally receive the write a moment later.',
-    'If a datacenter misses the write, hints deliver it later.',
-    'If there are no hints, only a repair delivers it.',
-    'After a failover, reads may therefore miss the latest writes.',
-    'Clients may read stale data again if they move back before their original datacenter has caught up.',
+  rationale: joinParagraphs(
+    'Reads may miss the latest writes after a failover, and again when clients move back.',
+    joinSentences(
+      'A write at a local consistency level waits only for local replicas.',
+      'Other datacenters normally receive it a moment later.',
+      'If a datacenter misses the write, only hints or a repair deliver it.',
+    ),
   ),
-  remedy: joinSentences(
-    'Move clients back to their original datacenter only after all hints have been delivered.',
-    'If the outage was longer than the hint window, also run a repair before you move them back.',
-    'If reads must never miss a write, write at EACH_QUORUM and read at LOCAL_QUORUM.',
-    'However, EACH_QUORUM writes fail while any datacenter with replicas is down.',
+  remedy: joinParagraphs(
+    'After an outage:',
+    numberedList(
+      'Wait until all hints are delivered.',
+      'If the outage was longer than the hint window (`max_hint_window`), run a repair.',
+      'Move the clients back to their original datacenter.',
+    ),
+    joinSentences(
+      'If reads must never miss a write, write at EACH_QUORUM and read at LOCAL_QUORUM.',
+      'However, EACH_QUORUM writes fail when any datacenter with replicas is down.',
+    ),
   ),
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
   invalid: `
@@ -72,9 +79,8 @@ workloads:
         message: joinSentences(
           msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${code(keyspace)}`,
           msg`may miss the latest ${use.level} writes.`,
-          'The same can happen when clients return to their original datacenter.',
-          'Move them back only after all hints have been delivered.',
-          'If the outage was longer than the hint window, also run a repair before you move them back.',
+          'To avoid more stale reads, move clients back only after all hints are delivered.',
+          'If the outage was longer than the hint window, also run a repair first.',
         ),
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace), ...failover.map(name => datacenterEntity(cluster, name))],

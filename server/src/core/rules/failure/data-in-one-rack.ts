@@ -2,7 +2,7 @@
 
 import { findRacksWithAllReplicas } from '../../analysis/failure/replica-concentration.ts'
 import { getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -12,8 +12,8 @@ import { supersededByFailedAssertion, supersededByLocationName } from '../shared
 import { formatShare } from '../workload-messages.ts'
 
 const strategyAdvice = joinSentences(
-  'Use NetworkTopologyStrategy, which spreads replicas across racks.',
-  'After the change, reads can miss existing data until a full repair has finished.',
+  'Use NetworkTopologyStrategy.',
+  'After that change, reads may miss data until a full repair has finished.',
 )
 
 export default defineRule({
@@ -25,18 +25,19 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'all replicas of some data in one rack',
   description: joinSentences(
-    'Reports a keyspace that may have all replicas of some rows in the same rack.',
-    'Applies only if the cluster has several racks.',
+    'Reports a keyspace that may have all replicas of some rows in one rack,',
+    'although the cluster has several racks.',
   ),
-  rationale: joinSentences(
-    'Replicas protect data only if they do not all fail together.',
-    'SimpleStrategy places replicas on the next nodes in the token ring and ignores racks.',
-    'A keyspace that is replicated only to a datacenter with a single rack has the same problem.',
+  rationale: joinParagraphs(
+    'If a rack is destroyed, rows with all their replicas in that rack are lost. There are two causes:',
+    bulletList(
+      'The keyspace uses SimpleStrategy, which ignores racks.',
+      'The keyspace has replicas in only one datacenter, and that datacenter has only one rack.',
+    ),
   ),
-  remedy: joinSentences(
-    'Use NetworkTopologyStrategy, which spreads the replicas of each token range across racks,',
-    'or add replicas in a second datacenter.',
-    'Reads can miss data until the new replicas have been repaired or rebuilt.',
+  remedy: joinParagraphs(
+    'Use NetworkTopologyStrategy, which spreads replicas across racks, or add replicas in a second datacenter.',
+    'After either change, reads may miss data until the new replicas are repaired or rebuilt.',
   ),
   sources: ['Cassandra: SimpleStrategy', 'Cassandra: NetworkTopologyStrategy'],
   supersededBy: [
@@ -140,8 +141,8 @@ function* checkSimpleStrategy(
     yield createViolation(
       keyspace,
       joinSentences(
-        msg`In keyspace ${code(keyspace)}, ${portion} of the rows have no replica in a second rack.`,
-        msg`For example, if ${rackLabel} is destroyed, the rows that are stored only there will be lost.`,
+        msg`In keyspace ${code(keyspace)}, ${portion} of the rows have all their replicas in one rack,`,
+        msg`such as ${rackLabel}. If their rack is destroyed, these rows will be lost.`,
         strategyAdvice,
       ),
       'breaks-later',

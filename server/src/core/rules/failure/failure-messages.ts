@@ -46,9 +46,3 @@ export function formatAffectedClientClause(uses: readonly WorkloadUseTolerance[]
   const clients = uses.flatMap(({ client }) => client ?? [])
   return clients.length === 0 ? '' : ` to clients in ${formatDatacenters(clients)}`
 }
-
-/** Names the datacenters of the clients in one sentence. Returns false if the clients can be anywhere. */
-export function describeAffectedClients(uses: readonly WorkloadUseTolerance[]): string | false {
-  const clients = uses.flatMap(({ client }) => client ?? [])
-  return clients.length > 0 && `This affects clients in ${formatDatacenters(clients)}.`
-}

@@ -1,6 +1,6 @@
 /** Reports a workload whose consistency level depends on another datacenter being available. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import type { WorkloadUseTolerance } from '../../simulation/workload-tolerance.ts'
@@ -25,16 +25,22 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'requests that fail with one datacenter down',
-  description: joinSentences(
-    'Reports client requests that fail while another datacenter is down or unreachable.',
-    'Also reports requests that fail even after the clients switch to another datacenter.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports client requests that fail when a remote datacenter is down or unreachable.',
+      'Also reports requests that still fail after the clients fail over to another datacenter.',
+    ),
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'QUORUM counts the replicas in all datacenters.',
-    'If two datacenters have the same number of replicas, neither has a majority on its own.',
-    'EACH_QUORUM and ALL need every datacenter.',
-    'So while a remote datacenter is down or unreachable, these requests fail although all local replicas are up.',
+  rationale: joinParagraphs(
+    'An outage in a remote datacenter makes requests fail, although all local replicas are up:',
+    bulletList(
+      joinSentences(
+        'QUORUM needs a majority of all replicas.',
+        'With two datacenters and equal replication factors, neither has a majority alone.',
+      ),
+      'EACH_QUORUM and ALL need every datacenter that has replicas.',
+    ),
   ),
   remedy: joinSentences(
     'If you do not need consistency across datacenters, use LOCAL_QUORUM.',
@@ -116,6 +122,6 @@ function formatAnyOf(names: readonly string[]): string {
 function suggestLocalQuorum(level: string): string | false {
   return (
     ['QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) &&
-    'If you do not need consistency across datacenters, use LOCAL_QUORUM, which needs only local replicas.'
+    'If you do not need consistency across datacenters, use LOCAL_QUORUM.'
   )
 }

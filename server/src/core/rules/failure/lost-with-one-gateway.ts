@@ -1,7 +1,7 @@
 /** Reports a workload that fails while a single gateway is down. */
 
 import { filterUsedGroupRoutes } from '../../analysis/network/route-table.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
@@ -10,11 +10,12 @@ import { supersededByFailedAssertion, supersededByLocationName } from '../shared
 import {
   describeAssumedLevel,
   describeWorkloadUse,
+  formatClientClause,
   getFailureEntities,
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedClients, describeUnreachableReplicas } from './failure-messages.ts'
+import { describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for three nodes that reach each other only through `hub`. */
 const hubAndSpokes = `
@@ -86,16 +87,22 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'requests that fail with one gateway down',
-  description: joinSentences(
-    'Reports client requests that fail while a single WireGuard gateway is down.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports client requests that fail when a single WireGuard gateway is down.',
+      'A gateway is a host that forwards traffic for other hosts.',
+    ),
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'WireGuard selects the peer for an address from AllowedIPs and never tries another route.',
-    'While a gateway is down, the hosts behind it stay unreachable, even if a second gateway could reach them.',
+    'When a gateway is down, the hosts behind it are unreachable,',
+    'even if a second gateway could reach them.',
+    'WireGuard selects one peer by AllowedIPs and never tries another route.',
   ),
-  remedy:
-    'Add direct tunnels between the nodes, or move the AllowedIPs to a standby gateway when the first gateway fails.',
+  remedy: joinSentences(
+    'Add direct tunnels between the nodes.',
+    'Alternatively, when a gateway fails, move its AllowedIPs ranges to a standby gateway.',
+  ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Measured: traffic is still routed to a peer that is down'],
   supersededBy: [
@@ -147,12 +154,12 @@ workloads:
         ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          msg`${capitalize(describeWorkloadUse(keyspace, use))} will fail while gateway ${gateways[0]} is down.`,
-          describeUnreachableReplicas(failures[0]!),
-          describeAffectedClients(uses),
+          `${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(uses)} will fail`,
+          `while gateway ${gateways[0]} is down.`,
           `The gateway carries the traffic of ${formatList(routedNodes, 4)}.`,
+          describeUnreachableReplicas(failures[0]!),
           gateways.length > 1 && msg`The same applies to [gateway|gateways] ${gateways.slice(1)}.`,
-          workload.levelsAssumed ? describeAssumedLevel(workload) : 'WireGuard does not fail over to another route.',
+          workload.levelsAssumed ? describeAssumedLevel(workload) : 'Add direct tunnels between the nodes.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

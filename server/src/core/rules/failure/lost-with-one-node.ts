@@ -1,7 +1,7 @@
 /** Reports a consistency level that fails while a single node is down. */
 
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
@@ -25,22 +25,23 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'consistency level that fails with one node down',
-  description: joinSentences(
-    'Reports client requests that fail for some or all of the data while a single node is down.',
+  description: joinParagraphs(
+    'Reports client requests that fail for some or all of the data when a single node is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
-  rationale: joinSentences(
-    'If a consistency level needs every replica, a request fails while any replica of the requested data is down.',
-    'Even a restart of one node then causes errors.',
-    'The consistency level ALL always needs every replica.',
-    'A quorum needs every replica with RF 1 or 2. So does TWO with RF 2, and THREE with RF 3.',
+  rationale: joinParagraphs(
+    'Even a restart of one node causes errors if the consistency level needs every replica. These levels do:',
+    bulletList(
+      'ALL, with any replication factor (RF)',
+      'A quorum, with RF 1 or 2',
+      'TWO with RF 2, and THREE with RF 3',
+    ),
   ),
-  remedy: joinSentences(
-    'For a quorum or TWO, use RF 3 and at least 3 nodes.',
-    'For THREE, use RF 4 and at least 4 nodes.',
-    'After you raise the replication factor, run a full repair. Until the repair has finished, reads can miss data.',
-    'Alternatively, use a weaker consistency level.',
-    'With ALL, a higher replication factor does not help.',
+  remedy: joinParagraphs(
+    'Raise the replication factor (RF). If there are too few nodes, add nodes first:',
+    bulletList('For a quorum or TWO: use RF 3 and at least 3 nodes.', 'For THREE: use RF 4 and at least 4 nodes.'),
+    'Then run a full repair. Reads may miss data until the repair has finished.',
+    'Alternatively, use a weaker consistency level. For ALL, this is the only fix.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
@@ -91,8 +92,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         message: joinSentences(
           msg`${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
           msg`if a single node${datacenterClause} goes down.`,
-          describeShortage(request, worst.short),
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
+          describeShortage(request, worst.short),
           workload.levelsAssumed ? describeAssumedLevel(workload) : describeRemedies(request, shortages),
         ),
         ...getFailureEntities(keyspace, uses, failures),

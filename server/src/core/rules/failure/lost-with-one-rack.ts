@@ -1,7 +1,7 @@
 /** Reports a workload that fails while a single rack is down, because the rack holds too many replicas of some data. */
 
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
@@ -25,19 +25,20 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'requests that fail with one rack down',
-  description: joinSentences(
-    'Reports client requests that fail, or may fail, for some or all of the data while a single rack is down.',
+  description: joinParagraphs(
+    'Reports client requests that may fail for some or all of the data when a single rack is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'A switch, a power feed or maintenance can take down a whole rack.',
-    'If that rack holds too many replicas of some data, the remaining replicas cannot meet the consistency level.',
-    'Requests for that data fail until the rack is back.',
+    'Requests fail during a rack outage if that rack holds too many replicas of their data.',
+    'A failed network switch, a power failure or maintenance may take down a whole rack.',
   ),
-  remedy: joinSentences(
-    'Use as many racks as the replication factor, each with the same number of nodes.',
-    'Racks help only with NetworkTopologyStrategy, because SimpleStrategy ignores racks.',
+  remedy: joinParagraphs(
     'Do not change the rack of a node that has data.',
+    joinSentences(
+      'Use as many racks as the replication factor, each with the same number of nodes.',
+      'Racks help only with NetworkTopologyStrategy, because SimpleStrategy ignores them.',
+    ),
     'If you cannot change the racks, use a consistency level that needs fewer replicas.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
@@ -105,8 +106,8 @@ workloads:
         message: joinSentences(
           `${capitalize(describeWorkloadUse(keyspace, use))} ${modal} fail`,
           `if ${failures.map(describeRacks).join(' or ')} goes down.`,
-          ...failures.map(describeReplicasInRack),
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
+          ...failures.map(describeReplicasInRack),
           levelsAssumed ? describeAssumedLevel(workload) : describeRemedy(keyspace),
         ),
         ...getFailureEntities(keyspace, uses, failures),
@@ -116,10 +117,12 @@ workloads:
 })
 
 function describeRemedy({ replication }: Keyspace): string {
-  if (replication.kind !== 'simple') return 'Use as many racks as the replication factor.'
+  if (replication.kind !== 'simple')
+    return 'Use as many racks as the replication factor, but do not change the rack of a node that has data.'
   return joinSentences(
     'SimpleStrategy ignores racks. Use NetworkTopologyStrategy, with as many racks as the replication factor.',
-    'That change can move replicas, so reads can miss data until a full repair has finished.',
+    'After that change, reads may miss data until a full repair has finished.',
+    'Do not change the rack of a node that has data.',
   )
 }
 

@@ -1,6 +1,6 @@
 /** Reports a workload that fails while a single tunnel between gateways is down. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
@@ -49,14 +49,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'requests that fail with one tunnel down',
-  description: joinSentences(
-    'Reports client requests that fail while a single WireGuard tunnel between gateways is down.',
+  description: joinParagraphs(
+    'Reports client requests that fail when a single WireGuard tunnel between two gateways is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'Two gateways are connected by one tunnel, and WireGuard never tries another route.',
-    'While that tunnel is down, the nodes on one side cannot reach the nodes on the other side.',
-    'A request fails if it needs a replica beyond the tunnel, although every node is up.',
+    'When the tunnel is down, requests that need a replica on its other side fail,',
+    'although every node is up.',
+    'Two gateways have only one tunnel between them, and WireGuard never tries another route.',
   ),
   remedy: joinSentences(
     'Connect every node directly to every other node (a full mesh).',
@@ -132,7 +132,7 @@ workloads:
           `if ${describeTunnels(tunnels)} goes down.`,
           describeUnreachableReplicas(failures[0]!),
           gateways.length > 0 && `The requests will also fail if ${describeGateways(gateways)} goes down.`,
-          workload.levelsAssumed ? describeAssumedLevel(workload) : 'WireGuard does not fail over to another route.',
+          workload.levelsAssumed ? describeAssumedLevel(workload) : 'Add direct tunnels between all nodes.',
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }
