@@ -14,13 +14,12 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: "node details in foretell.yaml that contradict the node's files",
+  title: "foretell.yaml that contradicts a node's own files",
   description:
     "Reports a datacenter, rack or address in foretell.yaml that differs from the value in the node's own files.",
   rationale: joinSentences(
-    'foretell.yaml is for facts that are missing from the other files.',
-    "If foretell.yaml and a node's own file disagree, Foretell uses the value from the node's file.",
-    'The line in foretell.yaml is probably out of date or meant for another node.',
+    "Foretell ignores the value in foretell.yaml, because the node's own files take precedence.",
+    'The line in foretell.yaml is probably out of date, or meant for another node.',
   ),
   remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",
   sources: ['Foretell: the files of a node take precedence over foretell.yaml'],
@@ -79,6 +78,12 @@ function* checkProperty(
     related: [{ span, message: `${property} of node ${node.name}` }],
     entities: [settingEntity(node, property)],
     relatedEntities: [node],
-    fixes: () => [{ title: `Replace with ${value}`, safe: false, edits: [{ span: configured.span, newText: value }] }],
+    fixes: () => [
+      {
+        title: `Change the ${property} in foretell.yaml to ${value}`,
+        safe: false,
+        edits: [{ span: configured.span, newText: value }],
+      },
+    ],
   }
 }

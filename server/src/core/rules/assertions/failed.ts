@@ -13,19 +13,20 @@ export default defineRule({
   effects: ['breaks-promise'],
   certainty: 'proven',
   versions: 'all',
-  title: 'failed assertion',
+  title: 'failed assertion in foretell.yaml',
   description: joinSentences(
     'Reports an assertion in foretell.yaml that fails, such as `shop survives any 1 datacenter`.',
-    'An assertion states which outages the cluster must survive.',
-    'The finding shows the smallest outage that breaks it.',
+    'An assertion describes the outages that the cluster must survive.',
+    'The finding shows the smallest of these outages that causes errors.',
   ),
   rationale: joinSentences(
-    'An assertion states which outages you expect the cluster to survive.',
-    'If the assertion fails, at least one of these outages will cause errors.',
+    'According to an assertion in foretell.yaml, the cluster must survive certain outages.',
+    'At least one of them will cause errors.',
   ),
-  remedy:
-    'Change the replication factors, racks, consistency levels or tunnels until the assertion passes. ' +
-    'Alternatively, change the assertion.',
+  remedy: joinSentences(
+    'Change the replication factors, racks, consistency levels or tunnels until the assertion passes.',
+    'Alternatively, change the assertion in foretell.yaml.',
+  ),
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Cassandra: NetworkTopologyStrategy'],
   invalid: `
 #- cluster: 2x3

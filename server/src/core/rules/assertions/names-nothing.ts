@@ -6,7 +6,7 @@ import {
   listAssertableNames,
   listAssertedEntities,
 } from '../../assertions/assertion-result.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { missingEntity } from '../../model/entity.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
@@ -22,16 +22,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unknown name in foretell.yaml',
-  description: joinSentences(
-    'Reports a name in foretell.yaml that matches no keyspace, datacenter, rack, node, tunnel or gateway in the files.',
-    'Checks the names in assertions, workloads, datacenter settings, network links and repair windows.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a name in foretell.yaml that matches no keyspace, datacenter, rack, node,',
+      'tunnel or gateway in your files.',
+    ),
+    joinSentences(
+      'The finding is an error under `assertions`.',
+      'It is a warning in workloads, datacenter settings, network links and repair windows.',
+    ),
   ),
   rationale: joinSentences(
-    'If an entry misspells the name of a keyspace, datacenter or node, Foretell cannot check that entry.',
-    'You could then think that the check passed.',
-    'The finding is an error under `assertions`, and a warning in other sections such as `workloads`.',
+    'Foretell cannot check an entry in foretell.yaml that has a misspelled name.',
+    'You might then think that the check passed.',
   ),
-  remedy: 'Use the name exactly as it appears in the files. Names are case-sensitive.',
+  remedy: joinSentences(
+    'In foretell.yaml, spell the name exactly as in your configuration and schema files.',
+    'Names are case-sensitive.',
+  ),
   sources: ['Foretell: names in foretell.yaml must match the names in the files'],
   invalid: `
 #- cluster: 2x3
@@ -103,7 +111,7 @@ function createRenameFixes({ name, span }: AssertedEntity, suggestion: string): 
   const text = getSpanText(span)
   if (text !== name && text !== `"${name}"`) return []
   const newText = text === name ? suggestion : `"${suggestion}"`
-  return [{ title: `Replace with ${suggestion}`, safe: false, edits: [{ span, newText }] }]
+  return [{ title: `Replace ${name} with ${suggestion}`, safe: false, edits: [{ span, newText }] }]
 }
 
 /** Checks whether two names differ only in their numbers. `dc3` is another name, not a misspelling of `dc1`. */

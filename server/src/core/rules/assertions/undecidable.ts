@@ -2,7 +2,7 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
@@ -16,18 +16,25 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'assertion that cannot be checked',
-  description:
-    'Reports an entry in foretell.yaml that cannot be checked because a fact is missing. For example, an entry ' +
-    'under `assertions` may need the tokens of a node. If an entry under `workloads` uses a consistency level ' +
-    'such as LOCAL_QUORUM, Foretell needs to know which datacenter the clients are in.',
-  rationale: joinSentences(
-    'The result can depend on tokens, on a node whose files are missing, or on the datacenter of the clients.',
-    'Without these facts, Foretell cannot tell whether the assertion passes or fails.',
+  title: 'assertion or workload that cannot be checked',
+  description: joinParagraphs(
+    'Reports an entry in foretell.yaml that Foretell cannot check, because information is missing. For example:',
+    bulletList(
+      'An entry under `assertions` depends on the tokens of a node, and the tokens are unknown.',
+      'An entry under `workloads` uses LOCAL_QUORUM, but does not say which datacenter the clients are in.',
+    ),
   ),
-  remedy: joinSentences(
-    'Add the missing information that the finding names.',
-    'This can be the files of a node, its tokens, or the datacenter of the clients (`clients` in foretell.yaml).',
+  rationale: joinSentences(
+    'Foretell cannot tell whether this entry in foretell.yaml passes or fails.',
+    'The result depends on information that Foretell cannot find in your files.',
+  ),
+  remedy: joinParagraphs(
+    'Add the information that the finding names, such as:',
+    bulletList(
+      'The configuration files of a node',
+      'The tokens of a node',
+      'The datacenter of the clients (`clients` under `workloads` in foretell.yaml)',
+    ),
   ),
   sources: ['Foretell: unknown facts are never guessed'],
   invalid: `
@@ -104,8 +111,8 @@ function* checkClientDatacenters({ keyspaces, datacenters }: Cluster): Generator
       yield {
         span: localUse.span ?? config.spans.get('keyspace') ?? config.span,
         message: joinSentences(
-          msg`Foretell cannot check which failures keyspace ${code(keyspace)} tolerates at ${level},`,
-          'because its entry under `workloads` does not say which datacenter its clients are in.',
+          msg`Foretell cannot check which failures keyspace ${code(keyspace)} tolerates at ${level}.`,
+          'Its entry under `workloads` does not say which datacenter its clients are in.',
           msg`Add the datacenter to that entry, for example ${code(`clients: [${datacenters[0]!.name}]`)}.`,
         ),
         entities: [keyspace],

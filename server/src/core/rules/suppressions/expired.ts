@@ -19,10 +19,10 @@ export default defineRule({
     'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'The problem was expected to be resolved by the `until` date of the suppression.',
-    'The suppression no longer applies, so the findings that it hid are reported again.',
+    'The findings that the suppression hid are reported again.',
+    'Its `until` date has passed, and the problem was expected to be fixed by then.',
   ),
-  remedy: 'Fix the findings and delete the suppression, or set a new date.',
+  remedy: 'Fix the reported problems and delete the suppression, or set a later `until` date.',
   sources: ['Foretell: suppressions'],
   invalid: `
 #- today: 2027-02-01

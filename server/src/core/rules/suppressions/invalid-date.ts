@@ -1,6 +1,6 @@
 /** Reports a suppression whose expiration date cannot be read, so that it does not become permanent unnoticed. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { parseExpiryDate } from '../../model/project-config/expiry-date.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
@@ -22,13 +22,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'suppression with an invalid date',
-  description: joinSentences(
-    'Reports a suppression with an `until` date that Foretell cannot use.',
-    'The date is ambiguous (01/02/2027), incomplete, impossible or in the wrong place.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a suppression whose `until` date is ambiguous (01/02/2027), incomplete,',
+      'impossible or in the wrong position.',
+    ),
     'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
   ),
-  rationale: 'Foretell cannot tell when the suppression ends, so findings may stay hidden longer than you intended.',
-  remedy: 'Use the form `until 2027-01-31`. In a comment, put it directly after the rule id.',
+  rationale: joinSentences(
+    'Findings may stay hidden longer than you intended,',
+    'because Foretell cannot tell when the suppression ends.',
+  ),
+  remedy: joinSentences(
+    'Use the date format `2027-01-31`.',
+    'In a `foretell: ignore` comment, put `until 2027-01-31` directly after the rule id.',
+  ),
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties

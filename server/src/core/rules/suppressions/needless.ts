@@ -4,7 +4,7 @@
  * The check runs where suppressions are applied (findings/suppressions.ts).
  */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -16,19 +16,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unused or ambiguous suppression',
-  description: joinSentences(
-    'Reports a suppression that is unused, because there is no finding for it to hide.',
-    'A suppression is a `suppress` entry in foretell.yaml, or a `foretell: ignore` comment.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a suppression that hides no finding.',
+      'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
+    ),
     'Also reports a `suppress` entry with an ambiguous name, such as `entity: db1` when two clusters have a node db1.',
   ),
-  rationale: joinSentences(
-    'The finding that the suppression was written for is no longer reported.',
-    'If you keep the suppression, it will silently hide any new finding of the same rule in this place.',
-  ),
-  remedy: joinSentences(
+  rationale: 'An unused suppression will silently hide any new finding of the same rule at the same location.',
+  remedy: joinParagraphs(
     'If the suppression is unused, delete it.',
-    'If it is ambiguous, use one of the full names that the message lists.',
-    'For example, if two clusters each have a node db1, change `entity: db1` to `entity: node:prod/db1`.',
+    joinSentences(
+      'If its `entity` is ambiguous, use one of the full names that the finding lists.',
+      'For example, change `entity: db1` to `entity: node:prod/db1`.',
+    ),
   ),
   sources: ['Foretell: suppressions'],
   invalid: `

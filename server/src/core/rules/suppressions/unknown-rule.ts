@@ -3,7 +3,7 @@
  *
  * The check runs where suppressions are applied (findings/suppressions.ts).
  */
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -14,17 +14,18 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'suppression of an unknown rule',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports an unknown rule id in a `foretell: ignore` comment, or under `suppress` or `rules` in foretell.yaml.',
-    'Also reports an attempt to hide an error with a wildcard rule id, such as `seeds/*`.',
-    'A wildcard can hide warnings, but an error needs its exact rule id.',
+    'Also reports an attempt to hide an error with a wildcard, such as `seeds/*`.',
   ),
-  rationale: joinSentences(
-    'If the rule id is unknown, the finding that you wanted to hide is still reported.',
-    'The same happens if you use a wildcard rule id, such as `seeds/*`, for a finding with severity `error`.',
-    'Wildcards hide only warnings and lower severities, so that you cannot hide a new error by accident.',
+  rationale: joinParagraphs(
+    'With an unknown rule id, the finding that you wanted to hide is still reported.',
+    joinSentences(
+      'A wildcard such as `seeds/*` hides only warnings and lower severities.',
+      'This prevents you from hiding a new error by accident.',
+    ),
   ),
-  remedy: 'Use the exact rule id that the finding shows.',
+  remedy: 'Copy the exact rule id from the finding that you want to hide.',
   sources: ['Foretell: suppressions'],
   invalid: `
 #- db1/cassandra-rackdc.properties
@@ -58,7 +59,11 @@ export function reportUnknownRule(
     ...(suggestion && idSpan
       ? {
           fixes: () => [
-            { title: `Replace with ${suggestion}`, safe: false, edits: [{ span: idSpan, newText: suggestion }] },
+            {
+              title: `Change the rule id to ${suggestion}`,
+              safe: false,
+              edits: [{ span: idSpan, newText: suggestion }],
+            },
           ],
         }
       : {}),

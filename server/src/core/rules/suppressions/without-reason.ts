@@ -1,6 +1,6 @@
 /** Reports a suppression without a reason, which later readers need to decide whether it still applies. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
@@ -19,9 +19,12 @@ export default defineRule({
     'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
   ),
   rationale: 'Without a reason, nobody can review the suppression later or tell whether it is still needed.',
-  remedy: joinSentences(
-    'In a `foretell: ignore` comment, add the reason after the rule id, or after the `until` date if there is one.',
-    'In a `suppress` entry in foretell.yaml, set `reason`.',
+  remedy: joinParagraphs(
+    'Say why the finding is suppressed:',
+    bulletList(
+      'In a `foretell: ignore` comment: add the reason at the end, after the rule id and any `until` date.',
+      'In a `suppress` entry in foretell.yaml: set `reason`.',
+    ),
   ),
   sources: ['Foretell: suppressions'],
   invalid: `
