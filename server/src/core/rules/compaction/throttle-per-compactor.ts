@@ -19,15 +19,15 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'compaction throughput too low for the number of compactors',
-  description:
-    'Reports a compaction_throughput that leaves less than 8 MiB/s for each compactor. ' +
-    'The number of compactors is set by concurrent_compactors.',
-  rationale: joinSentences(
-    'All compactors share compaction_throughput.',
-    'With only a few MiB/s each, compaction can fall behind the writes.',
-    'Reads then have to access more and more SSTables.',
+  description: joinSentences(
+    'Reports a node whose `compaction_throughput`, divided by `concurrent_compactors`,',
+    'is less than 8 MiB/s.',
   ),
-  remedy: 'Raise compaction_throughput or lower concurrent_compactors.',
+  rationale: joinSentences(
+    'Compaction may fall behind the writes, so reads must access more and more SSTables.',
+    'All compactors share one limit, `compaction_throughput`.',
+  ),
+  remedy: 'In cassandra.yaml, raise `compaction_throughput` or lower `concurrent_compactors`.',
   sources: ['cassandra.yaml: compaction_throughput', 'Cassandra: CompactionManager'],
   supersededBy: [supersededByOutOfRange],
   invalid: `
@@ -60,10 +60,11 @@ compaction_throughput: 64MiB/s
       span: compactors.span ?? node.span,
       message: joinSentences(
         `The compaction throughput of ${formatBytes(rate)}/s is shared by ${pluralize(compactorCount, 'compactor')},`,
-        `which leaves ${formatBytes(rate / compactorCount)}/s for each. Compaction can fall behind the writes.`,
+        `so each gets only ${formatBytes(rate / compactorCount)}/s. Compaction may fall behind the writes.`,
         'Raise the throughput limit or lower concurrent_compactors.',
       ),
-      related: limit.kind === 'known' && limit.span ? [{ span: limit.span, message: 'throughput limit' }] : [],
+      related:
+        limit.kind === 'known' && limit.span ? [{ span: limit.span, message: 'compaction throughput limit' }] : [],
       entities: [nodeSettingEntity(node, 'compaction_throughput')],
       relatedEntities: [node],
     }

@@ -1,6 +1,6 @@
 /** Reports a datacenter whose remaining nodes cannot handle the read load after a failure. */
 import { type FailureUnit, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { getClusterAnalysisInput } from '../../simulation/cluster-projection.ts'
 import { computeReadsPerNode } from '../../simulation/estimates/read-growth.ts'
@@ -14,16 +14,19 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'nodes overloaded with reads after a failure',
-  description: joinSentences(
-    'Reports a datacenter whose nodes would get too many reads after a failure.',
-    'Foretell simulates the failure of one node, of one rack, and of a remote datacenter whose clients fail over.',
-    'It compares the reads per second on each remaining node with the limit for one node.',
-    'In foretell.yaml, you set that limit in `capacity.readsPerSecond` and the read load in `workloads`.',
+  description: joinParagraphs(
+    'Reports a datacenter whose remaining nodes would get too many reads after one of these failures:',
+    bulletList(
+      'One node is down.',
+      'One rack is down.',
+      'Another datacenter is down, and its clients fail over to this one.',
+    ),
+    'In foretell.yaml, set the limit for one node in `capacity.readsPerSecond`, and the read load in `workloads`.',
   ),
   rationale: joinSentences(
-    'While a node is down, the other replicas serve its reads.',
-    'With three nodes, RF 3 and LOCAL_QUORUM, each remaining node serves 50 % more reads.',
-    'Nodes that were already near their limit become overloaded, and the outage spreads.',
+    'An outage may spread, because the remaining replicas must serve the reads of the failed nodes.',
+    'For example, take three nodes with RF 3 and LOCAL_QUORUM.',
+    'If one fails, the other two each serve 50 % more reads.',
   ),
   remedy: 'Add nodes or reduce the read load. A cluster should be able to serve its load with one rack down.',
   sources: [
@@ -64,10 +67,10 @@ workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond
         yield {
           span: datacenter.config!.span,
           message: joinSentences(
-            `While ${name} is down, a node in datacenter ${datacenter.name} will have to serve`,
-            `about ${Number(maxReads.toPrecision(2))} reads per second,`,
-            `but its capacity in foretell.yaml is ${capacity}.`,
-            'The overload can take down the remaining nodes too. Add nodes.',
+            `If ${name} goes down, a remaining node in datacenter ${datacenter.name} will get`,
+            `about ${Number(maxReads.toPrecision(2))} reads per second.`,
+            `Its capacity in foretell.yaml is only ${capacity}.`,
+            'The overload may take down the remaining nodes too. Add nodes.',
           ),
           entities: [datacenter],
         }
