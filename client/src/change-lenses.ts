@@ -1,4 +1,4 @@
-/** Code lenses and quick fixes on the changed lines of a comparison: the effect on running nodes, and *Restore*. */
+/** Code lenses and quick fixes on the changed lines of a comparison: the effect on running nodes, and reverts. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { toVsCodeRange } from './cluster-tree.ts'

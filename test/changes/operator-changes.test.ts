@@ -56,14 +56,14 @@ describe.each([
   })
 
   test.each([
-    [[['size: 4', 'size: 2']], 'info nodes-removed', 'The operator will decommission'],
+    [[['size: 4', 'size: 2']], 'info nodes-removed', 'The Kubernetes operator will decommission'],
     [
       [
         ['size: 4', 'size: 6'],
         ['r2 }]', 'r2 }, { name: r3 }]'],
       ],
       'info node-joining',
-      'The operator starts',
+      'The Kubernetes operator starts',
     ],
     [[['namespace: store', 'namespace: shop']], 'error operator-deletes-data', 'Restore the namespace'],
     [[['4.1.8', '5.0.4']], 'warning compatibility-at-once', 'selected_format: big'],
@@ -149,7 +149,7 @@ describe('a K8ssandraCluster', () => {
   test('does not remove a datacenter that still has replicas', () => {
     const review = reviewReplacement(schema.replace('3}', "3, 'west': 3}") + k8ssandra + west, [west, ''])
     expect(review.findings).toEqual(['warning nodes-removed'])
-    expect(review.text).toContain('will not remove datacenter west while keyspace `shop`')
+    expect(review.text).toContain('will not remove datacenter west, because keyspace `shop`')
   })
 })
 

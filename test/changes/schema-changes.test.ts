@@ -131,7 +131,9 @@ describe('an edit of an existing statement', () => {
   test('says that the findings about a new replication apply to the ALTER', () => {
     const review = reviewReplacement(`${cluster}#- schema.cql\n${conditional}`, ["'dc1': 3", "'dc1': 2"])
     expect(review.findings.toSorted()).toEqual(['warning replicas-dropped', ...ignored])
-    expect(review.text).toContain('Other findings about this edit describe what will happen when you apply the change')
+    expect(review.text).toContain(
+      'other findings about this edit. They describe what will happen when you apply the change',
+    )
   })
 
   test('is accepted together with the matching ALTER', () => {

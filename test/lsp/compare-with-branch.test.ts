@@ -93,7 +93,7 @@ test('lists a rejected change in the tree and offers a code lens that reverts it
       uri,
       range,
       title: 'Node db13 will not start',
-      fixes: [{ title: `Restore ${newText}`, edit: { changes: { [uri]: [{ range, newText }] } } }],
+      fixes: [{ title: `Change the rack back to ${newText}`, edit: { changes: { [uri]: [{ range, newText }] } } }],
     },
   ])
 })

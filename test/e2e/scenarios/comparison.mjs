@@ -42,8 +42,8 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
     await picture('comparison')
     await page.setViewportSize({ width, height })
   })
-  await step('Restore writes the old value, and the tree follows before the file is saved', async () => {
-    await lens('Restore r3').click()
+  await step('the fix writes the old value, and the tree follows before the file is saved', async () => {
+    await lens('Change the rack back to r3').click()
     await word('row7').waitFor({ state: 'detached' })
     await rowOf(page, 'Rejected at the next start').waitFor({ state: 'detached' })
     await runCommand('File: Save All Files')

@@ -18,13 +18,12 @@ export default defineRule({
   versions: 'all',
   title: 'reference to the old address of a node',
   description:
-    'Reports a node whose address changes while configuration files still contain its old address. Checks seed ' +
-    'lists, cassandra-topology.properties and WireGuard AllowedIPs entries.',
+    'Reports a node whose address changes, if a configuration file still has the old address. The rule checks seed ' +
+    'lists, cassandra-topology.properties and WireGuard AllowedIPs.',
   rationale:
-    'A node keeps its data when its address changes, and the other nodes learn the new address through gossip. ' +
-    'Gossip does not update configuration files. A seed, route or topology entry with the old address no longer ' +
-    'leads to the node.',
-  remedy: 'Replace the old address with the new one everywhere, in the same edit.',
+    'A seed, route or topology entry with the old address no longer leads to the node. Running nodes learn the new ' +
+    'address through gossip, but gossip does not update configuration files.',
+  remedy: "Replace the node's old address with its new address in every file, in the same edit.",
   sources: [
     'Cassandra: SimpleSeedProvider, PropertyFileSnitch',
     'Measured: restarts of nodes, 4.0.19, 4.1.10 and 5.0.9',
@@ -72,7 +71,7 @@ rpc_address: 10.20.1.31
         relatedEntities: [after],
         fixes: () => [
           {
-            title: `Replace with ${newAddress}`,
+            title: `Replace the old address with ${newAddress}`,
             safe: false,
             edits: references.map(({ span, port }) => ({ span, newText: formatSeedEntry(newAddress, port) })),
           },

@@ -2,7 +2,7 @@
 
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -34,17 +34,13 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'edit that turns off authentication or authorization',
-  description: joinSentences(
-    'Reports a node whose authenticator changes to AllowAllAuthenticator, or whose authorizer changes to',
-    'AllowAllAuthorizer.',
-    'Deleting either setting has the same effect, because these classes are the defaults.',
-  ),
-  rationale: joinSentences(
-    'Any node can serve requests for all data. So one node without authentication or authorization exposes the data',
-    'of the whole cluster.',
-    'The mistake is easy to miss, because clients that send credentials keep working.',
-  ),
-  remedy: 'Restore the old value.',
+  description:
+    'Reports an edit that sets `authenticator: AllowAllAuthenticator` or `authorizer: AllowAllAuthorizer` on a node ' +
+    'that used another class. Deleting either setting has the same effect, because these classes are the defaults.',
+  rationale:
+    'One node without authentication or authorization exposes all data in the cluster, because any node can serve ' +
+    'any request. The mistake is easy to miss, because clients that send credentials keep working.',
+  remedy: 'Restore the old authenticator or authorizer.',
   sources: ['cassandra.yaml: authenticator, authorizer'],
   invalid: `
 #- cluster: 1x1
@@ -87,7 +83,7 @@ function* checkNode(pair: BeforeAfter<Node>): Iterable<Violation> {
       fixes: () =>
         isDeploymentDefault(findFactSpan(oldFact) ?? before.span)
           ? []
-          : createRevertFixes(findFactSpan(newFact), findFactSpan(oldFact)),
+          : createRevertFixes(setting, findFactSpan(newFact), findFactSpan(oldFact)),
     }
     return
   }

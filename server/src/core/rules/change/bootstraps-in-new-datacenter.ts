@@ -1,7 +1,7 @@
 /** Reports nodes that will bootstrap in a new datacenter, where there is no data to stream yet. */
 
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { findLoginWorkload, findPossibleLoginWorkload } from '../../model/keyspace/logins.ts'
@@ -19,20 +19,23 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'unnecessary bootstrap in a new datacenter',
-  description: joinSentences(
-    'Reports nodes that will bootstrap in a new datacenter before any keyspace replicates to that datacenter.',
-    'The rule reports nothing if one of your keyspaces uses SimpleStrategy, because the bootstrap is then necessary.',
-    'With authentication enabled, the rule also looks at `system_auth`, which uses SimpleStrategy by default.',
+  description: joinParagraphs(
+    'Reports nodes that will bootstrap in a new datacenter before any keyspace has replicas there.',
+    'If one of your keyspaces uses SimpleStrategy, the bootstrap is necessary and is not reported. With ' +
+      'authentication enabled, this includes `system_auth`, which uses SimpleStrategy by default.',
   ),
-  rationale: joinSentences(
-    'Only one node can bootstrap at a time, so bootstrapping makes it slow to add a datacenter.',
-    'With NetworkTopologyStrategy, that time is wasted.',
-    'The new datacenter has no replicas yet, so its nodes receive no data during the bootstrap.',
+  rationale:
+    'Adding the datacenter takes longer than necessary, because only one node can bootstrap at a time. With ' +
+    'NetworkTopologyStrategy, the new datacenter has no replicas yet, so the bootstrap streams no data.',
+  remedy: joinParagraphs(
+    numberedList(
+      'If a keyspace uses SimpleStrategy, change it to NetworkTopologyStrategy.',
+      'Start the new nodes with `auto_bootstrap: false`.',
+      'After they have joined, add the datacenter to the replication of each keyspace.',
+      'Run `nodetool rebuild -- SOURCE_DC` on each new node.',
+      'Remove `auto_bootstrap: false`.',
+    ),
   ),
-  remedy:
-    'If a keyspace uses SimpleStrategy, change it to NetworkTopologyStrategy first. Set `auto_bootstrap: false` ' +
-    'on the new nodes. After they have joined, add the datacenter to the replication of each keyspace. Run ' +
-    '`nodetool rebuild -- SOURCE_DC` on each new node. Then remove `auto_bootstrap: false`.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'cassandra.yaml: auto_bootstrap'],
   invalid: `
 #- cluster: 2x3
@@ -70,12 +73,11 @@ seed_provider:
       yield {
         span: bootstrapping[0]!.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${bootstrapping} will bootstrap in datacenter ${datacenter} with nothing to stream,`,
-          msg`because no keyspace in the checked files replicates to ${datacenter} yet.`,
-          'Skipping the bootstrap saves time, because nodes must bootstrap one at a time.',
-          'To skip it, set `auto_bootstrap: false`, but only if all your non-system keyspaces use',
-          'NetworkTopologyStrategy (SimpleStrategy needs the bootstrap).',
-          'After the nodes have joined, add the datacenter to the keyspaces and run `nodetool rebuild`.',
+          msg`[Node|Nodes] ${bootstrapping} will bootstrap with nothing to stream,`,
+          msg`because Foretell finds no keyspace with replicas in datacenter ${datacenter}.`,
+          'To save time, set `auto_bootstrap: false`,',
+          'but only if all non-system keyspaces use NetworkTopologyStrategy.',
+          msg`After the nodes have joined, add ${datacenter} to the keyspaces and run ${code('nodetool rebuild')}.`,
         ),
         entities: [datacenter],
         relatedEntities: bootstrapping,

@@ -8,15 +8,18 @@ import { getSpanText, type Span } from '../../source/span.ts'
 import type { Fix } from '../rule.ts'
 
 /**
- * Creates a fix that replaces the text at `span` with the text at `previousSpan`. Returns no fix if either span is
- * missing.
+ * Creates a fix that replaces the text at `span` with the text at `previousSpan`. `subject` names the value in the
+ * title, such as `the seed list`. Returns no fix if either span is missing.
  */
-export function createRevertFixes(span: Span | undefined, previousSpan: Span | undefined): readonly Fix[] {
+export function createRevertFixes(
+  subject: string,
+  span: Span | undefined,
+  previousSpan: Span | undefined,
+): readonly Fix[] {
   if (!span || !previousSpan) return []
   const newText = getSpanText(previousSpan)
-  return [
-    { title: `Restore ${newText.length > 40 ? 'the old value' : newText}`, safe: false, edits: [{ span, newText }] },
-  ]
+  const title = `Change ${subject} back to ${newText.length > 40 ? 'its old value' : newText}`
+  return [{ title, safe: false, edits: [{ span, newText }] }]
 }
 
 /** Returns the span of a setting's value, or the span of the node if the setting has its default. */
@@ -29,7 +32,7 @@ export function getSettingSpan(node: Node, name: string): Span {
 /** Creates a fix that restores the old value of a setting. Returns no fix unless both revisions set it. */
 export function createSettingRevertFixes(before: Node, after: Node, name: string): readonly Fix[] {
   const [oldFact, newFact] = [getSetting(before, name), getSetting(after, name)]
-  return oldFact.kind === 'known' && newFact.kind === 'known' ? createRevertFixes(newFact.span, oldFact.span) : []
+  return oldFact.kind === 'known' && newFact.kind === 'known' ? createRevertFixes(name, newFact.span, oldFact.span) : []
 }
 
 /** Names a node at the start of a sentence. If several nodes share its file, returns a phrase that fits all of them. */

@@ -1,6 +1,6 @@
 /** Reports an edit after which a client can no longer use the cluster. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { type Client, describeClient } from '../../model/client/client.ts'
 import { listLocalDatacenters, listUsedNodes } from '../../model/client/client-routing.ts'
@@ -21,21 +21,30 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'edit that disconnects a client',
-  description: joinSentences(
-    'Reports an edit after which a client cannot connect.',
-    "This happens if the edit removes the client's last contact point or local datacenter.",
-    'It also happens if the nodes start to require TLS or a password, and the client is not configured for that.',
+  description: joinParagraphs(
+    'Reports a client that can no longer connect after an edit. The rule checks these cases:',
+    bulletList(
+      "The edit removes the client's last contact point.",
+      "The edit removes the client's local datacenter.",
+      'The nodes start to require TLS or a password, and the client is not configured for that.',
+    ),
   ),
-  rationale:
-    'An application needs its contact points only when it starts. If you remove all its contact points from the ' +
-    'cluster, the application fails at its next restart, long after the edit. The application fails immediately ' +
-    'if you remove its local datacenter. It also fails immediately if it does not use the TLS or password that ' +
-    'the nodes now require.',
-  remedy: joinSentences(
-    'First give the client the settings that it will need after the edit.',
-    'For example, set contact points and a local datacenter that will still exist, or add TLS or a password.',
-    'Restart the client.',
-    'Then apply your edit to the cluster.',
+  rationale: joinParagraphs(
+    'The application will fail. When it fails depends on the cause:',
+    bulletList(
+      'No contact point remains: at its next restart, which may be long after the edit. It needs contact points only ' +
+        'to start.',
+      'Its local datacenter is removed: immediately.',
+      'The nodes require TLS or a password that it does not use: immediately.',
+    ),
+  ),
+  remedy: joinParagraphs(
+    numberedList(
+      'Give the client the settings that it will need: contact points and a local datacenter that will still exist, ' +
+        'TLS, or a password.',
+      'Restart the client.',
+      'Apply your edit to the cluster.',
+    ),
   ),
   sources: ['Java driver: BasicLoadBalancingPolicy.computeNodeDistance', 'Java driver: ContactPoints.merge'],
   supersededBy: [{ rule: 'client/unknown-datacenter', sharing: ['file', 'datacenter'], minSeverity: 'warning' }],
@@ -114,6 +123,6 @@ function describeNewRequirement(oldNodes: readonly Node[], nodes: readonly Node[
   if (missing.length === 0) return undefined
   return joinSentences(
     msg`is not configured with ${missing}, which the nodes will require after this edit.`,
-    'Unless the application sets that in code, it will not connect. Update the client first.',
+    'It will not connect, unless the application sets this in code. Update the client first.',
   )
 }

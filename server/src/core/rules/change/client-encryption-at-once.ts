@@ -2,7 +2,7 @@
  * Reports client TLS that is turned on or off in one step, without a phase in which nodes accept both kinds of client.
  */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -15,17 +15,21 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'client encryption switched in one step',
+  title: 'client TLS turned on or off in one step',
   description:
     'Reports a node that switches client TLS from off to required, or from required to off. The edit skips the step ' +
-    'in which TLS is optional.',
+    'with `optional: true`, in which the node accepts clients with and without TLS.',
   rationale:
-    'If you turn TLS on, each restarted node rejects clients without TLS. If you turn TLS off, each restarted ' +
-    'node rejects clients with TLS. These clients lose their connections, one node after another.',
-  remedy:
-    'First set `enabled: true` and `optional: true` in client_encryption_options, so that nodes accept both kinds ' +
-    'of client. Then turn TLS on or off in the clients. Finally, set `optional: false`. If you are turning TLS off, ' +
-    'also set `enabled: false` in that last step.',
+    'Clients lose their connections as the nodes restart. If you turn TLS on, each restarted node rejects clients ' +
+    'without TLS. If you turn TLS off, it rejects clients with TLS.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Set `enabled: true` and `optional: true` in client_encryption_options. Nodes then accept clients with and ' +
+        'without TLS.',
+      'Turn TLS on or off in the clients.',
+      'Set `optional: false`. If you are turning TLS off, also set `enabled: false`.',
+    ),
+  ),
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Measured: plain clients after a restart, 3.11.19, 4.1.10 and 5.0.9',

@@ -1,6 +1,6 @@
 /** Reports a change of `native_transport_port`, after which clients that use the old port cannot connect. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -15,13 +15,18 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'changed client port',
+  title: 'changed client port (native_transport_port)',
   description: 'Reports a node whose native_transport_port changes.',
   rationale:
-    'Clients, firewalls and load balancers still use the old port. When a node restarts, a driver that has ' +
-    'learned the old port loses its connection to that node.',
-  remedy:
-    'Open the new port everywhere and configure the clients for both ports. Then restart the nodes one at a time.',
+    'Clients lose their connection to each node that restarts with the new port. Drivers, firewalls and load ' +
+    'balancers still use the old port.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Open the new port in firewalls and load balancers.',
+      'Configure the clients for both ports.',
+      'Restart the nodes one at a time.',
+    ),
+  ),
   sources: ['cassandra.yaml: native_transport_port', 'Measured: restarts of nodes, 3.11.19, 4.1.10 and 5.0.9'],
   invalid: `
 #- cluster: 1x3

@@ -1,7 +1,7 @@
 /** Reports a new compaction strategy for an existing table, which all nodes start to apply at the same time. */
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { listOptionChanges, locateSchemaChange } from './schema-messages.ts'
@@ -15,14 +15,16 @@ export default defineRule({
   appliesTo: 'production',
   title: 'new compaction strategy for an existing table',
   description: 'Reports an existing table or materialized view whose compaction class changes.',
-  rationale: joinSentences(
-    'A schema change reaches all nodes within seconds, so every replica starts to reorganize the table at the same',
-    'time. For a large table, that raises latency in all datacenters and needs extra disk space for hours.',
-  ),
-  remedy: joinSentences(
-    'For a large table, first set the new strategy on one node at a time, through the JMX attribute',
-    '`CompactionParametersJson` of the table. Run the ALTER statement after the last node has finished compacting.',
-    'A node forgets the JMX setting when it restarts.',
+  rationale:
+    'For a large table, latency rises in all datacenters, and the nodes need extra disk space for hours. A schema ' +
+    'change reaches all nodes within seconds, so all replicas recompact the table at the same time.',
+  remedy: joinParagraphs(
+    'For a large table, change one node at a time:',
+    numberedList(
+      "Set the new strategy in the table's JMX attribute `CompactionParametersJson`. A node forgets this setting " +
+        'when it restarts.',
+      'After the last node has finished compacting, run the ALTER statement.',
+    ),
   ),
   sources: ['Cassandra: ColumnFamilyStoreMBean.setCompactionParametersJson'],
   invalid: `
@@ -56,10 +58,10 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
     yield {
       ...locateSchemaChange(edit, change),
       message: joinSentences(
-        `All nodes will start to recompact ${describeSchemaObject(change)} at the same time,`,
-        `because it changes from ${oldClass}${change.before ? '' : ' (the default)'} to ${newClass}.`,
-        'If the table is large, latency and disk usage will rise on every replica.',
-        'In that case, first switch one node at a time with the JMX attribute `CompactionParametersJson`.',
+        `All nodes will recompact ${describeSchemaObject(change)} at the same time,`,
+        `because its strategy changes from ${oldClass}${change.before ? '' : ' (the default)'} to ${newClass}.`,
+        'Latency and disk usage will rise if the table is large.',
+        'For a large table, first switch one node at a time with the JMX attribute `CompactionParametersJson`.',
       ),
     }
   }

@@ -9,7 +9,7 @@ import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { getVersionSpan } from '../../changes/version-changes.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -29,25 +29,28 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'storage compatibility mode that skips UPGRADING',
-  description: joinSentences(
-    'Reports an edit that skips a step of an upgrade in a cluster of two or more nodes.',
-    'The first step is to upgrade Cassandra with storage_compatibility_mode set to the old mode, such as',
-    '`CASSANDRA_4`.',
-    'The second step is to set `UPGRADING`, and the third is to set `NONE`.',
-    'If you leave the mode unset, Cassandra 6.0 goes directly to `NONE`.',
-    'Cassandra 5.0 does the same when cass-operator or K8ssandra manages it.',
+  title: 'storage_compatibility_mode that skips an upgrade step',
+  description: joinParagraphs(
+    'Reports an edit that skips a step of a Cassandra upgrade, in a cluster of two or more nodes. There are two ' +
+      'cases:',
+    bulletList(
+      'storage_compatibility_mode changes directly from a mode such as `CASSANDRA_4` to `NONE`.',
+      'A node starts the new Cassandra version already in mode `UPGRADING` or `NONE`.',
+    ),
+    'If the setting is missing, Cassandra 6.0 uses `NONE`. So does Cassandra 5.0 under cass-operator or K8ssandra.',
   ),
-  rationale: joinSentences(
-    'After an upgrade from 4.x, change storage_compatibility_mode from `CASSANDRA_4` to `UPGRADING`, then to `NONE`.',
-    'In `UPGRADING`, a node writes the new formats to disk but stays compatible with the other nodes.',
-    'A node that goes directly to `NONE` uses features that nodes in `CASSANDRA_4` do not support.',
-    'Both `UPGRADING` and `NONE` prevent a rollback to Cassandra 4.x once a node has written a new SSTable.',
+  rationale: joinParagraphs(
+    'A node that goes directly to mode `NONE` uses features that nodes in mode `CASSANDRA_4` do not support. In mode ' +
+      '`UPGRADING`, a node writes the new formats to disk but stays compatible with those nodes.',
+    'After a node writes an SSTable in `UPGRADING` or `NONE`, you cannot roll it back to Cassandra 4.x.',
   ),
-  remedy:
-    'While you upgrade the nodes, keep storage_compatibility_mode at the mode of the old version, such as ' +
-    '`CASSANDRA_4`. Then set storage_compatibility_mode to ' +
-    '`UPGRADING` on every node and do a rolling restart. Finally, set it to `NONE` and do another rolling restart.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Upgrade all nodes with storage_compatibility_mode set for the old version, such as `CASSANDRA_4`.',
+      'When you no longer need a rollback, set it to `UPGRADING` on every node and do a rolling restart.',
+      'Set it to `NONE` and do another rolling restart.',
+    ),
+  ),
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
   invalid: `
 #- cluster: 1x2
@@ -93,7 +96,7 @@ function checkModeChange({ before, after }: BeforeAfter<Node>): Violation | unde
     message: joinSentences(
       `${describeNodeCapitalized(after)} will restart with storage_compatibility_mode NONE`,
       `and use features that nodes in mode ${oldMode} do not support.`,
-      'Revert this edit before the restart, because a new mode also prevents a rollback of the Cassandra upgrade.',
+      'Revert this edit before the restart, or you cannot roll back the Cassandra upgrade.',
       'When you no longer need a rollback, set `UPGRADING` on every node and do a rolling restart. Then set `NONE`.',
     ),
     fixes: () => [...createModeFixes(span, 'UPGRADING'), ...createSettingRevertFixes(before, after, settingName)],
@@ -110,14 +113,15 @@ function checkUpgrade({ before, after }: BeforeAfter<Node>, cluster: Cluster): V
   const span = findWrittenSpan(mode.span)
   const needsBigFormat =
     required === 'CASSANDRA_4' && knownValue(getStringSetting(after, 'sstable.selected_format')) === 'bti'
+  const defaultNote = span ? '' : ` (the ${isOperatorManaged(after) ? "Kubernetes operator's " : ''}default)`
   return {
     span: span ?? getVersionSpan(cluster, after),
     message: joinSentences(
-      `${describeNodeCapitalized(after)} will start Cassandra ${to} in mode ${mode.value}`,
-      `${span ? '' : `(the ${isOperatorManaged(after) ? "operator's " : ''}default) `}while other nodes still run ${from}.`,
+      `${describeNodeCapitalized(after)} will start Cassandra ${to} with ${settingName} ${mode.value}${defaultNote},`,
+      `but other nodes still run ${from}.`,
       `It will write SSTables that ${from} cannot read, so you cannot roll back.`,
       `Set ${code(`${settingName}: ${required}`)}${needsBigFormat ? ' and `sstable: { selected_format: big }`' : ''} for the upgrade.`,
-      'Change the mode to `UPGRADING` and then to `NONE` in later edits.',
+      'Set `UPGRADING` and then `NONE` in later edits.',
     ),
     fixes: () => createModeFixes(span, required),
   }

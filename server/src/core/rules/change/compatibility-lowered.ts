@@ -18,14 +18,13 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'storage compatibility mode lowered after new SSTables were written',
+  title: 'storage_compatibility_mode changed back to an older SSTable format',
   description:
-    'Reports a storage_compatibility_mode that changes to a mode with an older SSTable format. The node has already ' +
-    'been writing SSTables in a newer format.',
+    'Reports an edit of storage_compatibility_mode that selects an older SSTable format, such as `NONE` to ' +
+    '`CASSANDRA_4`. In Cassandra 5.0, deleting the setting also selects `CASSANDRA_4`, which is the default.',
   rationale:
-    'In mode NONE or UPGRADING, Cassandra 5.0 writes SSTables in a newer format. In mode CASSANDRA_4, the node ' +
-    'cannot read these SSTables and will not start. In 5.0, deleting the setting also selects CASSANDRA_4, ' +
-    'because that mode is the default.',
+    'The node will not start, because it cannot read its own SSTables. In mode `NONE` or `UPGRADING`, Cassandra 5.0 ' +
+    'writes a newer format that mode `CASSANDRA_4` cannot read.',
   remedy: 'Restore the previous value of storage_compatibility_mode.',
   errorMessages: ['Detected unreadable sstables …'],
   sources: [

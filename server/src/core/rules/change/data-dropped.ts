@@ -2,7 +2,7 @@
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -15,20 +15,24 @@ export default defineRule({
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'new statement that deletes existing data',
-  description:
-    'Reports a new statement that drops a keyspace, table, materialized view or column, or that truncates a ' +
-    'table. The finding is a warning if the statement drops a view, is in a cleanup script, or runs on a single ' +
-    'development node. Otherwise, it is an error. The rule ignores rollback scripts. It also ignores objects that ' +
-    'are created in the same edit.',
-  rationale: joinSentences(
-    'These statements take effect on all replicas in all datacenters at once, and no statement undoes them.',
-    'With `auto_snapshot: true`, each node keeps a snapshot of a dropped or truncated table.',
-    'No snapshot is taken for a dropped column.',
+  title: 'new DROP or TRUNCATE statement that deletes data',
+  description: joinParagraphs(
+    'Reports a new statement that truncates a table, or drops a keyspace, table, materialized view or column. The ' +
+      'rule ignores rollback scripts, and objects that the same edit creates.',
+    'The finding is normally an error. It is a warning for a dropped view, in a cleanup script, and on a single ' +
+      'development node.',
   ),
-  remedy: joinSentences(
-    'Make sure that no client uses the data, and take a backup.',
-    'Then confirm the statement with the comment `-- foretell: ignore change/data-dropped REASON` on the line above.',
+  rationale:
+    'DROP and TRUNCATE delete the data on all replicas in all datacenters, and no statement undoes them. With ' +
+    '`auto_snapshot: true`, each node keeps a snapshot of a dropped or truncated table. A dropped column gets no ' +
+    'snapshot.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Make sure that no client uses the data.',
+      'Take a backup.',
+      'To confirm the statement, add the comment `-- foretell: ignore change/data-dropped REASON` on the line above ' +
+        'it.',
+    ),
   ),
   sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: DropKeyspaceStatement'],
   invalid: `
@@ -103,7 +107,7 @@ function describeLoss(change: SchemaChange): string | undefined {
 
 function describeSnapshot({ after: cluster }: ClusterEdit, { action }: SchemaChange): string {
   if (action === 'column-dropped')
-    return 'Cassandra takes no snapshot for this, and adding the column again does not restore the values.'
+    return 'Cassandra takes no snapshot, and adding the column again does not restore the values.'
   const settings = (cluster?.nodes ?? []).map(
     node => [node, knownValue(getBooleanSetting(node, 'auto_snapshot'))] as const,
   )

@@ -7,7 +7,7 @@ import { listReplicationFactorChanges, type ReplicationFactorChange } from '../.
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
@@ -21,20 +21,29 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace replicated to a datacenter that does not have its data yet',
-  description:
-    'Reports a datacenter that is added to the replication of an existing keyspace. The finding is a warning if ' +
-    'clients in other datacenters may miss data. For example, reads at ONE or QUORUM can use the new replicas ' +
-    'while they are still empty.',
-  rationale:
-    'As soon as the replication changes, the nodes of the new datacenter are replicas, but they have no data yet. A ' +
-    'read that uses only the new replicas finds none of the existing rows. A quorum read that uses some of the new ' +
-    'replicas can miss recent writes. LOCAL_QUORUM reads in other datacenters are safe, because they never use the ' +
-    'new replicas.',
-  remedy:
-    'First switch the clients in the existing datacenters to LOCAL_QUORUM. Start the new nodes with ' +
-    '`auto_bootstrap: false`, and then alter the keyspace. Run `nodetool rebuild -- SOURCE_DC` on each new node. ' +
-    'Send clients to the new datacenter only after every rebuild has finished.',
+  title: 'keyspace that gets empty replicas in a new datacenter',
+  description: joinParagraphs(
+    'Reports a datacenter that is added to the replication of an existing keyspace.',
+    'The finding is a warning if clients in other datacenters may miss data. For example, reads at ONE or QUORUM may ' +
+      'use the new replicas before they have any data.',
+  ),
+  rationale: joinParagraphs(
+    'Reads may miss data, because the new replicas are empty until you rebuild them. The effect depends on the read:',
+    bulletList(
+      'If it uses only new replicas, it finds none of the existing rows.',
+      'If its quorum includes some new replicas, it may miss recent writes.',
+      'If it uses LOCAL_QUORUM in another datacenter, it is safe.',
+    ),
+  ),
+  remedy: joinParagraphs(
+    numberedList(
+      'Switch the clients in the existing datacenters to LOCAL_QUORUM.',
+      'Start the new nodes with `auto_bootstrap: false`.',
+      'Add the new datacenter to the keyspace.',
+      'Run `nodetool rebuild -- SOURCE_DC` on each new node.',
+      'Wait for every rebuild to finish before you send clients to the new datacenter.',
+    ),
+  ),
   sources: [
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
@@ -104,14 +113,12 @@ function describeAddition(
   const level = findAffectedLevel(pair)
   const keyspace = code(pair.after)
   const rebuild = isRebuiltByOperator(pair, datacenter)
-    ? 'Wait until the operator has rebuilt the new nodes'
+    ? 'Wait until K8ssandra has rebuilt the new nodes'
     : capitalize(describeRebuild(pair.after.cluster, source))
   const message = joinSentences(
-    msg`Keyspace ${keyspace} gets ${newRf} new [replica|replicas] in datacenter ${datacenter},`,
-    `and ${newRf === 1 ? 'that replica starts' : 'those replicas start'} empty.`,
-    level !== undefined &&
-      `Clients that read at consistency level ${level} can reach an empty replica and miss existing data.`,
-    level !== undefined && 'Before you alter the keyspace, switch the clients in every datacenter to LOCAL_QUORUM.',
+    msg`Keyspace ${keyspace} gets ${newRf} empty [replica|replicas] in datacenter ${datacenter}.`,
+    level !== undefined && `Reads at consistency level ${level} may miss existing data.`,
+    level !== undefined && 'Switch all clients to LOCAL_QUORUM before you alter the keyspace.',
     `${rebuild} before you send clients to ${datacenter}.`,
   )
   return { effect: level === undefined ? 'informs' : 'breaks-later', message }

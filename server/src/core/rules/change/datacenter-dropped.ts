@@ -6,7 +6,7 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
@@ -20,18 +20,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'keyspace removed from a datacenter that still has nodes',
-  description:
-    'Reports a keyspace that loses all its replicas in a datacenter that still has nodes. The finding is an error ' +
-    'if clients there use a local consistency level, such as LOCAL_QUORUM. Foretell reads that level from ' +
-    'foretell.yaml or from the client configuration files.',
+  description: joinParagraphs(
+    'Reports an edit that removes a datacenter from the replication of a keyspace, although that datacenter still ' +
+      'has nodes.',
+    'The finding is an error if clients there use a local consistency level, such as LOCAL_QUORUM. Foretell reads ' +
+      'their level from foretell.yaml or from the client configuration files.',
+  ),
   rationale:
-    'As soon as the replication changes, no node in that datacenter is a replica. LOCAL_ONE and LOCAL_QUORUM ' +
-    'requests from its clients fail, and requests at other consistency levels go to a remote datacenter.',
-  remedy:
-    'First move the clients to another datacenter. Run `nodetool repair --full`, so that the remaining ' +
-    'datacenters have the latest writes. Then alter the keyspace. If you are removing the whole datacenter, the ' +
-    'last step is to decommission its nodes. If a Kubernetes operator manages the nodes, do not decommission them ' +
-    'yourself. Otherwise, run `nodetool decommission` on one node at a time.',
+    'LOCAL_ONE and LOCAL_QUORUM requests fail immediately in the datacenter that loses its replicas. Requests at ' +
+    'other consistency levels go to a remote datacenter.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Move the clients to another datacenter.',
+      'Run `nodetool repair --full`, so that the remaining datacenters have the latest writes.',
+      'Remove the datacenter from the keyspace.',
+    ),
+    'If you are removing the whole datacenter, run `nodetool decommission` afterward, on one node at a time. ' +
+      'Do not run this command if a Kubernetes operator manages the nodes.',
+  ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
   supersededBy: [{ rule: 'change/keyspace-moved', sharing: 'keyspace' }],
@@ -88,18 +94,18 @@ CREATE KEYSPACE shop WITH replication =
             level === undefined
               ? joinSentences(
                   `Keyspace ${code(pair.after)} will have no replicas in datacenter ${datacenter},`,
-                  'but that datacenter still has nodes.',
-                  'First move the clients to another datacenter and run a full repair. Then change the replication.',
+                  'which still has nodes.',
+                  'Before this change, move the clients to another datacenter and run a full repair.',
                   !remainingDatacenter.nodes.every(isOperatorManaged) &&
-                    `Finally, if you are removing datacenter ${datacenter}, decommission its nodes one at a time.`,
+                    `If you are removing all of ${datacenter}, decommission its nodes afterward, one at a time.`,
                 )
               : joinSentences(
                   `All ${level} requests to keyspace ${code(pair.after)} from datacenter ${datacenter} will fail,`,
-                  'because no replica is left there. Move the clients to another datacenter first.',
-                  'Then run a full repair before you apply this change.',
+                  'because it will have no replicas there.',
+                  'Before this change, move the clients to another datacenter and run a full repair.',
                 ),
           entities: [pair.after, datacenterEntity(cluster, datacenter)],
-          fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
+          fixes: () => createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span),
         }
       }
   },

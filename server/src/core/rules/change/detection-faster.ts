@@ -16,17 +16,14 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'lowered failure detection threshold',
-  description: joinSentences(
-    'Reports an edit that sets phi_convict_threshold to a lower value than the node had before the edit.',
-    'The rule applies to clusters of two or more nodes.',
-  ),
+  title: 'lowered failure detection threshold (phi_convict_threshold)',
+  description: 'Reports an edit that lowers phi_convict_threshold, in a cluster of two or more nodes.',
   rationale:
-    'With a lower phi_convict_threshold, a node marks an unresponsive node down sooner. A short interruption of a ' +
-    'link can then cause a whole datacenter to be marked down and up again.',
+    'A short network interruption may make a whole datacenter look down. With a lower phi_convict_threshold, a node ' +
+    'marks an unresponsive node down sooner.',
   remedy:
-    'If the datacenters are far apart, set phi_convict_threshold to 12. Otherwise, restore the old value, unless ' +
-    'you need to detect failures sooner.',
+    'Restore the old phi_convict_threshold, unless you need to detect failures sooner. If your datacenters are far ' +
+    'apart, set it to 12.',
   sources: ['Cassandra: FailureDetector', 'cassandra.yaml: phi_convict_threshold'],
   invalid: `
 #- cluster: 1x3

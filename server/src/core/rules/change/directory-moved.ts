@@ -1,7 +1,7 @@
 /** Reports a changed data, commit log or hints directory. The node no longer finds the files in the old directory. */
 import { findStorageChange, keepsStorage } from '../../changes/deployment/storage-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -17,17 +17,21 @@ export default defineRule({
   versions: 'all',
   title: 'changed data, commit log or hints directory',
   description:
-    'Reports a node that stops using one of its directories. Checks data_file_directories, commitlog_directory and ' +
+    'Reports an edit that replaces or removes a path in data_file_directories, commitlog_directory or ' +
     'hints_directory.',
-  rationale:
-    'Cassandra does not move files to a new directory. Without its data, a node acts like a new node. It will not ' +
-    'start if another running node already knows its address. If no running node knows the address, the node can ' +
-    'start with no data. ' +
-    'Without its commit log, a node loses the writes that it has not flushed, unless it was shut down cleanly. ' +
-    'Hints in the old directory are never delivered.',
-  remedy:
-    'On one node at a time, run `nodetool drain`, stop the node, move the files to the new directory, and start the ' +
-    'node.',
+  rationale: joinParagraphs(
+    'The node will not find its files, because Cassandra does not move them:',
+    bulletList(
+      'Data: the node acts like a new node. If a running node knows its address, it will not start. Otherwise, it ' +
+        'may start with no data.',
+      'Commit log: writes that were not flushed are lost, unless the node was shut down cleanly.',
+      'Hints: the stored hints are never delivered.',
+    ),
+  ),
+  remedy: joinParagraphs(
+    'Work on one node at a time:',
+    numberedList('Run `nodetool drain`.', 'Stop the node.', 'Move the files to the new directory.', 'Start the node.'),
+  ),
   errorMessages: ['A node with address … already exists, cancelling join'],
   sources: [
     'cassandra.yaml: data_file_directories, commitlog_directory, hints_directory',
@@ -60,8 +64,7 @@ data_file_directories: [/srv/a, /srv/b]
           message: joinSentences(
             msg`${describeNodeCapitalized(pair.after)} will no longer use ${abandoned} (${name}).`,
             consequences[name],
-            'Run `nodetool drain` and stop the node.',
-            'Move the contents of the old directory to the new directory, and then start the node.',
+            'Run `nodetool drain`, stop the node, and move the files to the new directory before you start it again.',
           ),
           entities: [nodeSettingEntity(pair.after, name)],
           relatedEntities: [pair.after],
@@ -79,10 +82,10 @@ function isDecidedByVolumes(pair: BeforeAfter<Node>, name: string): boolean {
 
 const consequences: Readonly<Record<string, string>> = {
   data_file_directories: joinSentences(
-    'The data there will be missing. A node with no data at all counts as a new node,',
-    'and will not start while a peer that knows its address is up.',
+    'The data there will be missing.',
+    'If no data remains, the node will not start when a running node knows its address.',
   ),
-  commitlog_directory: 'Writes that are only in the old commit log will be lost unless the shutdown is clean.',
+  commitlog_directory: 'Without a clean shutdown, writes that are only in the old commit log will be lost.',
   hints_directory: 'The hints stored there will never be delivered.',
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
@@ -23,25 +23,25 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'internode encryption switched in one step',
+  title: 'internode encryption changed in one step',
   description:
-    'Reports a change of internode encryption that breaks a rolling restart. Restarted nodes and nodes with the old ' +
-    'settings cannot connect to each other.',
-  rationale: joinSentences(
-    'A node that restarts with encryption connects to its peers with TLS.',
-    'Peers that still run with the old settings reject the connection.',
-    'If the restarted node reaches no peer and is not a seed, its startup fails.',
-    'In 5.0 and later, `optional: true` in server_encryption_options prevents this failure, because the node retries',
-    'without TLS.',
-    'Before 5.0, the node does not retry, so it fails even with `optional: true`.',
+    'Reports a change of internode encryption that breaks a rolling restart, such as `internode_encryption: none` ' +
+    'directly to `all`. Restarted nodes cannot connect to nodes that still have the old settings.',
+  rationale: joinParagraphs(
+    'A restarted node may fail to start. It connects with TLS, and nodes with the old settings reject the ' +
+      'connection. If it reaches no node and is not a seed, its startup fails.',
+    'From Cassandra 5.0, `optional: true` in server_encryption_options prevents this failure, because the node ' +
+      'retries without TLS. Earlier versions do not retry.',
   ),
-  remedy: joinSentences(
-    'In 4.0 and later, edit server_encryption_options in steps, with a rolling restart after each step.',
-    '(1) Add the keystores and keep `internode_encryption: none`.',
-    '(2) Set internode_encryption to `dc`, `rack` or `all`. With `all`, also set `optional: true`.',
-    '(3) If you chose `all`, set `optional: false`.',
-    'To turn encryption off, undo the steps in reverse order.',
-    'In 3.11, plan a shutdown of the whole cluster instead.',
+  remedy: joinParagraphs(
+    'From Cassandra 4.0, edit server_encryption_options in steps, with a rolling restart after each step:',
+    numberedList(
+      'Add the keystores and keep `internode_encryption: none`.',
+      'Set internode_encryption to `dc`, `rack` or `all`. With `all`, also set `optional: true`.',
+      'If you chose `all`, set `optional: false`.',
+    ),
+    'To turn encryption off, undo these steps in reverse order.',
+    'In Cassandra 3.11, plan a shutdown of the whole cluster instead.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
@@ -102,16 +102,15 @@ server_encryption_options:
       yield {
         span: getSettingSpan(after, settingName),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} may fail to start after this change of internode encryption,`,
-          'because it may reach no peer during the rolling restart.',
+          `${describeNodeCapitalized(after)} may fail to start during the rolling restart.`,
           describeConflict(oldTls, newTls),
           isBeforeVersion4
-            ? 'Before 4.0 there is no rolling procedure, so stop all nodes for this change.'
+            ? 'Stop all nodes for this change, because a rolling change needs Cassandra 4.0 or later.'
             : describeRollout(newTls, oldTls.mode, before),
           !isBeforeVersion4 &&
             [oldTls.mode, newTls.mode].includes('none') &&
             after.deployment?.kind === 'k8ssandra' &&
-            'While internode_encryption is `none`, the operator mounts no keystore, so mount it yourself with `extraVolumes`.',
+            'With `internode_encryption: none`, K8ssandra mounts no keystore. Mount it yourself with `extraVolumes`.',
         ),
         entities: [nodeSettingEntity(after, 'server_encryption_options')],
         relatedEntities: [after],
@@ -122,10 +121,10 @@ server_encryption_options:
 
 function describeConflict(oldTls: TlsSupport, newTls: TlsSupport): string {
   const describeKind = ({ initiatesTls }: TlsSupport) => (initiatesTls ? 'with TLS' : 'without TLS')
-  const oldNodes = 'nodes that still run with the old settings'
+  const oldNodes = 'nodes with the old internode encryption settings'
   return canAccept(oldTls, newTls)
     ? `It will reject ${oldNodes}, because they connect ${describeKind(oldTls)}.`
-    : `It will connect ${describeKind(newTls)}, and ${oldNodes} will reject the connection.`
+    : `It will connect ${describeKind(newTls)}, and ${oldNodes} will reject it.`
 }
 
 function describeRollout({ initiatesTls, mode }: TlsSupport, oldMode: TlsSupport['mode'], before: Node): string {
@@ -139,7 +138,7 @@ function describeRollout({ initiatesTls, mode }: TlsSupport, oldMode: TlsSupport
     (mode === 'all' || mode === 'none') && 'set `optional: false`',
   ].filter(step => step !== false)
   return joinSentences(
-    `Use ${steps.length === 3 ? 'three' : 'two'} steps, with a rolling restart after each step.`,
+    `Use ${steps.length === 3 ? 'three' : 'two'} steps, each with a rolling restart.`,
     ...steps.map((step, index) => `${['First', 'Second,', 'Third,'][index]} ${step}.`),
   )
 }

@@ -12,18 +12,15 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'image tag without a version',
-  description: joinSentences(
-    'Reports an existing node whose image changes to `latest` or to no tag.',
-    'Also reports the opposite change, such as `latest` to `4.1`, because that may be a downgrade.',
-  ),
-  rationale: joinSentences(
-    'The tag `latest` moves to each new major version.',
-    'A node then upgrades the next time that its image is pulled.',
-    'This upgrade is unplanned, so no snapshot is taken first and the nodes upgrade in any order.',
-    'You may be unable to roll back.',
-  ),
-  remedy: 'Use a tag with the version that the nodes run. `nodetool version` shows it. Upgrade in a separate edit.',
+  title: 'Cassandra image tag without a version',
+  description:
+    'Reports an existing node whose image tag is removed or changed to `latest`. Also reports the opposite change, ' +
+    'such as `latest` to `4.1`, because that may be a downgrade.',
+  rationale:
+    'A node may get a new major version whenever its image is pulled, because `latest` follows the newest Cassandra. ' +
+    'The nodes then upgrade in any order and without a snapshot. You may be unable to roll back.',
+  remedy:
+    'Set the image tag to the version that the nodes run, which `nodetool version` shows. Upgrade in a separate edit.',
   sources: ['Cassandra: MessagingService.accept_messaging', 'Docker Official Images: cassandra, supported tags'],
   invalid: `
 #- compose.yaml
@@ -102,6 +99,7 @@ function describeFloatingTag({ version, deployed }: Node, after: Node): string {
     'because the tag has no version.',
     intermediate !== undefined &&
       `That version cannot communicate with ${version.series}, so the cluster must be upgraded to ${intermediate} first.`,
-    `Restore ${deployed?.version ? `version ${code(deployed.version.value)}` : 'the old tag'}, or set the tag to another version.`,
+    `Restore ${deployed?.version ? `version ${code(deployed.version.value)}` : 'the old tag'},`,
+    'or choose another tag with a version.',
   )
 }

@@ -3,7 +3,7 @@ import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { listOptionChanges, locateSchemaChange } from './schema-messages.ts'
 
@@ -16,15 +16,16 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'lowered gc_grace_seconds',
   description: 'Reports an existing table or materialized view whose gc_grace_seconds is lowered.',
-  rationale: joinSentences(
-    'The new value also applies to existing tombstones.',
-    'The next compaction can purge all tombstones that are older than the new value.',
-    'If a replica has missed one of these deletions, the deleted data comes back.',
+  rationale:
+    'Deleted data may come back. The new gc_grace_seconds also applies to existing tombstones, so the next ' +
+    'compaction may purge the older ones. A replica that missed one of those deletions then brings the data back.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Run a full repair of the table right before the change.',
+      'After the change, keep the repair interval plus the repair duration below gc_grace_seconds.',
+    ),
+    'If the data only expires by TTL and is never deleted or overwritten, you can skip both steps.',
   ),
-  remedy:
-    'Run a full repair of the table right before the change. From then on, keep the repair interval plus the ' +
-    'repair duration below gc_grace_seconds. You can skip both steps if the data only expires by TTL and is never ' +
-    'deleted or overwritten.',
   sources: ['Cassandra: ColumnFamilyStore.gcBefore'],
   invalid: `
 #- cluster: 1x3
@@ -61,9 +62,8 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
     yield {
       ...locateSchemaChange(edit, change),
       message: joinSentences(
-        `Deleted data can come back in ${describeSchemaObject(change)},`,
+        `Deleted data may come back in ${describeSchemaObject(change)},`,
         `because gc_grace_seconds goes from ${oldPeriod}${change.before ? '' : ' (the default)'} to ${newPeriod}.`,
-        'Existing tombstones can then be purged before every replica has them.',
         `Run ${repair} on every node right before this change.`,
         newSeconds > 0
           ? `After the change, keep the repair interval plus the repair duration below ${newPeriod}.`

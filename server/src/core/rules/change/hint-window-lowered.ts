@@ -17,14 +17,14 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'shortened hint window',
+  title: 'shortened hint window (max_hint_window)',
   description: 'Reports a node whose max_hint_window is lowered.',
   rationale:
-    'A node that is down for longer than max_hint_window misses some writes, and only a repair restores them all. ' +
-    'With a shorter window, shorter outages need a repair.',
+    'With a lower max_hint_window, shorter outages need a repair. A node that is down for longer than ' +
+    'max_hint_window misses writes that only a repair restores.',
   remedy:
-    'Repair nodes after any outage that is longer than the new window, or keep the longer window. `nodetool ' +
-    'setmaxhintwindow` changes the window without a restart.',
+    'Keep the old max_hint_window, or repair each node that is down for longer than the new value. ' +
+    '`nodetool setmaxhintwindow` changes the value without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
   supersededBy: [{ rule: 'hints/outlived-by-outage', sharing: 'setting' }],
   invalid: `
@@ -50,7 +50,7 @@ max_hint_window: 180m
         message: joinSentences(
           `${describeNodeCapitalized(after)} will store hints for ${formatDuration(newWindow)}`,
           `instead of ${formatDuration(oldWindow)}.`,
-          'A node that is down for longer than the new window will need a repair.',
+          `A node that is down for longer than ${formatDuration(newWindow)} will need a repair.`,
         ),
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],

@@ -5,7 +5,7 @@ import { listOverriddenNodes } from '../../changes/deployment/operator-changes.t
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { claimedDatacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
@@ -23,15 +23,18 @@ export default defineRule({
   title: 'edit with no effect on an existing node',
   description:
     'Reports an edit of a setting that a node uses only when it first joins the cluster, such as initial_token.',
-  rationale:
-    'A node chooses its tokens when it joins, and saves them. initial_token and the allocate_tokens_for_… settings ' +
-    'affect only new nodes. In Cassandra 6.0, a node also keeps its original datacenter, rack and number of ' +
-    'tokens.',
-  remedy: joinSentences(
-    'If the new value is only for future nodes, keep the edit.',
-    'If an existing node must use the new value, keep the edit, decommission that node, and add it again as a new',
-    'node.',
-    'If no node needs the new value, revert the edit.',
+  rationale: joinParagraphs(
+    'The edit will not change existing nodes. A node chooses its tokens when it joins, so initial_token and the ' +
+      'allocate_tokens_for_… settings affect only new nodes.',
+    'In Cassandra 6.0, a node also keeps its original datacenter, rack and number of tokens.',
+  ),
+  remedy: joinParagraphs(
+    'Decide which nodes need the new value:',
+    bulletList(
+      'Only future nodes: keep the edit.',
+      'An existing node: keep the edit, decommission that node, and add it again as a new node.',
+      'No node: revert the edit.',
+    ),
   ),
   sources: [
     'Cassandra: StorageService (Using saved tokens)',

@@ -3,7 +3,7 @@ import { listOverriddenNodes } from '../../changes/deployment/operator-changes.t
 import { findEditedSpan } from '../../changes/edited-span.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
@@ -22,20 +22,20 @@ export default defineRule({
   description:
     'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +
     'After the change, the node will not start, or will start without its data.',
-  rationale: joinSentences(
-    'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins.',
-    'If you later change one of these values in its configuration, the node usually will not start.',
-    'In Cassandra 5.0, a node with a changed partitioner does start, but it skips all its SSTables and acts as a new,',
-    'empty node.',
-    'In 6.0, a node starts with its saved datacenter, rack and number of tokens, even if you have edited those three',
-    'values.',
+  rationale: joinParagraphs(
+    'The node usually will not start. It saved its cluster name, partitioner, number of tokens, datacenter and rack ' +
+      'when it joined, and checks them at every start. There are two exceptions:',
+    bulletList(
+      'Cassandra 5.0: with a changed partitioner, the node skips all its SSTables and starts as a new, empty node.',
+      'Cassandra 6.0: the node ignores edits of its datacenter, rack and number of tokens, and starts with the saved ' +
+        'values.',
+    ),
   ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'Restore the old value.',
-    'To change the number of tokens, the datacenter or the rack, you need new nodes.',
-    'Either add a new datacenter, or decommission one node at a time and add it again as a new node.',
-    'You cannot change cluster_name or partitioner in this way, because nodes ignore each other if these settings',
-    'differ.',
+    'To change the number of tokens, datacenter or rack, you need new nodes. Add a new datacenter, or decommission ' +
+      'one node at a time and add it again as a new node.',
+    'This does not work for cluster_name or partitioner. Nodes ignore each other if those settings differ.',
   ),
   errorMessages: [
     'Saved cluster name … != configured name …',
@@ -146,7 +146,8 @@ function describeConflict(node: Node, { fact, saved, configured, span, reaction 
 }
 
 function createFixes(node: Node, { fact, saved, span, previousSpan }: SavedStateConflict): readonly Fix[] {
-  if (span) return createRevertFixes(span, previousSpan)
+  if (span)
+    return createRevertFixes(fact === 'datacenter' || fact === 'rack' ? `the ${fact}` : fact, span, previousSpan)
   if (fact !== 'num_tokens' || !node.yaml?.root) return []
   const line = `num_tokens: ${saved}`
   return [{ title: `Set num_tokens to ${saved}`, safe: false, edits: [appendLines(node.yaml.root.span, line)] }]

@@ -16,8 +16,8 @@ export default defineRule({
   title: 'new node in its own seed list',
   description: 'Reports a node that is added to an existing datacenter and lists itself as a seed.',
   rationale:
-    'A node in its own seed list does not bootstrap. It owns its token ranges immediately, and answers reads for ' +
-    'them without having the data.',
+    'The new node will answer reads without having the data. A node in its own seed list skips the bootstrap, and ' +
+    'owns its token ranges immediately.',
   remedy: 'Remove the node from its own seed list until it has joined. After that, any node can list it as a seed.',
   errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node'],
   sources: ['Cassandra: StorageService.shouldBootstrap', 'Cassandra: DatabaseDescriptor.getSeeds'],

@@ -2,7 +2,7 @@
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { createRevertFixes, describeRebuild } from './change-messages.ts'
 
@@ -13,19 +13,24 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'replication change that drops every existing replica of a keyspace',
-  description: 'Reports an edit that takes a keyspace out of every datacenter that has its data.',
-  rationale: joinSentences(
-    'When you change the replication of a keyspace, Cassandra does not copy any data to the new replicas.',
-    'If the change drops every existing replica, reads find none of the existing rows.',
-    'A rebuild or repair cannot help, because both copy data only from the new, empty replicas.',
+  description:
+    'Reports an edit that removes every datacenter with existing data from the replication of a keyspace. An example ' +
+    "is replacing `'dc1': 3` with `'dc2': 3`.",
+  rationale: joinParagraphs(
+    'Reads will find none of the existing rows, because a replication change copies no data to the new replicas. A ' +
+      'rebuild or repair cannot help, because both read only from the new, empty replicas.',
     'A cleanup or decommission of the old nodes then deletes the only copy of the data.',
   ),
-  remedy: joinSentences(
-    'Use two edits.',
-    'In the first edit, add the new datacenter to the keyspace and keep the old one.',
-    'Then rebuild the new nodes from the old datacenter, move the clients and run a full repair.',
-    'In the second edit, remove the old datacenter from the keyspace.',
-    'If you have already moved the keyspace in one step, restore the old replication before any cleanup.',
+  remedy: joinParagraphs(
+    'If you have already applied the change, restore the old replication before any cleanup.',
+    'To move a keyspace safely:',
+    numberedList(
+      'Add the new datacenter to the keyspace, and keep the old one.',
+      'Rebuild the new nodes from the old datacenter.',
+      'Move the clients to the new datacenter.',
+      'Run a full repair.',
+      'In a second edit, remove the old datacenter from the keyspace.',
+    ),
   ),
   errorMessages: ['Unable to find sufficient sources for streaming range …'],
   sources: ['Cassandra: AlterKeyspaceStatement'],
@@ -64,15 +69,15 @@ function* checkEdit({ keyspaces, after: cluster }: ClusterEdit): Iterable<Violat
         msg`because this edit removes [datacenter|datacenters] ${oldNames} from its replication.`,
         newNames.length > 0
           ? joinSentences(
-              msg`The new replicas in ${newNames} will be empty, and a rebuild will find no source.`,
-              msg`Instead, keep ${oldNames} in the replication when you add ${newNames}.`,
+              'The new replicas will be empty, and a rebuild will find no source.',
+              msg`Instead, keep ${oldNames} when you add ${newNames}.`,
               `Then ${describeRebuild(cluster, oldNames[0]!)}.`,
               msg`Remove ${oldNames} in a later edit.`,
             )
           : 'Restore the old replication.',
       ),
       entities: [pair.after],
-      fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
+      fixes: () => createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span),
     }
   }
 }

@@ -10,14 +10,14 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace removed from the files',
-  description: 'Reports a keyspace whose definition was deleted from the files, without a `DROP KEYSPACE` statement.',
+  title: 'keyspace definition deleted without DROP KEYSPACE',
+  description:
+    'Reports a `CREATE KEYSPACE` statement that is deleted from your files, without a `DROP KEYSPACE` statement.',
   rationale:
-    'Deleting a CREATE KEYSPACE statement from the files changes nothing in the cluster. The keyspace and its data ' +
-    'remain, but the files no longer show that they exist.',
+    'The keyspace and its data stay in the cluster, but your files no longer show them. Deleting a `CREATE KEYSPACE` ' +
+    'statement from a file changes nothing in the cluster.',
   remedy:
-    'Run `DROP KEYSPACE` if you want to delete the keyspace and its data. Otherwise, keep its definition in the ' +
-    'files.',
+    'To delete the keyspace and its data, run `DROP KEYSPACE`. Otherwise, restore its `CREATE KEYSPACE` statement.',
   sources: ['Cassandra: DropKeyspaceStatement'],
   invalid: `
 #- cluster: 1x3
@@ -48,7 +48,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
     yield {
       span: keyspace.nameSpan,
       message: joinSentences(
-        `Keyspace ${code(keyspace)} is no longer defined in the files, but it stays in the cluster with its data.`,
+        `Keyspace ${code(keyspace)} is no longer defined in your files, but it stays in the cluster with its data.`,
         'If you want to delete it, add a `DROP KEYSPACE` statement.',
       ),
       entities: [edit.after ?? keyspace],

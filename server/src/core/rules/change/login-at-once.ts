@@ -2,7 +2,7 @@
  * Reports an edit that enables authentication, so that each node rejects clients without credentials once it restarts.
  */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -20,13 +20,18 @@ export default defineRule({
   title: 'authentication enabled in one step',
   description: 'Reports a node whose authenticator changes from AllowAllAuthenticator to another class.',
   rationale:
-    'After its restart, each node rejects clients that send no credentials. Cassandra reads the credentials from ' +
-    'keyspace `system_auth`, so logins fail while the replicas of that keyspace are down.',
-  remedy:
-    'First replicate `system_auth` to every datacenter and repair it. Enable the authenticator on one node that ' +
-    'no client uses, and create the roles there. Configure all clients with credentials. Nodes that still use ' +
-    'AllowAllAuthenticator ignore the credentials. Then enable the authenticator on the other nodes, one at a ' +
-    'time. Enable the authorizer last.',
+    'After its restart, each node rejects clients that send no credentials. Logins also fail when the replicas of ' +
+    'keyspace `system_auth` are down, because the credentials are stored there.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Replicate `system_auth` to every datacenter and repair it.',
+      'Enable the authenticator on one node that no client uses.',
+      'Create the roles on that node.',
+      'Give all clients their credentials. Nodes that still use AllowAllAuthenticator ignore them.',
+      'Enable the authenticator on the other nodes, one at a time.',
+      'Enable the authorizer.',
+    ),
+  ),
   sources: [
     'Cassandra: PasswordAuthenticator',
     'Measured: clients without a password after a restart, 3.11.19, 4.1.10 and 5.0.9',
@@ -52,12 +57,10 @@ authenticator: AllowAllAuthenticator
       yield {
         span: getSettingSpan(after, 'authenticator'),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} will reject clients without credentials after its restart,`,
-          'because this edit enables authentication.',
-          'Finish three steps before you roll out the edit.',
-          '(1) Replicate keyspace `system_auth` to every datacenter and repair it.',
-          '(2) Choose any node that no client uses, enable authentication only there, and create the roles.',
-          '(3) Give all clients their credentials.',
+          `${describeNodeCapitalized(after)} will reject clients without credentials after its restart.`,
+          'Before you roll out this edit, replicate keyspace `system_auth` to every datacenter and repair it.',
+          'Next, enable authentication on one node that no client uses, and create the roles there.',
+          'Then give all clients their credentials.',
         ),
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],

@@ -6,7 +6,7 @@
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSize } from '../../changes/list-changes.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -20,14 +20,18 @@ export default defineRule({
   versions: 'all',
   title: 'new node in an existing datacenter',
   description: 'Reports nodes that are added to an existing datacenter and do not set `auto_bootstrap: false`.',
-  rationale:
-    'A new node streams its share of the data while it bootstraps. In 3.11 to 5.0, a second new node will not start ' +
-    'while the first one is still bootstrapping. Until you run a cleanup, the existing nodes keep the data that ' +
-    'they no longer own.',
-  remedy:
-    'Start the new nodes one at a time. After all of them have joined, run `nodetool cleanup` on every node of ' +
-    'the datacenter except the one that joined last. K8ssandra and cass-operator start the nodes themselves, and ' +
-    'by default also run the cleanup.',
+  rationale: joinParagraphs(
+    'A new node streams its share of the data during its bootstrap. The existing nodes keep their old copy of that ' +
+      'data until you run a cleanup.',
+    'In Cassandra 3.11 to 5.0, a second new node will not start until the first one has finished its bootstrap.',
+  ),
+  remedy: joinParagraphs(
+    numberedList(
+      'Start the new nodes one at a time, and wait until all have joined.',
+      'Run `nodetool cleanup` on every node of the datacenter, except the node that joined last.',
+    ),
+    'K8ssandra and cass-operator start the nodes themselves, and by default also run the cleanup.',
+  ),
   errorMessages: ['Other bootstrapping/leaving/moving nodes detected'],
   sources: [
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
@@ -71,7 +75,10 @@ cluster_name: prod
 function describeJoin(datacenter: string, joining: readonly Node[]): string {
   const takeover = msg`[Node|Nodes] ${joining} will join datacenter ${datacenter} and take over part of its data.`
   if (joining.every(isOperatorManaged))
-    return joinSentences(takeover, 'The operator starts new nodes itself, and by default runs a cleanup afterward.')
+    return joinSentences(
+      takeover,
+      'The Kubernetes operator starts new nodes itself, and by default runs a cleanup afterward.',
+    )
   return joinSentences(
     takeover,
     joining.length > 1 && 'Start them one at a time.',

@@ -6,7 +6,7 @@ import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSize } from '../../changes/list-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -19,17 +19,22 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'node removed from the files',
+  title: 'node removed from the configuration files',
   description:
-    'Reports nodes that the edit removes from the configuration files. If a Kubernetes operator scales down a ' +
-    'datacenter, the finding is informational, because the operator decommissions the nodes itself.',
+    'Reports nodes that an edit removes from the configuration files. If you lower the size of a datacenter under ' +
+    'K8ssandra or cass-operator, the finding is only informational.',
   rationale:
-    'A node stays in the ring until it is decommissioned. If it is only shut down, the other nodes mark it down and ' +
-    'still count it as a replica. Shutting down several nodes at once can leave too few replicas for a quorum.',
-  remedy:
-    'Work on one node at a time. Run `nodetool decommission` and wait until it finishes. Then remove the node ' +
-    'from the configuration files. For a dead node, use `nodetool removenode` instead. K8ssandra and ' +
-    'cass-operator decommission nodes themselves when you lower the size of a datacenter.',
+    'If you only shut a node down, it stays in the ring and still counts as a replica until it is decommissioned. ' +
+    'With several nodes down, too few replicas may remain for a quorum.',
+  remedy: joinParagraphs(
+    'If K8ssandra or cass-operator manages the nodes, lower the size of the datacenter. The Kubernetes operator then ' +
+      'decommissions them.',
+    'Otherwise, work on one node at a time:',
+    numberedList(
+      'Run `nodetool decommission` and wait until it finishes. For a dead node, use `nodetool removenode` instead.',
+      'Remove the node from the configuration files.',
+    ),
+  ),
   sources: ['Cassandra: StorageService.decommission', 'Cassandra: NodeTool'],
   invalid: `
 #- cluster: 1x4
@@ -52,7 +57,7 @@ apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
 metadata: { name: east }
 spec: { clusterName: orders, serverVersion: 4.1.8, size: 3 }
-#                                                        ^ info[change/nodes-removed]: The operator will decommission
+#                                                        ^ info[change/nodes-removed]: The Kubernetes operator will decommission
 `,
   ],
   valid: `
@@ -88,7 +93,7 @@ function describeOperatorRemoval(
 ): Required<Pick<Violation, 'effect' | 'message'>> {
   if (after.datacenters.some(({ name }) => name === datacenter)) {
     const message = joinSentences(
-      msg`The operator will decommission [node|nodes] ${nodes}${nodes.length > 1 && ', one at a time'}.`,
+      msg`The Kubernetes operator will decommission [node|nodes] ${nodes}${nodes.length > 1 && ', one at a time'}.`,
       'Do not run `nodetool decommission` yourself.',
     )
     return { effect: 'informs', message }
@@ -98,9 +103,13 @@ function describeOperatorRemoval(
   )
   const message = joinSentences(
     blocking.length > 0
-      ? msg`The operator will not remove datacenter ${datacenter} while [keyspace|keyspaces] ${blocking.map(code)} [has|have] replicas there.`
-      : `The operator will decommission datacenter ${datacenter} and delete its data volumes.`,
-    'First move its clients away, run a full repair, and remove it from the replication of your keyspaces.',
+      ? joinSentences(
+          `The Kubernetes operator will not remove datacenter ${datacenter},`,
+          msg`because [keyspace|keyspaces] ${blocking.map(code)} still [has|have] replicas there.`,
+        )
+      : `The Kubernetes operator will decommission datacenter ${datacenter} and delete its data volumes.`,
+    'First move the clients to another datacenter and run a full repair.',
+    `Then remove ${datacenter} from your keyspaces.`,
     'Do not run `nodetool decommission` yourself.',
   )
   return { effect: 'breaks-later', message }
@@ -118,7 +127,7 @@ function describeManualRemoval(change: ChangedCluster): string {
     affectedKeyspace !== undefined &&
       `If you only shut ${removed.length > 1 ? 'them' : 'it'} down, ` +
         `keyspace ${code(affectedKeyspace)} may lose quorum.`,
-    removesAllSeeds && 'No seed will be left, so add other nodes to every seed list first.',
+    removesAllSeeds && 'No seed will remain, so add other nodes to every seed list first.',
     removedDatacenters.length > 0 &&
       joinSentences(
         'Before you decommission, run a full repair',
@@ -128,7 +137,7 @@ function describeManualRemoval(change: ChangedCluster): string {
       ? 'Run `nodetool decommission` on one node at a time.'
       : msg`Run ${code('nodetool decommission')} on ${removed}.`,
     removed.some(({ deployed }) => deployed?.container?.statefulSet) &&
-      'Do that before you apply this edit, because Kubernetes only deletes the pods.',
+      'Decommission before you apply this edit, because Kubernetes only deletes the pods.',
   )
 }
 

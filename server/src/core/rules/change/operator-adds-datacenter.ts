@@ -3,7 +3,7 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { ManagedDatacenter } from '../../changes/deployment/match-operators.ts'
 import { listOperatorChanges } from '../../changes/deployment/operator-changes.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { locateOperatorChange } from './operator-messages.ts'
@@ -17,20 +17,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'new datacenter in a K8ssandraCluster',
-  description: joinSentences(
-    'Reports a datacenter that is added to an existing K8ssandraCluster.',
-    `The finding is a warning if the annotation ${annotation} is present but leaves out a keyspace.`,
-    'It is also a warning if reads can use the new, empty replicas, for example at QUORUM.',
+  description: joinParagraphs(
+    'Reports a datacenter that is added to an existing K8ssandraCluster. The finding is a warning in two cases:',
+    bulletList(
+      `The annotation ${annotation} is present, but a keyspace is missing from it.`,
+      'Reads may use the new, empty replicas, for example at QUORUM.',
+    ),
   ),
-  rationale: joinSentences(
-    'The operator starts the nodes, replicates the system keyspaces to them, and rebuilds them.',
-    `It changes your own keyspaces only if you add the annotation ${annotation}.`,
-    'That annotation must list all your keyspaces, or the operator stops with an error.',
-  ),
-  remedy: joinSentences(
-    `Add the annotation ${annotation} to the K8ssandraCluster in the edit that adds the datacenter.`,
-    'In the annotation, give every keyspace a replication factor, such as `{"west": {"shop": 3, "audit": 0}}`.',
-    'Until the rebuild is done, keep the clients in the old datacenters and use LOCAL_QUORUM or LOCAL_ONE.',
+  rationale:
+    'By default, K8ssandra replicates only the system keyspaces to a new datacenter. It also alters and rebuilds ' +
+    `your own keyspaces if you add the annotation ${annotation}. If that annotation omits a keyspace, K8ssandra ` +
+    'stops with an error.',
+  remedy: joinParagraphs(
+    `In the edit that adds the datacenter, add the annotation ${annotation} to the K8ssandraCluster. Give every ` +
+      `keyspace a replication factor in it, such as ${code('{"west": {"shop": 3, "audit": 0}}')}.`,
+    'Until the rebuild is done, keep the clients in the old datacenters, with LOCAL_QUORUM or LOCAL_ONE.',
   ),
   errorMessages: ['the k8ssandra.io/dc-replication annotation must include all user keyspaces for each specified DC'],
   sources: ['k8ssandra-operator: updateUserKeyspacesReplication, reconcileDcRebuild'],
@@ -111,8 +112,8 @@ function describeAddition(
 ): Required<Pick<Violation, 'effect' | 'message'>> {
   if (!requestedReplication) {
     const message = joinSentences(
-      `The operator will start datacenter ${datacenter}, but replicate only the system keyspaces to it.`,
-      `To have the operator alter and rebuild your keyspaces too, add the annotation ${annotation} in this edit.`,
+      `K8ssandra will start datacenter ${datacenter}, but replicate only the system keyspaces to it.`,
+      `To replicate and rebuild your own keyspaces too, add the annotation ${annotation} in this edit.`,
     )
     return { effect: 'informs', message }
   }
@@ -122,8 +123,8 @@ function describeAddition(
     const message = joinSentences(
       `K8ssandra will stop with an error before it rebuilds datacenter ${datacenter},`,
       msg`because the annotation ${annotation} leaves out [keyspace|keyspaces] ${missing.map(code)}.`,
-      'In that annotation, give every keyspace a replication factor (RF) for the new datacenter.',
-      'Use RF 0 for a keyspace that needs no replicas there.',
+      'List every keyspace in that annotation.',
+      `Use replication factor 0 for a keyspace that needs no replicas in ${datacenter}.`,
     )
     return { effect: 'breaks-later', message }
   }
@@ -136,11 +137,11 @@ function describeAddition(
         kinds.includes('read') && !isLocalLevel(level) && level !== 'EACH_QUORUM' && level !== 'ALL',
     )?.level
   const message = joinSentences(
-    level !== undefined &&
-      `Reads at ${level} may miss data until datacenter ${datacenter} is rebuilt, so switch the clients to LOCAL_QUORUM first.`,
-    `The operator will start datacenter ${datacenter},`,
+    level !== undefined && `Reads at ${level} may miss data until datacenter ${datacenter} is rebuilt.`,
+    level !== undefined && 'Switch the clients to LOCAL_QUORUM first.',
+    `K8ssandra will start datacenter ${datacenter},`,
     msg`add it to ${replicated.length > 0 ? msg`[keyspace|keyspaces] ${replicated.map(code)}` : 'the system keyspaces'}, and rebuild its nodes.`,
-    'Do not send clients there before its rebuild task has finished.',
+    `Wait for the rebuild task to finish before you send clients to ${datacenter}.`,
   )
   return { effect: level === undefined ? 'informs' : 'breaks-later', message }
 }

@@ -1,7 +1,7 @@
 /** Reports an operator resource that is renamed or deleted. The operator deletes the volumes of a deleted resource. */
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listOperatorChanges, type OperatorChange } from '../../changes/deployment/operator-changes.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { locateOperatorChange } from './operator-messages.ts'
 
@@ -14,25 +14,26 @@ export default defineRule({
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'renamed or deleted operator resource',
-  description: joinSentences(
-    'Reports a K8ssandraCluster or CassandraDatacenter that is renamed, moved to another namespace or deleted from',
-    'the files.',
-    'A new name or namespace is an error.',
-    'A deletion is a warning.',
+  title: 'renamed or deleted K8ssandraCluster or CassandraDatacenter',
+  description:
+    'Reports a K8ssandraCluster or CassandraDatacenter that is renamed, moved to another namespace or deleted from ' +
+    'your files. A new name or namespace is an error. A deletion is a warning.',
+  rationale: joinParagraphs(
+    'When the resource is deleted, the Kubernetes operator deletes its pods and, by default, their data volumes. By ' +
+      'default, it does not decommission the nodes of a CassandraDatacenter first.',
+    'A rename has the same risk. It creates a second resource, and tools such as Argo CD, Flux and Helm may delete ' +
+      'the old one.',
   ),
-  rationale: joinSentences(
-    'Kubernetes cannot rename a resource.',
-    'A new name creates a second resource, and tools such as Argo CD, Flux and Helm can delete the old one.',
-    'The operator then deletes the old pods and, by default, their PersistentVolumeClaims.',
-    'By default, the operator does not decommission the nodes of a deleted CassandraDatacenter.',
-  ),
-  remedy: joinSentences(
+  remedy: joinParagraphs(
     'If you changed the name or namespace, restore it.',
-    'If you want to remove one CassandraDatacenter from a cluster, first move its clients to another datacenter',
-    'and run a full repair. Next, remove the datacenter from the replication of every keyspace.',
-    'Then add the annotation',
-    `${code(decommissionAnnotation)} to the resource and apply that change. Delete the resource in a later edit.`,
+    'To remove one CassandraDatacenter from a cluster:',
+    numberedList(
+      'Move its clients to another datacenter.',
+      'Run a full repair.',
+      'Remove the datacenter from the replication of every keyspace.',
+      `Add the annotation ${code(decommissionAnnotation)} to the resource, and apply that change.`,
+      'Delete the resource in a later edit.',
+    ),
   ),
   sources: ['cass-operator: ProcessDeletion', 'k8ssandra-operator: checkDeletion'],
   invalid: `
@@ -99,11 +100,11 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       message: isReplaced
         ? joinSentences(
             `Changing the ${change.key} creates a second resource, which will not get the data of ${resource}.`,
-            `Once the old resource is deleted or pruned, ${describeDeletion(change)}.`,
+            `When the old resource is deleted or pruned, ${describeDeletion(change)}.`,
             `Restore the ${change.key} ${code(change.before!)}.`,
           )
         : joinSentences(
-            `${resource} is no longer in the files. Once it is deleted or pruned, ${describeDeletion(change)}.`,
+            `${resource} is no longer in your files. When it is deleted or pruned, ${describeDeletion(change)}.`,
             edit.after && kind === 'CassandraDatacenter' ? describeDatacenterRemoval(change) : 'Take a backup first.',
           ),
     }
@@ -112,13 +113,16 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
 
 function describeDeletion({ datacenter: { before } }: OperatorChange): string {
   const keepsClaims = before.annotations.get(deleteClaimsAnnotation)?.value === 'false'
-  return `the operator will delete its pods${keepsClaims ? '' : ' and their data volumes'}`
+  return `the Kubernetes operator will delete its pods${keepsClaims ? '' : ' and their data volumes'}`
 }
 
 function describeDatacenterRemoval({ datacenter: { before } }: OperatorChange): string {
   return joinSentences(
-    !before.annotations.has(decommissionAnnotation) &&
-      `Its nodes will stay in the ring as down, unless you first apply the annotation ${code(decommissionAnnotation)}.`,
     `Before you delete it, run a full repair and remove datacenter ${before.datacenter} from every keyspace.`,
+    !before.annotations.has(decommissionAnnotation) &&
+      joinSentences(
+        `Also apply the annotation ${code(decommissionAnnotation)} before the deletion,`,
+        'or its nodes will stay in the ring as down.',
+      ),
   )
 }

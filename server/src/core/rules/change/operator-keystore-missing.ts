@@ -1,6 +1,6 @@
 /** Reports an edit after which K8ssandra no longer mounts the keystore that Cassandra opens at startup. */
 import { listSettingChanges } from '../../changes/setting-changes.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -19,24 +19,20 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'internode TLS keystore that K8ssandra does not mount',
-  description: joinSentences(
-    'Reports an edit of a K8ssandraCluster that leaves a node without a keystore.',
-    'With `optional: true` in server_encryption_options, a node accepts TLS connections and needs a keystore to start.',
-    'But if you also set `internode_encryption: none`, K8ssandra treats TLS as off and mounts no keystore.',
-    'If you set the path of your own keystore, the rule reports nothing.',
+  description:
+    'Reports an edit of a K8ssandraCluster that combines `optional: true` with `internode_encryption: none` in ' +
+    'server_encryption_options. The rule reports nothing if you set the path of your own keystore.',
+  rationale: joinParagraphs(
+    'The first node that restarts will stay down, and the rolling restart will stop there.',
+    'With `optional: true`, a node accepts TLS connections, so it needs a keystore to start. But with ' +
+      '`internode_encryption: none`, K8ssandra does not mount the keystore from `serverEncryptionStores`.',
   ),
-  rationale: joinSentences(
-    'With `optional: true` in server_encryption_options, a node accepts TLS connections and needs a keystore to',
-    'start.',
-    'K8ssandra mounts the keystore from `serverEncryptionStores` only when internode encryption is on.',
-    'So with `internode_encryption: none`, the first node that restarts has no keystore and stays down.',
-    'The rolling restart stops at that node.',
-  ),
-  remedy: joinSentences(
-    'Mount the keystore and truststore yourself with `extraVolumes`.',
-    'Set their paths and passwords in server_encryption_options.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Mount the keystore and truststore yourself with `extraVolumes`.',
+      'Set their paths and passwords in server_encryption_options.',
+    ),
     'Keep these mounts for as long as you combine `internode_encryption: none` with `optional: true`.',
-    'With that combination, a node still accepts incoming TLS connections, so it needs the keystore.',
   ),
   sources: ['k8ssandra-operator: ServerEncryptionEnabled', 'cassandra.yaml: server_encryption_options'],
   invalid: `
@@ -93,9 +89,9 @@ spec:
         span: edited?.side === 'before' ? edited.span : getSettingSpan(after, edited?.name ?? `${section}.optional`),
         message: joinSentences(
           `Node ${after.name} will not start, because it has no keystore.`,
-          'With `optional: true` in server_encryption_options, a node accepts TLS connections and needs a keystore.',
-          'But K8ssandra mounts no keystore if internode_encryption is `none`.',
-          'Mount the keystore and truststore yourself with `extraVolumes`, and set their paths and passwords.',
+          '`optional: true` requires one, but K8ssandra does not mount it with `internode_encryption: none`.',
+          'Mount the keystore and truststore yourself with `extraVolumes`, and set their paths and passwords',
+          'in server_encryption_options.',
         ),
         entities: [nodeSettingEntity(after, section)],
         relatedEntities: [after],

@@ -9,11 +9,12 @@ import {
   type OperatorRejection,
   storageAnnotation,
 } from '../../changes/deployment/operator-changes.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { locateOperatorChange } from './operator-messages.ts'
 
 const bypassAnnotation = 'cassandra.datastax.com/bypass-webhook-validations'
+const expansionAnnotation = `${storageAnnotation}: "true"`
 
 export default defineRule({
   id: 'change/operator-rejects',
@@ -22,28 +23,32 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'edit that cass-operator or K8ssandra rejects',
-  description: joinSentences(
-    'Reports an edit that cass-operator or K8ssandra does not allow.',
-    'Examples are renaming or removing a rack, changing the data volume claim, and renaming the cluster or a',
-    'datacenter.',
-    'K8ssandra also rejects a change of num_tokens.',
-    'The finding is normally an error.',
-    `It is a warning if the annotation ${code(bypassAnnotation)} makes cass-operator accept the unsupported edit.`,
+  description: joinParagraphs(
+    'Reports an edit that cass-operator or K8ssandra does not allow, such as:',
+    bulletList(
+      'Renaming or removing a rack.',
+      'Renaming the cluster or a datacenter.',
+      'Changing the data volume claim.',
+      'Changing num_tokens (K8ssandra only).',
+    ),
+    `The finding is normally an error. It is a warning if the annotation ${code(bypassAnnotation)} makes ` +
+      'cass-operator accept the unsupported edit.',
   ),
-  rationale: joinSentences(
+  rationale: joinParagraphs(
     'The Kubernetes operator rejects the whole update, so no node joins, leaves or restarts.',
-    'With K8ssandra, the rejection can also come later.',
-    'In that case, your edit of the K8ssandraCluster is saved, but K8ssandra cannot apply it to the',
-    'CassandraDatacenter.',
-    'All later changes to that datacenter are then blocked until you revert the edit.',
+    'K8ssandra may instead save your edit, and then fail to apply it to the CassandraDatacenter. That blocks all ' +
+      'later changes to the datacenter until you revert the edit.',
   ),
-  remedy: joinSentences(
-    'Revert the edit.',
-    'A datacenter must keep its name, its existing racks, its storage and its num_tokens.',
-    'If you need other values, add a new datacenter and move the clients there.',
-    'Then remove the old datacenter through its Kubernetes resource, never with `nodetool decommission`.',
-    'If you only need larger volumes, cass-operator can expand the existing volumes instead.',
-    `This requires the annotation ${code(`${storageAnnotation}: "true"`)} and a storage class that allows expansion.`,
+  remedy: joinParagraphs(
+    'Revert the edit. A datacenter must keep its name, existing racks, storage and num_tokens. To change one of ' +
+      'these:',
+    numberedList(
+      'Add a new datacenter with the new values.',
+      'Move the data and the clients there.',
+      'Remove the old datacenter through its Kubernetes resource, never with `nodetool decommission`.',
+    ),
+    'If you only need larger volumes, cass-operator can expand them. This requires the annotation ' +
+      `${code(expansionAnnotation)} and a storage class that allows expansion.`,
   ),
   errorMessages: [
     'CassandraDatacenter write rejected, attempted to …',
@@ -138,9 +143,8 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       ...locateOperatorChange(edit, change),
       effect: isBypassed ? 'breaks-later' : 'refuses',
       message: joinSentences(
-        isBypassed
-          ? `The operator does not support this edit, because ${reason}. The bypass annotation only skips the check.`
-          : `The operator will reject this edit, because ${reason}.`,
+        `The Kubernetes operator ${isBypassed ? 'does not support' : 'will reject'} this edit, because ${reason}.`,
+        isBypassed && 'The bypass annotation only turns off validation.',
         remedy,
       ),
     }
@@ -160,7 +164,10 @@ function describeRackRestore({ datacenter: { before } }: OperatorChange): string
   const restore =
     before.racks.length > 0
       ? msg`Restore [rack|racks] ${listRackNames(before)} in datacenter ${before.datacenter}.`
-      : `Datacenter ${before.datacenter} has the single rack \`default\`, so remove the list or start it with that rack.`
+      : joinSentences(
+          `Datacenter ${before.datacenter} has one rack, named ${code('default')}.`,
+          'Remove the `racks` list, or put `default` first in it.',
+        )
   return joinSentences(restore, useNewDatacenter('To change the racks'))
 }
 
@@ -170,7 +177,7 @@ const explanations: { readonly [R in OperatorRejection]: (change: OperatorChange
     `num_tokens changes from ${before} to ${after}`,
     joinSentences(
       `Set ${code(`num_tokens: ${before}`)} in \`config.cassandraYaml\`.`,
-      useNewDatacenter('To change it'),
+      useNewDatacenter('To change num_tokens'),
     ),
   ],
   'rack-removed': change => ['a rack cannot be removed', describeRackRestore(change)],
@@ -180,17 +187,17 @@ const explanations: { readonly [R in OperatorRejection]: (change: OperatorChange
     `Restore the order ${before}, and add new racks at the end.`,
   ],
   'rack-without-nodes': ({ datacenter }) => [
-    'it adds a rack without enough new nodes',
+    'there are not enough new nodes for the new rack',
     `Raise the size of datacenter ${datacenter.after.datacenter} to at least ${computeMinSize(datacenter)}.`,
   ],
   'storage-grown': ({ datacenter }) => [
-    'it changes the size of the data volumes',
+    'the size of the data volumes changes',
     joinSentences(
-      `If their storage class allows volume expansion, add the annotation ${code(`${storageAnnotation}: "true"`)}`,
+      `If their storage class allows volume expansion, add the annotation ${code(expansionAnnotation)}`,
       datacenter.after.kind === 'K8ssandraCluster'
         ? 'under `spec.cassandra.metadata.annotations`.'
         : 'to the resource.',
-      'The operator will then expand them.',
+      'The volumes will then be expanded.',
     ),
   ],
   'storage-shrunk': change => [
@@ -202,7 +209,7 @@ const explanations: { readonly [R in OperatorRejection]: (change: OperatorChange
     joinSentences(describeRestore(change), useNewDatacenter('For other storage')),
   ],
   'datacenter-replaced': ({ before, after }) => [
-    `it removes datacenter ${before} and adds datacenter ${after} at the same time`,
+    `datacenter ${before} is removed and datacenter ${after} is added at the same time`,
     `A datacenter cannot be renamed. To replace it, add ${after} first, and remove ${before} in a later edit.`,
   ],
 }

@@ -1,7 +1,7 @@
 /** Reports a downgrade of Cassandra. A version can read older SSTable formats, but not newer ones. */
 import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
 import { listVersionChanges } from '../../changes/version-changes.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,10 +17,14 @@ export default defineRule({
   description:
     'Reports nodes whose Cassandra version is lowered. The finding is an error if the older version cannot read the ' +
     'SSTables that the nodes have written.',
-  rationale:
-    'A node will not start if its SSTables have a newer format than it can read. Cassandra 3.11 cannot read the ' +
-    'SSTables of any later version. Cassandra 4.x can read the SSTables of 5.0 only if they were written with ' +
-    '`storage_compatibility_mode: CASSANDRA_4`.',
+  rationale: joinParagraphs(
+    'A node will not start if its SSTables are too new for its Cassandra version:',
+    bulletList(
+      'Cassandra 3.11 cannot read the SSTables of any later version.',
+      'Cassandra 4.x can read the SSTables of 5.0 only if they were written with ' +
+        '`storage_compatibility_mode: CASSANDRA_4`.',
+    ),
+  ),
   remedy: 'Stay on the newer version, or restore a backup from before the upgrade.',
   errorMessages: ['Detected unreadable sstables …'],
   sources: [

@@ -10,11 +10,11 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'upgrade that skips a required version',
+  title: 'Cassandra upgrade that skips a required version',
   description: 'Reports a multi-node cluster that is upgraded from Cassandra 3.x directly to 5.0 or later.',
   rationale:
-    'During a rolling upgrade, old and new nodes must communicate with each other. Cassandra 5.0 communicates only ' +
-    'with 4.0 and later, so the first upgraded node would not find the cluster.',
+    'The first upgraded node will not find the cluster. A rolling upgrade needs old and new nodes to communicate, ' +
+    'and Cassandra 5.0 communicates only with 4.0 and later.',
   remedy: 'Upgrade all nodes to 4.1 first, and then to the target version.',
   sources: ['Cassandra: MessagingService.accept_messaging', 'Apache Cassandra NEWS: upgrading'],
   invalid: `

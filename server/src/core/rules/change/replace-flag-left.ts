@@ -18,14 +18,14 @@ export default defineRule({
   versions: 'all',
   title: 'replace_address on an existing node',
   description:
-    'Reports `-Dcassandra.replace_address` in the JVM options of a node that has already joined the cluster. Checks ' +
-    'only nodes that the edit changes.',
+    'Reports `-Dcassandra.replace_address` in the JVM options of a node that has already joined the cluster. The ' +
+    'rule checks only nodes that the edit changes.',
   rationale:
-    '`-Dcassandra.replace_address` is only for the first start of an empty replacement node. A node that has ' +
-    'already joined the cluster will not start with this option.',
+    'A node that has already joined the cluster will not start with `-Dcassandra.replace_address`. This option is ' +
+    'only for the first start of an empty replacement node.',
   remedy:
-    'Remove the option, or use `-Dcassandra.replace_address_first_boot`, which is ignored after the node has ' +
-    'joined.',
+    'Remove `-Dcassandra.replace_address`. Or use `-Dcassandra.replace_address_first_boot`, which a node ignores ' +
+    'after it has joined.',
   errorMessages: ['Cannot replace address with a node that is already bootstrapped'],
   sources: [
     'Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)',
@@ -57,7 +57,9 @@ export default defineRule({
           'Remove the option from this file.',
         ),
         entities: [after],
-        fixes: () => [{ title: 'Remove the line', safe: false, edits: [deleteLines(property.span)] }],
+        fixes: () => [
+          { title: 'Remove the line with replace_address', safe: false, edits: [deleteLines(property.span)] },
+        ],
       }
     }
   },

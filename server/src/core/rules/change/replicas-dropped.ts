@@ -9,7 +9,7 @@ import { describeDataRisks } from '../../changes/data-risks.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
@@ -23,18 +23,22 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'lowered replication factor',
-  description: joinSentences(
-    'Reports an edit that lowers the replication factor (RF) of a keyspace but keeps it above zero.',
-    'The finding is only informational if the new RF is at least the number of nodes, because every node then keeps',
-    'all the data.',
+  description: joinParagraphs(
+    'Reports an edit that lowers the replication factor (RF) of a keyspace, but not to 0.',
+    'If the new RF is at least the number of nodes, every node keeps all the data. The finding is then only ' +
+      'informational.',
   ),
   rationale:
-    'Some writes may exist only on the replicas that you remove. Reads can then miss those writes, and a cleanup ' +
-    'can delete them permanently. The keyspace may also tolerate fewer node failures.',
-  remedy:
-    'Lower the replication factor only if the keyspace will still tolerate the failures that you expect. Run a full ' +
-    'repair first, because some writes may exist only on the replicas that are dropped. After the change, run ' +
-    '`nodetool cleanup` for the keyspace on each node of the datacenter.',
+    'Reads may miss writes that exist only on the removed replicas, and a cleanup may delete those writes ' +
+    'permanently. The keyspace may also tolerate fewer node failures.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Make sure that the lower replication factor still tolerates the failures that you expect.',
+      'Run a full repair, so that the remaining replicas have every write.',
+      'Lower the replication factor.',
+      'Run `nodetool cleanup` for the keyspace on each node of the datacenter.',
+    ),
+  ),
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
   invalid: `
 #- cluster: 1x5
@@ -88,7 +92,7 @@ function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {
         ),
         entities: [pair.after],
         cause: `${pair.after.name} ${oldRf} ${newRf}`,
-        fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
+        fixes: () => createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span),
       }
     }
 }
@@ -108,10 +112,10 @@ function describeDrop(pair: BeforeAfter<Keyspace>, oldRf: number, newRf: number)
   const risks = listReplicationRisks(pair).filter(({ kind }) => kind === 'writes-lost' || kind === 'stale-read')
   const { name, cluster } = pair.after
   return joinSentences(
-    `Before this change, run ${code(`nodetool repair --full ${name}`)} on each node.`,
-    describeDataRisks(risks)[0] ?? 'Some writes may be only on the replicas that are dropped.',
+    describeDataRisks(risks)[0] ?? 'Some writes may exist only on the replicas that are removed.',
     getTolerance(newRf) < getTolerance(oldRf) &&
       `A quorum will tolerate ${pluralize(getTolerance(newRf), 'replica')} down instead of ${getTolerance(oldRf)}.`,
+    `Before this change, run ${code(`nodetool repair --full ${name}`)} on each node.`,
     cluster?.nodes.every(isOperatorManaged)
       ? 'After the change, free the disk space with a cleanup CassandraTask.'
       : `After the change, run ${code(`nodetool cleanup ${name}`)} to free disk space.`,

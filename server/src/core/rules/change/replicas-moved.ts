@@ -11,7 +11,7 @@ import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
@@ -26,21 +26,26 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'new replicas that are empty until a repair',
-  description:
-    'Reports an edit after which nodes are responsible for data that they do not have yet. This happens when you ' +
-    'raise the replication factor or change the replication strategy. It also happens when a node changes its rack ' +
-    'while the rack check at startup is disabled.',
+  description: joinParagraphs(
+    'Reports an edit that makes nodes responsible for data that they do not have yet. This happens in three cases:',
+    bulletList(
+      'The replication factor is raised.',
+      'The replication strategy changes.',
+      'A node changes its rack, and the rack check at startup is disabled.',
+    ),
+  ),
   rationale:
-    'A change of replication or rack immediately affects which nodes are replicas, but it streams no data. Until ' +
-    'a full repair, the new replicas answer as if the existing rows had never been written. If there are enough ' +
-    'new replicas to form a quorum, even quorum reads can miss data.',
-  remedy: joinSentences(
-    'To raise the replication factor in a datacenter, raise it by 1 at a time.',
-    'After each step, run `nodetool repair --full` for the keyspace on every node in that datacenter, and wait until',
-    'it finishes.',
-    'To change the replication strategy, follow `foretell plan change-strategy`.',
-    'If you change the rack name of a node, run a full repair and then `nodetool cleanup` on every node in that',
-    "node's datacenter.",
+    'Reads may miss existing rows until you run a full repair. The new replicas answer reads immediately, but ' +
+    'Cassandra streams no data to them. If the new replicas alone can form a quorum, even quorum reads may miss ' +
+    'data.',
+  remedy: joinParagraphs(
+    'The fix depends on the change:',
+    bulletList(
+      'Higher replication factor: raise it by 1 at a time. After each step, run `nodetool repair --full` for the ' +
+        'keyspace on every node of the datacenter. Wait until the repair finishes.',
+      'New replication strategy: follow `foretell plan change-strategy`.',
+      'New rack name: run a full repair and then `nodetool cleanup` on every node of the datacenter.',
+    ),
   ),
   errorMessages: ['When increasing replication factor you need to run a full (-full) repair to distribute the data'],
   sources: [
@@ -84,7 +89,7 @@ function* checkKeyspaces(pairs: readonly BeforeAfter<Keyspace>[]): Iterable<Viol
       span: pair.after.replication.span,
       message,
       entities: [pair.after],
-      fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
+      fixes: () => createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span),
     }
   }
 }
@@ -99,7 +104,10 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): string | undefi
       'so token ranges may move to nodes that do not have their data.',
       `Reads may miss data until you have run ${repairCommand} on every node.`,
       listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost') &&
-        'Some ranges may keep none of their old replicas, and a repair cannot restore those. Use `foretell plan` for a safe order.',
+        joinSentences(
+          'Some ranges may lose all their old replicas, and a repair cannot restore that data.',
+          'Use `foretell plan` for safe steps.',
+        ),
     )
   const raised = listAnyFactorChanges(pair).filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf)
   if (raised.length === 0) return undefined

@@ -4,7 +4,7 @@
  */
 import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { getIpPrefixMapKey } from '../../ip/ip-network.ts'
 import { interfaceTunnelEntity, ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
@@ -19,17 +19,21 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'AllowedIPs prefix moved to another peer',
-  description: 'Reports an AllowedIPs prefix that moves from one existing peer of a WireGuard interface to another.',
+  title: 'AllowedIPs range moved to another peer',
+  description:
+    'Reports an AllowedIPs range, such as `10.30.0.0/16`, that moves from one existing peer of a WireGuard interface ' +
+    'to another.',
   rationale:
-    'A prefix belongs to only one peer. As soon as the new peer gets it, the old peer loses it. The new peer may ' +
-    'not be ready to forward the packets yet. WireGuard also drops any replies that still arrive through the old ' +
-    'peer.',
-  remedy: joinSentences(
-    'Prepare the new peer before you move the prefix.',
-    'The new peer must forward traffic to the prefix.',
-    "In the new peer's own file, AllowedIPs must also include the addresses of the host that sends this traffic.",
-    "After the move, remove the old peer's route to the prefix if nothing else uses that route.",
+    'Traffic to the moved AllowedIPs range is lost if the new peer is not ready to forward it. The old peer loses ' +
+    'the range immediately, because a range belongs to only one peer. WireGuard then drops replies that still ' +
+    'arrive through the old peer.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Configure the new peer to forward traffic to the AllowedIPs range.',
+      "In the new peer's own WireGuard file, make sure that AllowedIPs includes the addresses of the sending host.",
+      'Move the range to the new peer.',
+      "Remove the old peer's route to the range, if nothing else uses that route.",
+    ),
   ),
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
   supersededBy: [

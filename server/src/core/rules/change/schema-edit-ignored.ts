@@ -3,7 +3,7 @@ import type { ClusterEdit } from '../../changes/comparison.ts'
 import { canAlter, describeSchemaAttribute, describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
@@ -18,17 +18,20 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'production',
   title: 'schema edit that never reaches a running cluster',
-  description: joinSentences(
-    'Reports a schema edit that a running cluster will never apply.',
-    'For example, you add a column to an existing `CREATE TABLE IF NOT EXISTS` statement, without a matching ALTER',
-    'statement.',
-    'The rule also reports an edit of an existing numbered migration script.',
-    'It also reports a changed primary key, clustering order or column type, which no ALTER statement can apply.',
+  description: joinParagraphs(
+    'Reports a schema edit that a running cluster will never apply:',
+    bulletList(
+      'An edit of an existing `CREATE … IF NOT EXISTS` statement, such as a new column, without a matching ALTER ' +
+        'statement.',
+      'An edit of an existing numbered migration script.',
+      'A changed primary key, clustering order or column type. No ALTER statement can change these.',
+    ),
   ),
-  rationale: joinSentences(
-    'If the object exists, `CREATE … IF NOT EXISTS` succeeds and changes nothing. Migration tools run each script',
-    'once, and many stop with an error if its checksum changes. New clusters get the edited schema while existing',
-    'clusters keep the old one, so tests can pass although production has a different schema.',
+  rationale: joinParagraphs(
+    'Existing clusters keep the old schema, but new clusters get the edited one. Tests may then pass with a schema ' +
+      'that production does not have.',
+    '`CREATE … IF NOT EXISTS` changes nothing if the object exists. Migration tools run each script only once, and ' +
+      'many fail if its checksum changes.',
   ),
   remedy: joinSentences(
     'Put the change in a new migration, as an ALTER statement.',
@@ -70,7 +73,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
     if (message === undefined) continue
     const note =
       changes.some(isReviewedAsApplied) &&
-      'Other findings about this edit describe what will happen when you apply the change, so read them first.'
+      'First read the other findings about this edit. They describe what will happen when you apply the change.'
     yield { ...locateSchemaChange(edit, change), message: joinSentences(message, note) }
   }
 }
@@ -85,17 +88,18 @@ function describeSkippedChange(change: SchemaChange, hasOthers: boolean): string
   const { conditional, script, objectKind } = change.operation
   if (change.action !== 'changed' || change.skippedBecause === 'applied-migration')
     return joinSentences(
-      'A cluster that has already run this migration will never run the edited statement,',
-      'and a migration tool may reject the changed checksum.',
+      'A cluster that has already run this migration will never run the edited statement.',
+      'Your migration tool may also reject the file, because its checksum changed.',
       'Restore the file, and put the statement in a new migration.',
     )
   if (!canAlter(change))
     return joinSentences(
-      `${capitalize(describeSchemaAttribute(change))} will stay as it is in a running cluster,`,
-      'because no statement can change it.',
+      `${capitalize(describeSchemaAttribute(change))} will stay the same in a running cluster,`,
+      'because no CQL statement can change it.',
       change.attribute.kind === 'column'
         ? 'Restore its type, and add a column with a new name.'
-        : `Restore it, and create a new ${objectKind}${objectKind === 'table' ? ' into which you copy the data' : ''}.`,
+        : `Restore it, and create a new ${objectKind}.`,
+      change.attribute.kind !== 'column' && objectKind === 'table' && 'Then copy the data into the new table.',
     )
   const isMigration = !getEmbedding(script.file) && isNumberedScript(script.file.path)
   // A plain CREATE outside the migrations cannot be run again, so it is read as a record of the intended schema.

@@ -6,7 +6,7 @@ import { isSince } from '../../catalog/cassandra-version.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listRunningSeries } from '../../changes/running-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -20,21 +20,23 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed list with every seed replaced',
-  description: joinSentences(
+  description: joinParagraphs(
     'Reports an edit that replaces every seed in the seed list of a node.',
-    'For Cassandra 5.0 and earlier, the rule also reports a new seed list that has only unknown seeds.',
-    'A seed is unknown if no node in the checked files has its address.',
-    'If a one-node cluster has only unknown seeds, the finding is an error.',
-    'That node will wait for a seed to respond and will fail to start.',
+    'For Cassandra 5.0 and earlier, also reports a new seed list in which no address belongs to a node in your ' +
+      'files. In a one-node cluster, that is an error, because the node will not start.',
   ),
-  rationale: joinSentences(
-    'A node may fail to start if its new seeds are down or have not joined the cluster yet.',
-    'In Cassandra 5.0 and earlier, a node that is not a seed needs a response from another node at every start.',
+  rationale: joinParagraphs(
+    'A node may fail to start if its new seeds are down or have not joined the cluster yet. Up to Cassandra 5.0, a ' +
+      'node that is not a seed needs a response from another node at every start.',
     'In Cassandra 6.0, a restarted node reads the ring from its own metadata log instead.',
   ),
-  remedy:
-    'First add the new seeds to every seed list, and restart the nodes or run `nodetool reloadseeds` (4.0 and ' +
-    'later). Then remove the old seeds.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Add the new seeds to every seed list.',
+      'Restart the nodes, or run `nodetool reloadseeds` (Cassandra 4.0 and later).',
+      'Remove the old seeds.',
+    ),
+  ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
@@ -87,7 +89,11 @@ seed_provider:
         entities: [nodeSettingEntity(pair.after, 'seed_provider')],
         relatedEntities: [pair.after],
         fixes: () =>
-          createRevertFixes(seeds.span, pair.before.seeds.kind === 'known' ? pair.before.seeds.span : undefined),
+          createRevertFixes(
+            'the seed list',
+            seeds.span,
+            pair.before.seeds.kind === 'known' ? pair.before.seeds.span : undefined,
+          ),
       }
     }
   },
@@ -95,12 +101,12 @@ seed_provider:
 
 const descriptions = {
   'no-peer': joinSentences(
-    'will not start, because its seed list contains neither itself nor any other known node,',
-    'and it has no peer to contact instead. Add its own address to the seed list.',
+    'will not start, because it has no other node to contact and is not in its own seed list.',
+    'Add its own address to the seed list.',
   ),
   'no-known-seed': joinSentences(
-    'has no known node in its seed list. It will start only if a peer that it knew before the restart is up,',
-    'so it cannot be the first node to start after an outage. Add a running node to the seed list.',
+    'has no seed that Foretell can find in your files. It will start only if a node that it already knows is up.',
+    'After an outage, it cannot be the first node to start. Add a running node to the seed list.',
   ),
   'all-replaced': joinSentences(
     'keeps none of its old seeds. If the new seeds are down when it restarts,',

@@ -1,6 +1,6 @@
 /** Reports an edit of a StatefulSet field that the Kubernetes API server does not allow to change. */
 import { findStorageChange, listStatefulSetRejections } from '../../changes/deployment/storage-changes.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -10,17 +10,19 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'edit of an immutable StatefulSet field',
-  description: 'Reports an edit of `volumeClaimTemplates`, `serviceName`, `selector` or `podManagementPolicy`.',
-  rationale: joinSentences(
-    'The API server rejects the whole update, including any other change in it.',
-    'A claim template applies only to new claims, so recreating the StatefulSet does not change existing volumes.',
-  ),
-  remedy: joinSentences(
-    'Restore the field.',
-    'To grow the volumes, edit each PersistentVolumeClaim.',
-    'If the StatefulSet must change, run `kubectl delete statefulset NAME --cascade=orphan`.',
-    'This keeps the pods and claims.',
-    'Then apply the StatefulSet again.',
+  description:
+    'Reports an edit of a StatefulSet field that Kubernetes does not allow to change: `volumeClaimTemplates`, ' +
+    '`serviceName`, `selector` or `podManagementPolicy`.',
+  rationale:
+    'Kubernetes rejects the whole StatefulSet update, including your other changes. Recreating the StatefulSet does ' +
+    'not change existing volumes, because `volumeClaimTemplates` applies only to new claims.',
+  remedy: joinParagraphs(
+    'Restore the old value. To grow the volumes, edit each PersistentVolumeClaim.',
+    'If the StatefulSet must change:',
+    numberedList(
+      'Run `kubectl delete statefulset NAME --cascade=orphan`. This keeps the pods and claims.',
+      'Apply the StatefulSet again.',
+    ),
   ),
   errorMessages: ['updates to statefulset spec for fields other than … are forbidden'],
   sources: ['Kubernetes: ValidateStatefulSetUpdate'],
@@ -76,7 +78,8 @@ spec:
           field.key.endsWith('.requests.storage')
             ? `To grow the volumes, edit each PersistentVolumeClaim. Then run ${recreate} and apply this file.`
             : `Restore the old value. If the StatefulSet must change, run ${recreate} and apply this file.`,
-          field.key.startsWith('volumeClaimTemplates') && 'The template does not change the existing claims.',
+          field.key.startsWith('volumeClaimTemplates') &&
+            'Editing `volumeClaimTemplates` does not change existing volumes.',
         ),
         entities: [cluster],
       }

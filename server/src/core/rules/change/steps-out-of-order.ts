@@ -1,5 +1,5 @@
 /** Reports an edit that skips or combines steps of a procedure, unless a more specific rule reports the harm. */
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -9,17 +9,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'multi-step change, such as adding a datacenter, with steps skipped or combined',
-  description: joinSentences(
-    'Reports an edit that does not follow the order of a `foretell plan` procedure.',
-    'Either it skips a step, or it combines steps that must be rolled out separately.',
+  title: 'skipped or combined steps of a procedure, such as adding a datacenter',
+  description:
+    'Reports an edit that skips a step of a `foretell plan` procedure, or combines steps that must be rolled out ' +
+    'separately. An example is one edit that adds a datacenter and also replicates a keyspace to it.',
+  rationale:
+    'Each step of a procedure is safe only after all nodes have finished the previous step. If one edit has several ' +
+    'steps, a node applies them all before the other nodes have finished the first.',
+  remedy: joinParagraphs(
+    numberedList('Revert the edit.', 'Run `foretell plan` to get the steps.', 'Make one edit for each step.'),
   ),
-  rationale: joinSentences(
-    'Each step of a procedure is safe only once the previous step is finished on all nodes.',
-    'If one edit contains several steps, a node applies them all at once, before the other nodes have finished the',
-    'first step.',
-  ),
-  remedy: 'Run `foretell plan` on the files as they were before this edit. Then make one edit for each step.',
   sources: ['Foretell: comparison of the edit with the steps of each procedure'],
   supersededBy: [
     { rule: 'change/*', sharing: 'node', minSeverity: 'warning' },
@@ -50,7 +49,7 @@ client_encryption_options: { enabled: true, optional: true, keystore: /etc/cassa
         message: joinSentences(
           `The procedure "${title}" must be done in order, one step at a time.`,
           explanation,
-          `Revert the edit, and then run ${code(`foretell plan ${name}`)} and follow its steps.`,
+          `Revert the edit, and follow the steps of ${code(`foretell plan ${name}`)}.`,
         ),
         entities: [cluster],
         relatedEntities: [...cluster.nodes, ...removed, ...cluster.keyspaces],

@@ -3,7 +3,7 @@
  * port.
  */
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -15,17 +15,26 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'changed internode port',
+  title: 'changed internode port (storage_port)',
   description: 'Reports a node in a multi-node cluster whose storage_port changes.',
-  rationale:
-    'During a rolling restart, restarted nodes listen on the new port while the others still connect to the old ' +
-    'one. In 3.x, a node uses its own storage_port to connect to every peer. In 4.0 and later, a node learns the ' +
-    'port of each peer through gossip. Until that gossip arrives, the node still connects to the old port.',
-  remedy: joinSentences(
-    'Plan an outage, because you must stop all nodes, change storage_port on every node, and start them again.',
-    'In Cassandra 4.0 and later, also write every seed as `address:port`, with the new port.',
-    'If you cannot accept an outage, migrate to a new datacenter that uses the new port (4.0 and later only).',
-    'Write the seeds of the new datacenter as `address:port`.',
+  rationale: joinParagraphs(
+    'During a rolling restart, nodes may not reach each other. Restarted nodes listen on the new port, but the ' +
+      'others still connect to the old port:',
+    bulletList(
+      'Cassandra 3.x: a node connects to every other node on its own storage_port.',
+      'Cassandra 4.0 and later: a node uses the old port until it learns the new port through gossip.',
+    ),
+  ),
+  remedy: joinParagraphs(
+    'Plan an outage:',
+    numberedList(
+      'Stop all nodes.',
+      'Change storage_port on every node.',
+      'From Cassandra 4.0, also write every seed as `address:port`, with the new port.',
+      'Start the nodes.',
+    ),
+    'From Cassandra 4.0, you can avoid the outage by migrating to a new datacenter that uses the new port. Write its ' +
+      'seeds as `address:port`.',
   ),
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
@@ -53,14 +62,11 @@ storage_port: 7000
       yield {
         span: getSettingSpan(after, 'storage_port'),
         message: joinSentences(
-          `${describeNodeCapitalized(after)} will listen on port ${newPort} after its restart,`,
-          `but nodes that have not restarted yet will still connect to port ${oldPort}.`,
+          `${describeNodeCapitalized(after)} will listen on port ${newPort} after its restart.`,
+          `Nodes that have not restarted will still use port ${oldPort},`,
           isCertainlyBefore(after.version, '4.0')
-            ? 'The cluster will be split in two until the last node restarts. Stop all nodes for this change.'
-            : joinSentences(
-                'They may not reach the node until they restart too.',
-                'Stop all nodes for this change, and add the new port to the seed lists.',
-              ),
+            ? 'so the cluster will be split in two until the last node restarts. Stop all nodes for this change.'
+            : 'so they may not reach it. Stop all nodes for this change, and add the new port to the seed lists.',
         ),
         entities: [nodeSettingEntity(after, 'storage_port')],
         relatedEntities: [after],

@@ -7,7 +7,7 @@ import {
   type StorageChange,
 } from '../../changes/deployment/storage-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
@@ -18,23 +18,23 @@ export default defineRule({
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'data volume that is removed, renamed or made ephemeral',
-  description: joinSentences(
-    'Reports a container that will no longer find its data or commit log, because its volume changes or is removed.',
-    'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
-    'In a cluster of two or more nodes, losing the data files on a persistent volume is an error.',
-    'All other cases are warnings.',
+  title: 'removed, renamed or ephemeral data volume',
+  description: joinParagraphs(
+    'Reports a container that will no longer find its data or commit log, because its volume changes or is removed. ' +
+      'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
+    'Losing the data files on a persistent volume is an error, except on a single development node. All other cases ' +
+      'are warnings.',
   ),
-  rationale: joinSentences(
-    'Neither Docker nor Kubernetes copies data to a new volume. A node without its data counts as a new node, and will',
-    'not start while other nodes know its address. If all containers are recreated together, the cluster starts empty.',
+  rationale: joinParagraphs(
+    'The node will not find its files, because Docker and Kubernetes do not copy them to a new volume.',
+    'A node without data counts as a new node, and will not start if other nodes know its address. If all containers ' +
+      'are recreated together, the cluster starts empty.',
   ),
-  remedy: joinSentences(
-    'Mount the old volume as before.',
-    'In Compose, you can rename the project or a volume and keep the data.',
-    'To do so, set `name:` in the top-level `volumes` section to the name of the existing volume.',
-    'To move to new storage, work on one node at a time.',
-    'Drain and stop the node, copy its files, and then recreate its container or pod.',
+  remedy: joinParagraphs(
+    'Mount the old volume as before. If you rename a Compose project or volume, set `name:` in the top-level ' +
+      '`volumes` section to the name of the existing volume.',
+    'To move to new storage, work on one node at a time:',
+    numberedList('Drain and stop the node.', 'Copy its files to the new storage.', 'Recreate its container or pod.'),
   ),
   errorMessages: ['A node with address … already exists, cancelling join'],
   sources: ['cassandra.yaml: data_file_directories, commitlog_directory', 'Docker documentation: volumes'],
@@ -108,16 +108,16 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
   const unit = pair.after.deployment?.kind === 'compose' ? 'container' : 'pod'
   const isRejected = listStatefulSetRejections(pair).some(({ key }) => key.startsWith('volumeClaimTemplates'))
   return joinSentences(
-    `Node ${pair.after.name} will start without its ${isData ? 'data' : 'commit log'} once its ${unit} is recreated.`,
+    `Node ${pair.after.name} will start without its ${isData ? 'data' : 'commit log'} when its ${unit} is recreated.`,
     oldStorage === newStorage
       ? `The files are in ${oldStorage}, but ${after.directory} will no longer point to them.`
       : `The files are in ${oldStorage}, but ${after.directory} will be in ${newStorage}.`,
-    !isPersistent(after) && `Anything that the node writes there will be lost with the ${unit}.`,
+    !isPersistent(after) && `Anything written to ${after.directory} will be lost when the ${unit} is deleted.`,
     isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
-    isPersistent(before) && 'Revert this edit, so that the node keeps using the old volume.',
+    isPersistent(before) && 'Revert this edit to keep the old volume.',
     isPersistent(after) &&
       joinSentences(
-        `If you want to move the files${isPersistent(before) ? ' instead' : ''}, work on one node at a time.`,
+        `To move the files${isPersistent(before) ? ' instead' : ''}, work on one node at a time.`,
         `Drain and stop the node, copy the files, and then recreate its ${unit}.`,
       ),
   )

@@ -17,15 +17,16 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'edit that reduces failure tolerance',
+  title: 'replication change that reduces failure tolerance',
   description:
-    'Reports a replication change after which the cluster tolerates fewer failures. Foretell compares which ' +
-    'requests succeed before and after the edit, with one node, rack, datacenter, tunnel or gateway down.',
+    'Reports a replication change after which a single failure makes requests fail, such as RF 3 to RF 2 with ' +
+    'LOCAL_QUORUM. Foretell simulates one node, rack, datacenter, tunnel or gateway down, before and after the ' +
+    'edit.',
   rationale:
-    'Before the edit, requests to the keyspace succeeded during the failure that the finding names, such as one ' +
-    'node down. After the edit, some or all of these requests can fail during the same failure.',
+    'A single failure, such as one node down, may now make some or all requests to the keyspace fail. Before the ' +
+    'edit, those requests succeeded during the same failure.',
   remedy:
-    'Revert the edit, or make sure that no client needs the keyspace during the failure that the finding names. ' +
+    'Restore the old replication, unless no client needs the keyspace during the reported failure. ' +
     '`foretell resilience` shows the failures that each keyspace tolerates.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Foretell: simulation of every failure before and after the edit', 'Cassandra: ConsistencyLevel'],

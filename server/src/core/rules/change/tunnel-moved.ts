@@ -4,7 +4,7 @@
  */
 import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { hostEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
@@ -18,19 +18,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'changed WireGuard listen port',
-  description: joinSentences(
-    'Reports an edit that sets a new port both in ListenPort on a WireGuard host and in Endpoint on one of its peers.',
-    'The edit is correct, but it still interrupts the tunnel, because the two hosts do not reload at the same moment.',
+  description:
+    'Reports an edit that changes ListenPort on a WireGuard host, and also the matching Endpoint on one of its ' +
+    'peers. The edit is correct, but it interrupts the tunnel.',
+  rationale: joinParagraphs(
+    'The tunnel is down between the WireGuard reloads on its two hosts, because the peer sends to the wrong port.',
+    'The outage is shorter if the host with the new ListenPort reloads first and has PersistentKeepalive set. The ' +
+      'peer then learns the new port from the next keepalive.',
   ),
-  rationale: joinSentences(
-    'Suppose that you change ListenPort on host A and the matching Endpoint on host B.',
-    'The two hosts reload WireGuard at different times.',
-    'Between the two reloads, host B sends to the wrong port, so the tunnel is down.',
-    'If host A reloads first and has PersistentKeepalive set, host B learns the new port from the next keepalive.',
+  remedy: joinParagraphs(
+    numberedList(
+      'Open the new port in the firewall.',
+      'Reload WireGuard on the host whose port changes.',
+      'Reload WireGuard on its peers, with the new Endpoint.',
+    ),
   ),
-  remedy:
-    'Open the new port in the firewall. Then apply the new WireGuard configuration, starting with the host whose ' +
-    'port changes.',
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
   supersededBy: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
   invalid: `
@@ -79,12 +81,12 @@ PersistentKeepalive = 25
         span: port.span ?? after.span,
         message: joinSentences(
           `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
-          'Each tunnel will be down until the peer has the new port.',
+          'Each tunnel will be down until the peer learns the new port',
           keepalive > 0
-            ? `A peer that receives keepalives from this host learns the port within ${keepalive} s.`
-            : 'A peer learns the port from the next packet that this host sends.',
-          'First open the new port in the firewall, and then reload WireGuard on this host.',
-          'On each peer, set the new port in Endpoint and reload WireGuard.',
+            ? `(within ${keepalive} s if it gets keepalives).`
+            : 'from the next packet that this host sends.',
+          'Open the new port in the firewall, and reload WireGuard on this host first.',
+          'Then update Endpoint on each peer and reload it.',
         ),
         entities: [hostEntity(after)],
       }

@@ -3,7 +3,7 @@
  * same moment.
  */
 import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { hostEntity } from '../../model/entity.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { defineRule } from '../rule.ts'
@@ -15,16 +15,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'changed WireGuard key',
-  description: 'Reports a WireGuard interface whose key changes.',
+  description: 'Reports a WireGuard interface whose private key changes.',
   rationale:
-    'An interface has one private key, and its peers identify it by the matching public key. Handshakes between ' +
-    'two hosts fail while only one of them has loaded its new WireGuard configuration. An established session ' +
-    'keeps working for at most three more minutes.',
-  remedy:
-    'Apply the new WireGuard configuration on all hosts within the hint window (max_hint_window), so that hints ' +
-    'cover the interruption. Choose a time when the cluster can tolerate an outage of the host whose key changes. ' +
-    'To avoid any interruption, add a second interface with the new key, on another port and address. Add the ' +
-    'peers to that interface, and then move the routes to it.',
+    'A tunnel is down until both of its hosts have loaded the new configuration. Peers identify an interface by its ' +
+    'public key, so handshakes fail when the keys do not match. An established session keeps working for at most ' +
+    'three more minutes.',
+  remedy: joinParagraphs(
+    'Choose a time when the cluster can tolerate an outage of the host whose key changes. Update all hosts within ' +
+      'max_hint_window, so that hints cover the outage.',
+    'To avoid any outage:',
+    numberedList(
+      'Add a second interface with the new key, on another port and address.',
+      'Add the peers to the new interface.',
+      'Move the routes to the new interface.',
+    ),
+  ),
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
@@ -71,10 +76,9 @@ PersistentKeepalive = 25
         span: privateKey.kind === 'known' ? privateKey.value.span : after.span,
         message: joinSentences(
           `Host ${name} gets a new WireGuard key.`,
-          'Once one end of a tunnel loads the new configuration, the tunnel will be down until the other end does too.',
-          'Keep the time between the first and the last host update shorter than max_hint_window,',
-          'so that hints cover the interruption.',
-          `Choose a time when the cluster can tolerate ${name} being down.`,
+          'Its tunnels will be down from the update of one end until the update of the other.',
+          `Choose a time when the cluster can tolerate an outage of ${name}.`,
+          'Update all hosts within max_hint_window, so that hints cover the outage.',
         ),
         entities: [hostEntity(after)],
       }
