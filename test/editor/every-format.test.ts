@@ -42,14 +42,14 @@ initial_token: 100`
 test.each([
   [
     '#- dc1/db1/jvm11-server.options\n-XX:Max$0GCPauseMillis=300',
-    ['The JVM does not guarantee it', 'Java 11: integer from 1.'],
+    ['The JVM does not guarantee this target', 'Java 11: integer from 1.'],
   ],
   [
     '#- dc1/db1/jvm-server.options\n-XX:+Use$0BiasedLocking',
     ['Java 8, 11 and 17: boolean (+ enables', 'Java 21: **rejected**'],
   ],
-  ['#- dc1/db1/jvm-server.options\n-Xm$0x4G', ['The maximum heap size']],
-  ['#- dc1/db1/cassandra-env.sh\nMAX_HEAP$0_SIZE="4G"', ['calculates it from the memory of the machine']],
+  ['#- dc1/db1/jvm-server.options\n-Xm$0x4G', ['Sets the maximum heap size']],
+  ['#- dc1/db1/cassandra-env.sh\nMAX_HEAP$0_SIZE="4G"', ['calculates the size from the memory of the machine']],
   ['#- dc1/db1/cassandra-env.sh\nJVM_OPTS="$JVM_OPTS -XX:+Always$0PreTouch"', ['every heap page']],
   [
     '#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\nprefer$0_local=true',

@@ -91,7 +91,7 @@ export async function k8ssandraWorkspace(stage: Stage): Promise<void> {
   await stage.step('the manifest has a lens, a hover and a fix', async () => {
     await stage.editor.openFile(path)
     await findLens(stage, 'Simulate outage of one of these 3 nodes').waitFor()
-    await checkHover(stage, '10:12', 'The number of tokens')
+    await checkHover(stage, '10:12', 'Sets the number of tokens')
     const saved = await applyFix(stage, { path, position: '11:12', title: 'Rename to concurrent_reads', problem })
     assert.match(saved, /^ {8}concurrent_reads: 64$/m)
   })

@@ -68,7 +68,7 @@ describe('hover on a setting', () => {
       `#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}server_encryption_options:\n  enable_legacy_ssl_stor$0age_port: false\n`,
     )
     expect(markdown).toContain('Renamed to `legacy_ssl_storage_port_enabled` in 4.1')
-    expect(markdown).toContain('ssl_storage_port as well as on storage_port')
+    expect(markdown).toContain('ssl_storage_port in addition to storage_port')
   })
   test('explains a computed default, or says that there is none', () => {
     const markdown = hovered(`#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}memtable_flush_wri$0ters:\n`)
@@ -132,7 +132,7 @@ describe('hover on a setting', () => {
       hovered(
         `#- cassandra: 5.0\n#- cassandra.yaml\n${preamble}memtable:\n  configurations:\n    mine:\n      class_n$0ame: TrieMemtable\n`,
       ),
-    ).toContain('The name of the class')
+    ).toContain('Selects the class by its name')
   })
   test('never shows a secret', () => {
     for (const line of [

@@ -100,14 +100,14 @@ function describeSignature(body: string): string | undefined {
 
 test('signature help lists the options of a block and documents the one at the cursor', () => {
   expect(describeSignature('client_encryption_options:\n  optional: $0\n')).toMatch(
-    /^client_encryption_op \| optional \| true or false · Whether the same port also accepts unencrypted connections/,
+    /^client_encryption_op \| optional \| true or false · Controls whether the port for TLS also accepts unencrypted connections/,
   )
   expect(describeSignature('client_encryption_options:\n  optio$0\n')).toContain('| optional |')
   expect(
     describeSignature(
       'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: $0\n',
     ),
-  ).toMatch(/^parameters: seeds.* \| seeds \| The addresses of the seed nodes/)
+  ).toMatch(/^parameters: seeds.* \| seeds \| Lists the addresses of the seed nodes/)
   expect(describeSignature('num_tokens: $0\n')).toBeUndefined()
   expect(describeSignature('$0\n')).toBeUndefined()
 })

@@ -15,32 +15,33 @@ export const rackdcKeys: readonly RackdcKeyDoc[] = [
   {
     key: 'dc',
     description:
-      'The datacenter of this node. Keyspaces use this name in their replication settings. It is case-sensitive.',
+      'Sets the datacenter of this node. Keyspaces use this name in their replication settings. ' +
+      'The name is case-sensitive.',
     source: 'GossipingPropertyFileSnitch',
   },
   {
     key: 'rack',
-    description: 'The rack of this node. Replicas are placed in different racks if there are enough racks.',
+    description: 'Sets the rack of this node. Replicas are placed in different racks if there are enough racks.',
     source: 'GossipingPropertyFileSnitch, NetworkTopologyStrategy',
   },
   {
     key: 'prefer_local',
     description:
-      'Whether this node uses the listen_address of other nodes in the same datacenter to connect to them. ' +
+      'Controls whether this node connects to nodes in the same datacenter at their listen_address. ' +
       'Only the value `true` enables it.',
     source: 'GossipingPropertyFileSnitch',
   },
   {
     key: 'dc_suffix',
     description:
-      'Cloud snitches get the datacenter name from the cloud provider and append this suffix. ' +
-      'Other snitches ignore it.',
+      'Adds a suffix to the datacenter name that a cloud snitch gets from the cloud provider. ' +
+      'Other snitches ignore this key.',
     source: 'SnitchProperties, Ec2Snitch',
   },
   {
     key: 'ec2_naming_scheme',
     description:
-      'The scheme that Ec2Snitch uses for datacenter and rack names: `standard` or `legacy`. ' +
+      'Selects the scheme that Ec2Snitch uses for datacenter and rack names: `standard` or `legacy`. ' +
       'All nodes must use the same scheme.',
     source: 'Ec2Snitch',
   },

@@ -18,7 +18,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg',
     description:
-      'The private key of this interface. ' +
+      'Sets the private key of this interface. ' +
       'To keep it out of your repository, load it with `PostUp = wg set %i private-key FILE`.',
     example: 'the output of `wg genkey`',
   },
@@ -27,7 +27,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg',
     description:
-      'The UDP port on which this host receives packets from its peers. ' +
+      'Sets the UDP port on which this host receives packets from its peers. ' +
       'Without ListenPort, WireGuard picks a random port at every start. ' +
       'Peers then have no fixed port to use in their Endpoint. ' +
       'A number above 65535 is truncated to 16 bits.',
@@ -38,7 +38,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg',
     description:
-      'A firewall mark on outgoing encrypted packets, for use in routing rules. ' +
+      'Puts a firewall mark on outgoing encrypted packets, for use in routing rules. ' +
       'The value is `off`, a decimal number or a hexadecimal number (`0x…`).',
     example: 'off',
   },
@@ -47,9 +47,9 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'The tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
-      'wg-quick does not report an invalid address until you start the interface. ' +
-      'The addresses are checked by ip(8), the Linux `ip` command.',
+      'Assigns the tunnel addresses of this host, each with its prefix length. Cassandra binds to one of them. ' +
+      'wg-quick passes the addresses to ip(8), the Linux `ip` command. ' +
+      'So an invalid address causes an error only when you start the interface.',
     example: '10.20.1.11/24',
     repeatable: true,
   },
@@ -58,7 +58,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'The DNS servers and search domains to use while the interface is up. This key needs the resolvconf program. ' +
+      'Sets the DNS servers and search domains that this host uses when the interface is up. ' +
+      'This key needs the resolvconf program. ' +
       'Without resolvconf, wg-quick fails and removes the interface.',
     example: '10.20.0.53',
     repeatable: true,
@@ -68,10 +69,10 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'The size of the largest packet inside the tunnel. ' +
+      'Sets the maximum size of a packet inside the tunnel. ' +
       'Set it to the path MTU minus 60, or minus 80 if the peers connect over IPv6. ' +
-      'The path MTU is the size of the largest packet that the network between the peers can carry. ' +
-      'If MTU is not set, wg-quick uses the MTU of a local link minus 80, because it cannot detect the path MTU.',
+      'The path MTU is the maximum packet size on the network between the peers. ' +
+      'wg-quick cannot detect the path MTU. Without this key, it uses the MTU of a local link minus 80.',
     example: '1420',
   },
   {
@@ -79,7 +80,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'The routing table that gets the routes for AllowedIPs. The value is case-sensitive. ' +
+      'Selects the routing table in which wg-quick adds routes for the AllowedIPs. The value is case-sensitive. ' +
       '`auto` uses the main table, but a default route (`/0`) gets its own table. `off` adds no routes. ' +
       'A number selects the routing table with that ID. ' +
       'If you use a number, add a routing rule for that table yourself.',
@@ -90,7 +91,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'A command that is run as root before the interface is configured. ' +
+      'Runs this command as root before the interface is configured. ' +
       'With wireguard-tools older than 1.0.20250521, the command runs before the interface is created.',
     example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
@@ -99,7 +100,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     key: 'PostUp',
     section: 'Interface',
     tool: 'wg-quick',
-    description: 'A command that is run as root after the interface is up. If it fails, the interface is removed.',
+    description:
+      'Runs this command as root after the interface is up. If the command fails, wg-quick removes the interface.',
     example: 'wg set %i private-key /etc/wireguard/%i.key',
     repeatable: true,
   },
@@ -107,7 +109,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     key: 'PreDown',
     section: 'Interface',
     tool: 'wg-quick',
-    description: 'A command that is run as root before the interface goes down.',
+    description: 'Runs this command as root before the interface goes down.',
     example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
   },
@@ -115,7 +117,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     key: 'PostDown',
     section: 'Interface',
     tool: 'wg-quick',
-    description: 'A command that is run as root after the interface is removed.',
+    description: 'Runs this command as root after the interface is removed.',
     example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
   },
@@ -124,7 +126,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Whether wg-quick saves the current state to this file when it takes the interface down. ' +
+      'Controls whether wg-quick saves the current state to this file when it takes the interface down. ' +
       'With `true`, the file is overwritten, so your comments and edits will be lost.',
     example: 'false',
   },
@@ -133,7 +135,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'The public key that identifies the peer. It is derived from the PrivateKey of the peer. ' +
+      'Identifies the peer by its public key, which is derived from the PrivateKey of that peer. ' +
       'Use each key in only one [Peer] section of a file. ' +
       'If a second section repeats the key, the peer loses the AllowedIPs of the first section.',
     example: 'the output of `wg pubkey`',
@@ -143,7 +145,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'An additional secret that this host shares with the peer. It must be the same on both sides. ' +
+      'Sets an additional secret that this host shares with the peer. The secret must be the same on both sides. ' +
       'If only one side sets it, the handshake will fail.',
     example: 'the output of `wg genpsk`',
   },
@@ -152,9 +154,9 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'WireGuard sends traffic for these addresses to this peer. The peer may send only from these addresses. ' +
-      'If an address matches several peers, WireGuard uses the peer with the longest matching prefix. ' +
-      'If several peers list the same prefix, only the last of these peers in the file gets the prefix. ' +
+      'Routes traffic for these addresses to this peer. The peer may send only from these addresses. ' +
+      'If an address matches several peers, WireGuard uses the peer with the most specific range. ' +
+      'If several peers list exactly the same range, the last of them in the file gets it. ' +
       'An address without a prefix length means /32 (IPv4) or /128 (IPv6).',
     example: '10.20.1.12/32',
     repeatable: true,
@@ -164,7 +166,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'The address and port at which this host contacts the peer. The port is usually the ListenPort of the peer. ' +
+      'Sets the address and port at which this host contacts the peer. ' +
+      'The port is usually the ListenPort of the peer. ' +
       'At least one side of a tunnel needs an Endpoint. A host name is resolved only once, at startup.',
     example: '192.0.2.2:51820',
   },
@@ -173,7 +176,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Peer',
     tool: 'wg',
     description:
-      'The interval, in seconds, between keepalive packets that keep a NAT mapping open. ' +
+      'Sends a keepalive packet to the peer at this interval, in seconds. These packets keep a NAT mapping open. ' +
       'The value 25 is below the common NAT timeout of 30 seconds. ' +
       'Setting this key also makes a restarted host contact the peer immediately.',
     example: '25',
