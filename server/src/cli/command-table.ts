@@ -31,7 +31,7 @@ const workspaceOptions = {
     suggestions: allVersionSeries,
   },
   config: value('FILE', 'Use this foretell.yaml instead of searching for one'),
-  cluster: value('NAME', 'Only this cluster'),
+  cluster: value('NAME', 'Analyze only this cluster'),
 } as const satisfies CliOptionSpecs
 
 const coverageOptions = {
@@ -41,16 +41,16 @@ const coverageOptions = {
 export const scenarioOptions = {
   replication: value(
     'SPEC',
-    'Replication to assume instead of the one in the schema, such as "dc1:3,dc2:2", ' +
+    'Use this replication instead of the one in the schema. Examples: "dc1:3,dc2:2", ' +
       '"3" (RF 3 in every datacenter) or "SimpleStrategy:3"',
   ),
-  keyspace: value('NAME', 'Only this keyspace'),
-  level: value('LEVEL', 'Only this consistency level'),
+  keyspace: value('NAME', 'Show only this keyspace'),
+  level: value('LEVEL', 'Show only this consistency level'),
   operation: {
-    ...value('OPERATION', 'Only this operation'),
+    ...value('OPERATION', 'Show only this operation'),
     suggestions: ['read', 'write', 'lwt', 'counter', 'batch', 'scan'],
   },
-  'client-dc': value('DC', 'Only clients in this datacenter'),
+  'client-dc': value('DC', 'Show only the clients in this datacenter'),
   'all-up': flag('Start with all nodes up, even if saved nodetool output shows some as down'),
   'no-auth': flag('Assume that authentication is disabled, unless the input shows that it is enabled'),
   verbose: flag('Show all consistency levels, keyspaces and clients'),
@@ -101,8 +101,8 @@ export const commandTable = {
       'Reports configuration problems, their effects, and how to fix them.\n\n' +
       'Foretell reads the whole workspace, but shows only the findings in the given paths. ' +
       'The workspace is the nearest parent directory with a foretell.yaml. ' +
-      'If there is none, it is the working directory.\n\n' +
-      'The path "-" is standard input. With it, only the given paths are read.',
+      'Without a foretell.yaml, the workspace is the working directory.\n\n' +
+      'The path "-" means standard input. If you use it, Foretell reads only the given paths.',
     maxPositionals: Number.POSITIVE_INFINITY,
     options: {
       format: format('pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'),
@@ -122,9 +122,9 @@ export const commandTable = {
       'update-baseline': flag(`Save all current findings in the --baseline file (default: ${defaultBaselinePath})`),
       ...workspaceOptions,
       stdin: flag('Read one file from standard input'),
-      'stdin-filename': value('NAME', 'File path to assume for the text from --stdin'),
+      'stdin-filename': value('NAME', 'Treat the text from --stdin as a file with this path'),
       isolated: flag('Check each file on its own, without the rest of the workspace'),
-      'allow-empty': flag('Succeed even if there is nothing to check'),
+      'allow-empty': flag('Exit with status 0 even if there are no files to check'),
     },
     listSections: () => checkSections,
     examples: [
@@ -165,15 +165,15 @@ export const commandTable = {
       'Shows which reads, writes and logins succeed during an outage, and what to do afterward. ' +
       'If saved nodetool output shows a node as down, that node is also down in the simulation. ' +
       'If there is no schema, Foretell assumes a keyspace with RF 3 per datacenter. ' +
-      'For a WireGuard mesh without Cassandra, shows which hosts lose contact.',
+      'For a WireGuard mesh without Cassandra, this command shows which hosts lose contact.',
     // Further targets of --lose are positional, so the command counts its paths itself.
     maxPositionals: Number.POSITIVE_INFINITY,
     options: {
       lose: {
         ...value(
           'TARGET',
-          'What is down: node:NAME, rack:DC/RACK, dc:NAME, gateway:NAME, host:NAME, or tunnel:A/B for the tunnel between ' +
-            'hosts A and B. You can omit the prefix if the name is unique',
+          'Simulate a failure of node:NAME, rack:DC/RACK, dc:NAME, gateway:NAME, host:NAME or tunnel:A/B (between ' +
+            'hosts A and B). If a name is unique, the name alone is enough',
         ),
         multiple: true,
       },
@@ -192,9 +192,9 @@ export const commandTable = {
     synopsis: '[PATH]',
     summary: 'Show how many failures each keyspace tolerates',
     description:
-      'Shows how many node, rack and datacenter failures each keyspace tolerates at each consistency level, ' +
-      'and which nodes can be restarted together. ' +
-      'For a WireGuard mesh without Cassandra, shows the single points of failure.',
+      'Shows how many node, rack and datacenter failures each keyspace tolerates at each consistency level. ' +
+      'Also shows which nodes you can restart together. ' +
+      'For a WireGuard mesh without Cassandra, this command shows the single points of failure.',
     maxPositionals: 1,
     options: scenarioOptions,
     examples: ['foretell resilience --keyspace shop --replication east:3,west:3'],
@@ -205,7 +205,7 @@ export const commandTable = {
     description: 'Shows which nodes store a partition key. Without --key, shows the nodes for each token range.',
     maxPositionals: 1,
     options: {
-      keyspace: value('NAME', 'Keyspace to look up. Required if there are several'),
+      keyspace: value('NAME', 'Keyspace to look up. Required if there are several keyspaces'),
       key: { ...value('VALUE', 'Partition key. For a composite key, repeat --key for each column'), multiple: true },
       type: { ...value('TYPE', 'CQL type of each --key, such as text, int, bigint or uuid'), multiple: true },
       format: format('pretty', 'json'),
@@ -226,15 +226,15 @@ export const commandTable = {
       to: value('VALUE', 'New value, such as a version or a port. Each procedure below shows an example'),
       dc: value('NAME', 'Datacenter to change'),
       node: value('NAME', 'Node to change'),
-      keyspace: value('NAME', 'Keyspace to change. For add-datacenter, a comma-separated list'),
-      dead: flag('For remove-datacenter: the nodes of the datacenter are permanently down'),
+      keyspace: value('NAME', 'Keyspace to change. For add-datacenter, you can list several, separated by commas'),
+      dead: flag('With remove-datacenter, plan for a datacenter whose nodes are permanently down'),
       'accept-data-loss': flag('Print the plan even if the dead nodes hold the only replicas of some data'),
       new: {
         ...value(
           'HOST',
           'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. Example: db7=10.20.3.11,r1,198.51.100.71. ' +
-            'ADDRESS is the IP address in the cluster (with WireGuard, inside the tunnel). ' +
-            'ENDPOINT (optional) is the address outside the tunnel that WireGuard peers connect to, without a port. ' +
+            'ADDRESS is the IP address that the cluster uses. With WireGuard, that is the tunnel address. ' +
+            'ENDPOINT is optional. It is the address that WireGuard peers connect to, without a port. ' +
             'For the add-site procedure, leave RACK empty, as in gw1=10.20.9.1,,203.0.113.9',
         ),
         multiple: true,
@@ -252,15 +252,11 @@ export const commandTable = {
     description:
       'Allocates tokens for a new ring and shows how evenly the nodes share it. ' +
       'Uses the algorithm of Cassandra 4.0 and later. ' +
-      'Assumes that nodes join in rounds, with one node from each rack per round.',
+      'Assumes that the racks take turns adding one node each.',
     maxPositionals: 0,
     options: {
       nodes: { ...integer(1, 1000, 'Number of nodes in the datacenter'), required: true },
-      racks: integer(
-        1,
-        1000,
-        'Number of racks. Defaults to the replication factor or the number of nodes, whichever is lower',
-      ),
+      racks: integer(1, 1000, 'Number of racks. The default is the value of --factor or --nodes, whichever is lower'),
       'num-tokens': { ...integer(1, 1536, 'Tokens per node'), defaultValue: 16 },
       factor: { ...integer(1, 100, 'Replication factor in the datacenter'), defaultValue: 3 },
       dc: { ...value('NAME', 'Name of the datacenter'), defaultValue: 'dc1' },
@@ -286,7 +282,7 @@ export const commandTable = {
       'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', severityThresholds),
       ...coverageOptions,
       ...workspaceOptions,
-      cluster: value('NAME', 'Has no effect, because all clusters are compared'),
+      cluster: value('NAME', 'Has no effect, because diff always compares all clusters'),
     },
     examples: [
       'foretell diff --base main',
@@ -297,7 +293,8 @@ export const commandTable = {
   calculate: {
     synopsis: 'NAME --input FILE',
     summary: 'Calculate latencies, loads and sizes',
-    description: 'Calculates latencies, durations, loads and sizes from inputs in JSON. Reads no configuration files.',
+    description:
+      'Calculates latencies, durations, loads and sizes from the values in a JSON file. Reads no configuration files.',
     maxPositionals: 1,
     requiredArgument: 'calculation',
     listFirstArguments: () => calculationNames,
@@ -313,12 +310,12 @@ export const commandTable = {
     summary: 'Write a self-contained HTML report',
     description:
       'Writes an HTML page that works offline. It shows the cluster map, the effect of each single failure, ' +
-      'the findings, and the results of your own checks (assertions) from foretell.yaml. ' +
+      'the findings, and the results of the assertions in foretell.yaml. ' +
       'The page also contains the same data as JSON.',
     maxPositionals: 1,
     options: {
       output: { ...value('FILE', 'File to write'), short: 'o', required: true },
-      base: value('REF|DIR', 'Also show the changes since this revision or directory, as foretell diff does'),
+      base: value('REF|DIR', 'Also compare your files with this revision or directory, like foretell diff'),
       cassandra: workspaceOptions.cassandra,
       config: workspaceOptions.config,
       ...coverageOptions,
@@ -329,7 +326,7 @@ export const commandTable = {
     synopsis: 'RULE|"ERROR TEXT"',
     summary: 'Explain a rule, or find the rules for an error message',
     description:
-      'Shows what a rule checks, why it matters, how to fix it, an example and its sources.\n\n' +
+      'Shows what a rule checks, why the problem matters and how to fix it. Includes an example and sources.\n\n' +
       'If you pass other text instead of a rule id, Foretell searches the error messages, ids and titles of all ' +
       'rules. You can paste a whole log line, in quotes. ' +
       'The exit status is 0 for a rule id or a matching error message, and 2 otherwise.',
@@ -364,7 +361,7 @@ export const commandTable = {
   init: {
     synopsis: '[PATH]',
     summary: 'Generate a foretell.yaml',
-    description: 'Prints a foretell.yaml for the clusters and keyspaces that were found.',
+    description: 'Prints a foretell.yaml for the clusters and keyspaces in your files.',
     maxPositionals: 1,
     options: {
       write: flag('Save the output as foretell.yaml in PATH, unless that file exists'),
