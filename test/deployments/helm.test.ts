@@ -107,7 +107,7 @@ replicaCount: 7
   test('get a plan for the StatefulSet, which says that its name is assumed', async () => {
     const { output } = await run('plan rolling-restart --format markdown', values)
     expect(output).toContain('kubectl rollout restart statefulset/cassandra')
-    expect(output).toContain('The names assume that the Helm release is called `cassandra`.')
+    expect(output).toContain('The pod names in this plan assume that the Helm release is called `cassandra`.')
   })
 
   test('get findings at the value, and their schema is checked', async () => {

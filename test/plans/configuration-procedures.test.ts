@@ -102,7 +102,7 @@ describe('upgrade', () => {
   test.each([
     ['4.1.3', 'does not downgrade'],
     ['4.1.8', 'already runs'],
-    ['4.1', 'whole version number'],
+    ['4.1', 'full version number'],
   ])('declines --to %s on 4.1.8', (to, error) => {
     expect(requestPlan('upgrade', { to }, loadTwoDatacenters('4.1.8', withoutMode))).toEqual({
       ok: false,

@@ -155,7 +155,7 @@ describe('K8ssandra', () => {
   test('adds nodes with one edit of the size, and leaves the cleanup to the operator', () => {
     const text = planText(state, 'add-node', '--dc west --new a --new b --new c')
     expect(text.match(/size: .*/g)).toEqual(['size: 3 → 6'])
-    expect(text).toContain('Wait for the cleanup task')
+    expect(text).toContain('creates a cleanup task. Wait for it to finish')
   })
 
   test('replaces a node with a task that is valid JSON', () => {
@@ -181,9 +181,9 @@ describe('K8ssandra', () => {
 
   test.each([
     ['decommission', '--node ledger-east-r1-sts-0', 'use --node ledger-east-r3-sts-1'],
-    ['decommission', '--node ledger-west-r3-sts-0', 'at least one node in each rack'],
+    ['decommission', '--node ledger-west-r3-sts-0', 'keeps at least one per rack'],
     ['remove-datacenter', '--dc west --dead', 'only while its nodes are up'],
-    ['add-datacenter', '--dc north --new a', 'at least one node in each rack'],
+    ['add-datacenter', '--dc north --new a', 'needs a node in each rack'],
     ['change-factor', '--keyspace system_auth --dc east --to 5', 'would undo this change'],
   ])('declines %s %s', (name, options, reason) => {
     expect(tryPlanText(state, name, options)).toMatchObject({ error: expect.stringContaining(reason) })

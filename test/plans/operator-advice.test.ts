@@ -173,7 +173,7 @@ test('clients that can move for each step do not fail a change of their port', (
 })
 
 test('login says how to keep the clients away from the first node', () => {
-  expect(planText(twoDatacenters, 'login')).toContain('block its client port')
+  expect(planText(twoDatacenters, 'login')).toContain('block the client port of this node')
 })
 
 describe('containers', () => {

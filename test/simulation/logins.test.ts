@@ -50,7 +50,7 @@ test('the default replication is assumed and reported if no file sets one', asyn
     status: 'WARN',
     says: expect.stringMatching(/^If system_auth still has its default/),
   })
-  expect(assuming.join()).toContain('the default is assumed (SimpleStrategy, RF 1)')
+  expect(assuming.join()).toContain('it assumes the default (SimpleStrategy, RF 1)')
   expect(await runText(files, 'resilience')).toContain('Logins (system_auth, assumed SimpleStrategy, RF 1)')
   const overridden = await simulate(files, '--lose east1 --keyspace system_auth --replication east:3')
   expect(overridden.workloads).toMatchObject([{ after: 'survives' }])

@@ -39,7 +39,7 @@ export function describeRepairAfterDowntime(state: PlanClusterState, node: strin
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
     : joinSentences(
         `If ${subject} was unreachable for more than ${hintCoverage},`,
-        'run `nodetool repair -full` on it once it is up. Hints do not cover a longer outage.',
+        'run `nodetool repair -full` on it after it is up again. Hints do not cover such a long outage.',
       )
 }
 
@@ -47,7 +47,7 @@ export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
   verify: joinSentences(
-    'For each table, look up when its previous repair started.',
-    'The next repair must finish within gc_grace_seconds of that time.',
+    'For each table, look up the start time of its previous repair.',
+    'The next repair must finish no later than gc_grace_seconds after that time.',
   ),
 }

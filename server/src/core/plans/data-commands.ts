@@ -96,7 +96,7 @@ export function buildCleanupAction(nodes: readonly Node[], on: string, keyspace?
     on: `${on}, one at a time`,
     command: [nodetoolCommands.cleanup, ...keyspaces.map(quoteShellWord)].join(' '),
     verify: 'The command exits with status 0, and `nodetool compactionstats` lists no task of type Cleanup.',
-    undo: 'This cannot be undone. The data that a node no longer owns is deleted from its disk.',
+    undo: 'This cannot be undone. A cleanup deletes the data that the node no longer owns.',
     data: { kind: 'cleanup', keyspaces, nodes: listNames(nodes) },
   }
 }

@@ -24,7 +24,7 @@ export const listKeyspacesCommand = "cqlsh -e 'SELECT keyspace_name, replication
 export function checkKeyspacesKnown(which: string, detail: string): PlanPrecondition {
   return {
     description: joinSentences(
-      `Your schema files match the live replication settings of every keyspace ${which}.`,
+      `For every keyspace ${which}, your schema files show the same replication as the running cluster.`,
       detail,
       'If the files omit a keyspace or show different replication, correct them and run `foretell plan` again.',
     ),
@@ -37,8 +37,8 @@ export function listAssumedAuthPreconditions(cluster: Cluster): readonly PlanPre
   const logins = findLoginWorkload(cluster)
   if (!logins || logins.keyspace) return []
   const description = joinSentences(
-    'Keyspace `system_auth` has replicas on the live nodes. Your files do not state its replication.',
-    'With the default RF 1, the roles on a dead node are lost, and you must create them again.',
+    'Keyspace `system_auth` has replicas on the live nodes. Foretell cannot find its replication in your files.',
+    'With the default RF 1, the roles that were stored on a dead node are lost. You must create those roles again.',
   )
   return [{ description, verifyWith: listKeyspacesCommand }]
 }
@@ -59,8 +59,8 @@ export function checkRemainingNodes(
     const maxRf = Math.max(0, ...cluster.keyspaces.map(keyspace => getRfIn(keyspace, name)))
     const isMet = remaining >= maxRf
     const description = joinSentences(
-      msg`Datacenter ${name} will have ${remaining} [node|nodes] left,`,
-      `which is ${isMet ? 'enough' : 'too few'} for its highest replication factor (RF ${maxRf}).`,
+      msg`Datacenter ${name} will have ${remaining} [node|nodes] left.`,
+      `That is ${isMet ? 'enough' : 'too few'} for its highest replication factor (RF ${maxRf}).`,
       !isMet && remedy,
     )
     return maxRf === 0 ? [] : [{ description, isMet }]
@@ -80,7 +80,7 @@ export function listCmsPreconditions({ version }: Cluster, node: string): readon
   if (!isSince(version.series, '6.0')) return []
   const description = joinSentences(
     'A majority of the members of the cluster metadata service is up.',
-    `If node ${node} is a member, its datacenter has a live node that is not a member yet.`,
+    `If node ${node} is a member, its datacenter must have another live node that is not a member yet.`,
     'If there is no such node, first lower the number of members in that datacenter with `nodetool cms reconfigure`.',
   )
   return [{ description, verifyWith: 'nodetool cms describe' }]

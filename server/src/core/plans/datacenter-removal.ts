@@ -88,7 +88,7 @@ export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
       )
       return [{ ...move, verify, undo }]
     },
-    outOfOrder: `LOCAL_ONE and LOCAL_QUORUM requests in datacenter ${datacenter} will fail once it has no replicas.`,
+    outOfOrder: `LOCAL_ONE and LOCAL_QUORUM requests in datacenter ${datacenter} will fail when it has no replicas.`,
   }
 }
 
@@ -104,7 +104,7 @@ function checkSuccessorReplicas(
     {
       description: joinSentences(
         msg`Datacenter ${successor} has no replicas of [keyspace|keyspaces] ${missing.map(code)}.`,
-        'The clients that you move must not need that data.',
+        'Make sure that the clients that you move do not need that data.',
       ),
     },
   ]
@@ -169,7 +169,7 @@ export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
             '`nodetool decommission` then fails with "Not enough live nodes to maintain replication factor".',
           ),
       keepsAuthReplica(removal) &&
-        `Keyspace \`system_auth\` must keep a replica in ${datacenter} until its nodes have left.`,
+        `Keyspace \`system_auth\` must keep a replica in ${datacenter} until the nodes there have left the ring.`,
     ),
   }
 }
@@ -181,7 +181,7 @@ function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): reado
   )
   const cms = joinSentences(
     'A majority of the members of the cluster metadata service is up.',
-    'Without it, no schema or ring change can be committed.',
+    'Without a majority, the cluster cannot change its schema or its ring.',
   )
   return [
     ...(findLoginWorkload(cluster) ? [{ description: login }] : []),
@@ -195,12 +195,12 @@ function listRejectedAlterActions(removal: DatacenterRemoval): readonly PlanStep
   const { series } = removal.start.cluster.version
   if (!isSince(series, '4.0') || isSince(series, '6.0')) return []
   const instruction = joinSentences(
-    'If the nodes were shut down cleanly,',
-    'these statements fail with "Cannot alter RF while some endpoints are not in normal state".',
-    'In that case, run the `nodetool removenode` commands of this plan first, and then these statements.',
+    'If the dead nodes were shut down cleanly,',
+    'the ALTER KEYSPACE statements fail with "Cannot alter RF while some endpoints are not in normal state".',
+    'In that case, run the `nodetool removenode` commands of this plan first, and then the statements.',
     keepsAuthReplica(removal) &&
       joinSentences(
-        'If you do, skip the statement for `system_auth`, because it names the removed datacenter.',
+        'If you use that order, skip the statement for `system_auth`, because it names the removed datacenter.',
         'A later step alters that keyspace.',
       ),
   )
@@ -226,7 +226,7 @@ export function listCmsSteps(removal: DatacenterRemoval): readonly PlanStep[] {
         },
       ],
       outOfOrder: joinSentences(
-        `Without this step, a member of the service cannot leave once datacenter ${datacenter} has too few nodes.`,
+        `Without this step, removing a member of the service fails when datacenter ${datacenter} has too few nodes.`,
         `The error is "There are not enough nodes in ${datacenter} datacenter".`,
       ),
     },

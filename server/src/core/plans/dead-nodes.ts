@@ -33,7 +33,7 @@ export const repairAfterRemovalStep: PlanStep = {
   preconditions: () => [stableRingPrecondition],
   actions: ({ cluster }) => [buildRepairAction(cluster)],
   outOfOrder: joinSentences(
-    'A write that a dead node acknowledged may now be on too few replicas.',
-    'Until the repair is done, a quorum read can miss it.',
+    'Writes that a dead node acknowledged may now be on too few replicas.',
+    'Until the repair is done, a quorum read may miss those writes.',
   ),
 }

@@ -36,7 +36,7 @@ export function buildLiveSeedReloadAction({ nodes, version }: Cluster): PlanStep
         kind: 'run',
         on: 'each live node',
         command,
-        verify: 'The command prints the new seed list, without the address of the node itself.',
+        verify: 'The command prints the new seed list, except for the address of the node itself.',
         undo: 'Restore the previous seed lists, and run the command again.',
       }
 }

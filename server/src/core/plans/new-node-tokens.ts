@@ -69,9 +69,9 @@ export function writeInitialToken(
 export function listTokenPreconditions(cluster: Cluster, reference: Node): readonly PlanPrecondition[] {
   if (knownValue(reference.tokenCount) !== 1 || findSingleTokenRing(cluster, reference)) return []
   const description = joinSentences(
-    'Each new node has an `initial_token` that splits a large range,',
-    'because with num_tokens 1 a random token unbalances the ring.',
-    'Foretell chooses the tokens if your files state those of all existing nodes.',
+    'Each new node has an `initial_token` that splits a large token range.',
+    'With num_tokens 1, a random token would unbalance the ring.',
+    'If your files list the tokens of all existing nodes, Foretell chooses the new tokens for you.',
   )
   return [{ description, verifyWith: 'nodetool ring' }]
 }

@@ -150,7 +150,7 @@ export function buildTunnelCommands(
         iface.file.interface.privateKey.kind !== 'absent' &&
           `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),
-      undo: `If this command created ${keyFile}, delete that file. Keep a key file that existed before.`,
+      undo: `If this command created ${keyFile}, delete that file. If the file existed before, keep it.`,
     },
     ...buildTunnelSyncActions(
       interfaces.filter(({ host }) => !newNames.has(host.name)),

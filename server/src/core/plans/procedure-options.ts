@@ -26,7 +26,7 @@ export const createDatacenterOption = (prompt: string): ValueOption => ({
   key: 'dc',
   prompt,
   listChoices: listDatacenterChoices,
-  withoutChoices: 'The files do not say which datacenter the nodes are in.',
+  withoutChoices: 'Foretell cannot find the datacenter of the nodes in your files.',
 })
 
 /** Selects the datacenter that takes over the clients of the `dc` option's datacenter. */

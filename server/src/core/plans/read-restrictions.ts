@@ -88,15 +88,15 @@ export function withRestrictedReads(
       guarantee: 'as before',
       actions: () => restricted.map(buildRestrictAction),
       outOfOrder: isLoginOnly
-        ? 'Without this step, logins and permission checks can fail until the new replicas are filled.'
-        : 'Without this step, empty replicas can answer reads, and clients will not find data that exists.',
+        ? 'Without this step, logins and permission checks can fail until the new replicas have their data.'
+        : 'Without this step, empty replicas may answer reads, so existing data will seem to be missing.',
     },
     ...steps,
     {
       title: `${isLoginOnly ? 'Resume logins' : 'Restore client reads'} after ${purpose}`,
       guarantee: 'as before',
       actions: () => restricted.map(buildRestoreAction),
-      outOfOrder: 'If you do this before the new replicas are filled, they can answer reads without having the data.',
+      outOfOrder: 'If you do this too early, new replicas may answer reads before they have the data.',
     },
   ]
 }
@@ -116,7 +116,7 @@ function describeRestriction({ keyspace, restriction, unsafeLevels }: ReadSafegu
       'After you alter keyspace `system_auth`, logins and permission checks can fail until its new replicas have data.',
       'A repair of this small keyspace is usually brief, but a rebuild of a whole datacenter takes longer.',
       'Open your cqlsh session now, and keep it open.',
-      'Do not start or restart clients in that time, and stop those that cannot retry a request.',
+      'Until the new replicas have data, do not start or restart clients. Stop any client that cannot retry a request.',
     )
   if (restriction === 'paused')
     return joinSentences(

@@ -116,7 +116,7 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
         `If clients have used the new replicas in datacenter ${raised},`,
         'first move those clients away and run a full repair of the keyspace.',
         name === authKeyspaceName &&
-          `On Cassandra 4.1 and later, you must keep the new replicas until ${raised} has no nodes in the cluster.`,
+          `On Cassandra 4.1 and later, you cannot remove them until all nodes of ${raised} have left the ring.`,
         `Finally, remove the new replicas with ${statement}`,
       )
 }

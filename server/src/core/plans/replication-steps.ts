@@ -70,7 +70,7 @@ export function listAssumedReadPreconditions(cluster: Cluster, names: Iterable<s
   if (undeclared.length === 0) return []
   const description = joinSentences(
     msg`Clients read [keyspace|keyspaces] ${undeclared.map(code)} at LOCAL_QUORUM, as this plan assumes.`,
-    'At other consistency levels, such as ONE, empty replicas may answer alone.',
+    'At other consistency levels, such as ONE, a read may be answered only by empty replicas.',
     'If clients use another level, declare it under `workloads` in foretell.yaml and run the plan again.',
   )
   return [{ description }]

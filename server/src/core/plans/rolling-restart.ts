@@ -116,7 +116,7 @@ export function listRestartPreconditions(
   const loginCheck = {
     description: joinSentences(
       'Keyspace `system_auth` has enough replicas for logins while a node is down.',
-      'Foretell cannot check this, because your files do not state its replication.',
+      'Foretell cannot check this, because it cannot find the replication of that keyspace in your files.',
     ),
   }
   return [

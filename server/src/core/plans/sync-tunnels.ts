@@ -40,7 +40,7 @@ export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on:
     if (command !== undefined) return { kind: 'run', on: target, command, ...checks }
     const instruction = joinSentences(
       `Restart the interface with ${code('wg-quick down')} and ${code('wg-quick up')} on ${target}, one at a time.`,
-      'It cannot be reloaded, because the files do not say where its private key is.',
+      'A reload is not possible, because Foretell cannot find the location of the private key in your files.',
     )
     return { kind: 'do', instruction, ...checks }
   })

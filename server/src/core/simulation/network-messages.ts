@@ -18,7 +18,7 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
     case 'likely-peers':
       return joinSentences(
         'Foretell cannot verify some WireGuard public keys, because it could not read the matching private keys.',
-        msg`On [host|hosts] ${names}, Foretell identified some peers by address, endpoint or comment instead.`,
+        msg`On [host|hosts] ${names}, it matched some peers to their hosts by address, endpoint or comment instead.`,
         'The results assume that the public keys of those peers are correct.',
       )
     case 'refused-files':

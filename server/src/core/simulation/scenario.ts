@@ -279,7 +279,8 @@ function describeChange(
 }
 
 const describeDefaultAuthReplication = (replication: RingReplication): string =>
-  `No file states the replication of system_auth, so the default is assumed (${formatReplication(replication)}).`
+  'Foretell cannot find the replication of system_auth in your files, ' +
+  `so it assumes the default (${formatReplication(replication)}).`
 
 function buildLoginScenario(
   original: Cluster,

@@ -135,8 +135,8 @@ export function listOutageAssumptions({ nodes, keyspaces }: Cluster): readonly s
   if (names.length === 0) return []
   return [
     joinSentences(
-      'The timeline and the advice assume default values for settings that are missing from the saved output',
-      `of nodetool or cqlsh: ${formatList(names, 5)}.`,
+      `The saved output of nodetool or cqlsh does not show ${formatList(names, 5)}.`,
+      'The timeline and the advice assume the defaults.',
     ),
   ]
 }

@@ -34,7 +34,7 @@ export function adaptRequestToDeployment(
     return err(
       joinSentences(
         'The nodes have no fixed addresses to change.',
-        'Each container gets its address when it starts, and the other nodes learn it by themselves.',
+        'Each container gets its address when it starts, and the other nodes learn that address automatically.',
       ),
     )
   if (isManagedByOperator(cluster)) return adaptRequestToOperator(procedure, request, cluster)

@@ -19,7 +19,7 @@ import { findKubernetesObject, findOperatorName, getDeclaredName, getPlatform } 
 const operatorLimits: Readonly<Record<string, string>> = {
   'change-seeds': 'chooses the seeds itself, and overwrites any seed list in the resource. No change is needed.',
   'change-client-port':
-    'publishes port 9042 in its services, so clients would lose the cluster if the nodes used another port. ' +
+    'publishes port 9042 in its services, so clients could not connect if the nodes used another port. ' +
     'Add a Service that maps your port to 9042 instead.',
   'remove-node':
     'recreates every pod up to the size of the datacenter, so a dead node cannot be removed. ' +
@@ -69,15 +69,16 @@ function checkDecommission(request: PlanRequest, { datacenters }: Cluster): Resu
   if (nodes.length <= racks.length)
     return err(
       joinSentences(
-        `The operator keeps at least one node in each rack, and every rack of datacenter ${name} has only one.`,
-        'It also rejects the removal of a rack. To use fewer racks, move to a new datacenter.',
+        `Every rack of datacenter ${name} has only one node, and the Kubernetes operator keeps at least one per rack.`,
+        'The operator also rejects the removal of a rack. To use fewer racks, move to a new datacenter.',
       ),
     )
   const last = createPodNamer(nodes[0]!, getDeclaredName(nodes[0]!), racks)(nodes.length - 1).name
   if (nodes.some(node => node.name === request.node && node.deployed!.name === last)) return ok(request)
   return err(
     joinSentences(
-      `The operator chooses the node to remove. In datacenter ${name}, that is ${last}, so use --node ${last}.`,
+      `The Kubernetes operator chooses the node to remove.`,
+      `In datacenter ${name}, that is ${last}, so use --node ${last}.`,
       `To move node ${request.node} to a new disk instead, use ${code('foretell plan replace-node')}.`,
     ),
   )
@@ -85,7 +86,7 @@ function checkDecommission(request: PlanRequest, { datacenters }: Cluster): Resu
 
 function adaptNewDatacenter(request: PlanRequest, name: string, { nodes }: Cluster): Result<PlanRequest> {
   if (!isDnsLabel(name))
-    return err(`The operator will reject the name ${name}. Use only lowercase letters, digits and hyphens.`)
+    return err(`The Kubernetes operator will reject the name ${name}. Use only lowercase letters, digits and hyphens.`)
   // In K8ssandra, every datacenter also gets the racks that are defined for the whole cluster.
   const inherited = readKubernetesListField(findKubernetesObject(nodes[0]!)?.root, 'spec', 'cassandra', 'racks')
   const named = new Set([
@@ -95,7 +96,7 @@ function adaptNewDatacenter(request: PlanRequest, name: string, { nodes }: Clust
   const racks = named.size > 0 ? [...named] : ['default']
   if (request.hosts.length > 0 && request.hosts.length < racks.length)
     return err(
-      `The operator needs at least one node in each rack (${racks.join(', ')}). Add ${racks.length} nodes or more.`,
+      `The Kubernetes operator needs a node in each rack (${racks.join(', ')}). Add ${racks.length} nodes or more.`,
     )
   const getPod = createPodNamer(nodes[0]!, name, racks)
   return ok({ ...request, hosts: request.hosts.map((_, index) => getPod(index)) })

@@ -20,8 +20,9 @@ export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
   const instruction = usesStores
     ? joinSentences(
         'Create a Secret with the keys `keystore`, `keystore-password`, `truststore` and `truststore-password`.',
-        'Name it in `keystoreSecretRef` and `truststoreSecretRef` of `spec.cassandra.clientEncryptionStores`.',
-        'The operator then sets the paths and passwords. It also enables TLS for JMX, so nodetool will need `--ssl`.',
+        'Put its name in `keystoreSecretRef` and `truststoreSecretRef` of `spec.cassandra.clientEncryptionStores`.',
+        'The K8ssandra operator then sets the paths and passwords.',
+        'It also enables TLS for JMX, so nodetool will need `--ssl`.',
       )
     : joinSentences(
         'Put the keystore and any truststore in a Secret.',
@@ -31,7 +32,7 @@ export function adaptKeystoreEdits(step: PlannedStep): PlannedStep {
           ? joinSentences(
               'Add the volume to `spec.cassandra.extraVolumes.volumes`,',
               'and its `volumeMounts` to an entry named `cassandra` in `spec.cassandra.containers`.',
-              'The operator ignores `serverEncryptionStores` while `internode_encryption` is `none`.',
+              'The K8ssandra operator ignores `serverEncryptionStores` if `internode_encryption` is `none`.',
             )
           : 'Add the volume and its mount to `spec.podTemplateSpec`.',
       )

@@ -161,8 +161,8 @@ function combine(first: PlannedStep, second: PlannedStep, title: string): Planne
 }
 
 const upgradeUndo = joinSentences(
-  'Restore the previous `serverVersion` and settings only while the old version can still read the data.',
-  'After that, the only way back is to restore a backup.',
+  'If the old version can still read the data, restore the previous `serverVersion` and settings.',
+  'Otherwise, you can roll back only by restoring a backup.',
 )
 
 function adaptRestart(
@@ -175,7 +175,8 @@ function adaptRestart(
   if (!first) return []
   const undo = listChangedNodes(step, 'version').length > 0 ? upgradeUndo : action.undo
   if (step.pendingEdits.length > 0) {
-    const effect = 'The operator drains and restarts the pods one at a time, so do not restart them yourself.'
+    const effect =
+      'The Kubernetes operator drains and restarts the pods one at a time, so do not restart them yourself.'
     const apply = buildApplyAction(nodes, effect, undo)
     const changeCheck = action.verify?.replace(describeRestartCheck(action.batches), '').trim()
     const removeCanary: PlanStepAction = { kind: 'do', instruction: 'Remove `canaryUpgrade` and `canaryUpgradeCount`.' }
@@ -212,8 +213,8 @@ function adaptCommand(
       ? toTasks('cleanup')
       : data.keyspaces.flatMap(name => toTasks('cleanup', { keyspace_name: name }))
   const instruction = joinSentences(
-    'Wait for the cleanup task that the operator creates once the new nodes have joined.',
-    'It creates none if the datacenter has the annotation `cassandra.datastax.com/no-cleanup`.',
+    'After the new nodes have joined, the Kubernetes operator creates a cleanup task. Wait for it to finish.',
+    'The operator creates no task if the datacenter has the annotation `cassandra.datastax.com/no-cleanup`.',
     'In that case, run `nodetool cleanup` on each node of the datacenter, one at a time.',
   )
   const verify = `${code(`${formatPodKubectl(nodes[0])} get cassandratasks`)} must show the task as completed.`

@@ -50,7 +50,7 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster): PlannedSt
 const isAboutTheCluster = ({ isMet, verifyWith }: PlanPrecondition) => isMet !== undefined || verifyWith !== undefined
 
 const describeVolumeDeletion = ({ name }: Node): PlanPrecondition => ({
-  description: `You no longer need the volumes of pod ${name}, which the task deletes.`,
+  description: `You no longer need the volumes of pod ${name}. The replacement task will delete them.`,
 })
 
 const isStillNeeded = ({ kind, data }: PlanStepAction) =>
@@ -62,11 +62,11 @@ function describeReplacement(node: Node): StepContent {
     actions: [
       {
         ...task,
-        undo: `This cannot be undone. The task deletes the volumes of pod ${node.name}, and starts it as a replacement.`,
+        undo: `This cannot be undone. The task deletes the volumes of pod ${node.name}, and starts a replacement.`,
         data: { kind: 'replace', nodes: [node.name] },
       },
     ],
-    outOfOrder: 'If you delete the volume of the pod yourself, the operator may start it as a new node or not at all.',
+    outOfOrder: 'If you delete the volume yourself, the pod may start as a new node, or may not start at all.',
   }
 }
 
@@ -74,22 +74,22 @@ const describeScaleUp = (nodes: readonly Node[]): StepContent => ({
   actions: [
     buildApplyAction(
       nodes,
-      'The operator names the new pods, chooses their racks, and bootstraps them one at a time.',
+      'The Kubernetes operator names the new pods, chooses their racks, and bootstraps them one at a time.',
       'Wait until the datacenter is ready, and then use `foretell plan decommission`.',
     ),
   ],
-  outOfOrder: 'The operator rejects another change of the size until the new nodes have joined.',
+  outOfOrder: 'The Kubernetes operator rejects another size change until the new nodes have joined.',
 })
 
 const describeScaleDown = (nodes: readonly Node[]): StepContent => ({
   actions: [
     buildApplyAction(
       nodes,
-      'The operator decommissions the node, and then deletes its pod and volumes.',
+      'The Kubernetes operator decommissions the node, and then deletes its pod and volumes.',
       'Wait until the datacenter is ready, and then raise the size again. The node will stream its data again.',
     ),
   ],
-  outOfOrder: 'Do not run `nodetool decommission` yourself. The operator would try to start the node again.',
+  outOfOrder: 'Do not run `nodetool decommission` yourself. The Kubernetes operator would try to start the node again.',
 })
 
 function describeNewDatacenter(node: Node): StepContent {
@@ -104,7 +104,7 @@ function describeNewDatacenter(node: Node): StepContent {
     }
   const instruction = joinSentences(
     'Apply the edited resource. The operator starts the nodes, and replicates and rebuilds the system keyspaces.',
-    'It streams them from the first ready datacenter, unless you set `spec.cassandra.rebuild.sourceDc`',
+    'It streams their data from the first ready datacenter, unless you set `spec.cassandra.rebuild.sourceDc`',
     '(in older operators, the annotation `k8ssandra.io/rebuild-src-dc`).',
     'Do not set the annotation `k8ssandra.io/dc-replication`, because the next steps replicate your keyspaces.',
   )
@@ -123,8 +123,8 @@ function describeRemoval(node: Node): StepContent {
     const instruction =
       'Apply the edited resource. The operator decommissions the nodes and updates the system keyspaces.'
     const outOfOrder = joinSentences(
-      `The operator will not decommission the nodes while one of your keyspaces has replicas in datacenter ${name}.`,
-      'It rejects an edit that also adds a datacenter.',
+      `The operator will not decommission the nodes if any of your keyspaces has replicas in datacenter ${name}.`,
+      'It also rejects an edit that removes one datacenter and adds another.',
     )
     return { actions: [{ kind: 'do', instruction, ...checks }], outOfOrder }
   }

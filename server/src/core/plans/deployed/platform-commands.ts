@@ -75,7 +75,7 @@ function describeHostRestart(
   const limit = code(`--limit ${quoteShellWord(nodes[0]!.deployed?.name ?? '')}`)
   const whileStopped = joinSentences(
     instruction,
-    hasEdits && nodes[0]!.deployed && `Run your playbook for that host only, such as with ${limit}.`,
+    hasEdits && nodes[0]!.deployed && `Run your playbook for that host only, for example with ${limit}.`,
   )
   if (whileStopped === '') return [{ text: `On ${subject}:`, command: `${drain} && sudo systemctl restart cassandra` }]
   return [
@@ -155,7 +155,7 @@ function checkDataVolumes(nodes: readonly Node[]): readonly PlanPrecondition[] {
   if (atRisk.length === 0) return []
   const description = joinSentences(
     'Each node must keep its data in a persistent volume.',
-    msg`[Node|Nodes] ${atRisk} [has|have] none, and will lose all data when [it is|they are] recreated.`,
+    msg`[Node|Nodes] ${atRisk} [has|have] no such volume, and will lose all data when [it is|they are] recreated.`,
   )
   return [{ description, isMet: false }]
 }
@@ -227,13 +227,13 @@ export function listPlatformNotes(
       : `${formatPodKubectl(container)} exec -it ${quoteShellWord(container.deployed!.name)}${option} --`
     return [
       joinSentences(
-        `Run nodetool and cqlsh in the container of the node, such as ${code(`${exec} nodetool status`)}.`,
+        `Run nodetool and cqlsh in the container of the node, for example with ${code(`${exec} nodetool status`)}.`,
         helm && hasEdits && 'Make each edit in the Helm values, and apply it by upgrading the release.',
         helm?.assumedName !== undefined &&
-          `The names assume that the Helm release is called ${code(helm.assumedName)}. ` +
+          `The pod names in this plan assume that the Helm release is called ${code(helm.assumedName)}. ` +
             'Check them with `kubectl get pods`.',
         platform === 'k8ssandra' &&
-          'If nodetool asks for credentials, pass those of the superuser Secret with `-u` and `-pw`.',
+          'If nodetool asks for credentials, pass the credentials from the superuser Secret with `-u` and `-pw`.',
         isCompose &&
           `Run ${code('docker compose')} in the folder of ${container.deployment!.scope}, with your usual options.`,
       ),

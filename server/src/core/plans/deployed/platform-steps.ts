@@ -53,7 +53,8 @@ const reloadsContainerSeeds = (action: PlanStepAction, { nodes }: Cluster) =>
 function replaceSeedReload({ after }: PlannedStep, procedure: string): readonly PlanStepAction[] {
   if (procedure === 'change-seeds') return buildRestartActions(after, after.cluster.nodes)
   const instruction = joinSentences(
-    'Do not restart the running containers for the new seed list. Each gets the list when it is next recreated.',
+    'Do not restart the running containers for the new seed list.',
+    'Each container gets the list the next time that it is recreated.',
     after.cluster.nodes.some(node => getNodePlatform(node) === 'compose') &&
       'Until then, never run `docker compose up` without a service name, because it would restart all nodes at once.',
   )
@@ -145,7 +146,7 @@ function buildRemoveActions(nodes: readonly Node[]): readonly PlanStepAction[] {
   }
   const instruction = joinSentences(
     msg`The edit below removes [pod|pods] ${nodes}.`,
-    msg`Once the whole plan is finished, delete the PersistentVolumeClaims of [pod|pods] ${nodes}.`,
+    msg`After the whole plan is finished, delete the PersistentVolumeClaims of [pod|pods] ${nodes}.`,
     'Otherwise, a new pod with the same name will start with the old data.',
     `\`${formatPodKubectl(first)} get pvc\` lists the claims.`,
   )

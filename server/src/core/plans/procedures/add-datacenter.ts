@@ -70,8 +70,8 @@ export const addDatacenterProcedure: Procedure = {
     return ok({
       title: `Add datacenter ${datacenter}`,
       rationale: joinSentences(
-        `Datacenter ${datacenter} has none of the existing data until it is rebuilt.`,
-        'Until all of its nodes are rebuilt, clients must not read from it.',
+        `Datacenter ${datacenter} starts without data. \`nodetool rebuild\` copies the existing data to it.`,
+        'Clients must not read from the new datacenter until all of its nodes are rebuilt.',
         omitted.length > 0 &&
           joinSentences(
             msg`This plan does not replicate [keyspace|keyspaces] ${omitted.map(code)} there.`,
@@ -85,7 +85,7 @@ export const addDatacenterProcedure: Procedure = {
           'Repair the existing replicas',
           joinSentences(
             `A rebuild copies each token range from only one replica.`,
-            `Without the repair, datacenter ${datacenter} will lack the writes that this replica has missed.`,
+            `Without the repair, datacenter ${datacenter} will lack any writes that the source replica has missed.`,
           ),
         ),
         ...withRestrictedReads(listSafeguards(params), 'the rebuild', [
@@ -135,7 +135,7 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
       'that holds your data',
       'If a keyspace uses SimpleStrategy, the new nodes become its replicas while they are still empty.',
     ),
-    { description: `The local datacenter is set in every driver, so that no driver will start using ${datacenter}.` },
+    { description: `Every client driver has its local datacenter set, so that none starts using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),
   ],
   edit(state) {
@@ -264,7 +264,7 @@ const createFinalStep = ({ datacenter }: NewDatacenter): PlanStep => ({
   },
   actions: ({ cluster }) => [buildLiveSeedReloadAction(cluster)],
   outOfOrder: joinSentences(
-    `A node that joins datacenter ${datacenter} later with ${code('auto_bootstrap: false')} streams no data.`,
+    `If a node later joins datacenter ${datacenter} with ${code('auto_bootstrap: false')}, it will stream no data.`,
     'It will answer reads without having the data.',
   ),
 })

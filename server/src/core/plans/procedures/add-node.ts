@@ -52,7 +52,7 @@ export const addNodeProcedure: Procedure = {
     return ok({
       title: msg`Add [node|nodes] ${hosts} to datacenter ${name}`,
       rationale: joinSentences(
-        'A bootstrapping node streams the token ranges that it takes over.',
+        'A new node takes over token ranges and copies their data from other nodes (bootstrap).',
         'Nodes join one at a time, because nodes that join together may take ranges from each other.',
       ),
       steps: [
@@ -123,7 +123,7 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node): 
   actions: () => [buildStreamingStartAction('bootstrap', host.name)],
   outOfOrder: isSince(version.series, '6.0')
     ? joinSentences(
-        'This node cannot join while another node that is joining or leaving has locked the same token ranges.',
+        'A node that is joining or leaving locks token ranges. This node cannot join if it needs one of those ranges.',
         'The error is "Rejecting this plan as it interacts with a range locked by".',
       )
     : joinSentences(
@@ -145,7 +145,7 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
     return {
       description: joinSentences(
         `The racks of datacenter ${datacenter} will be balanced enough.`,
-        `After node ${added} joins, rack ${rack} will differ in size from each other rack by at most 1 node.`,
+        `After node ${added} joins, rack ${rack} will have at most 1 node more or fewer than any other rack.`,
       ),
       isMet: true,
     }

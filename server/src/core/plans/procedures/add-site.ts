@@ -40,7 +40,7 @@ export const addSiteProcedure: Procedure = {
     const newHosts = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
     return ok({
       title: `Add site ${datacenter} to the WireGuard mesh`,
-      rationale: 'A tunnel comes up when both ends list each other as peers. Existing tunnels stay up meanwhile.',
+      rationale: 'A tunnel comes up when both ends list each other as peers. This plan keeps the existing tunnels up.',
       steps: [createTunnelStep(state, `site ${datacenter}`, { hosts: newHosts, reference })],
     })
   },
@@ -75,10 +75,10 @@ export function createTunnelStep(
           kind: 'do',
           instruction: joinSentences(
             ...(findNetworkTool(cluster.mesh)
-              ? ['Configure the new tunnels yourself.', 'Foretell generates them only for wg-quick.']
+              ? ['Configure the new tunnels yourself.', 'Foretell generates tunnel configuration only for wg-quick.']
               : [
                   'Configure the new tunnels yourself, to match your gateways.',
-                  'Foretell generates them only for a full mesh.',
+                  'Foretell generates tunnel configuration only for a full mesh.',
                 ]),
           ),
         },

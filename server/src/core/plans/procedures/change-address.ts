@@ -55,8 +55,7 @@ export const changeAddressProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     const [from, address] = [knownValue(node.addresses.effectiveBroadcast), normalizeIpAddress(to)]
     if (address === undefined) return err(`${to} is not an IP address.`)
-    if (from === undefined)
-      return err(`The files do not state the address of node ${name}, so there is no address to change.`)
+    if (from === undefined) return err(`Foretell cannot find the current address of node ${name} in your files.`)
     if (from === address) return err(`Node ${name} already has the address ${to}.`)
     const edits = computeAddressEdits(state, node, address)
     if (!edits.ok) return edits
@@ -83,7 +82,7 @@ function computeAddressEdits(state: PlanClusterState, node: Node, to: string): R
   const span = fact.kind === 'known' ? fact.span : undefined
   if (fact.kind === 'known' && span && isRendered(span.file)) return computeRenderedEdits(state, fact.value, to)
   const renameTarget = span && prepareAddressRename(state.snapshot, span.file.path, span.start)
-  if (!renameTarget) return err(`The files do not state the address of node ${node.name}.`)
+  if (!renameTarget) return err(`Foretell cannot find the address of node ${node.name} in your files.`)
   return renameTarget.ok ? renameTarget.value.rename(to) : renameTarget
 }
 

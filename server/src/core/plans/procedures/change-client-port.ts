@@ -31,13 +31,13 @@ export const changeClientPortProcedure: Procedure = {
     const problem = validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
     if (nodes.every(node => getClientPort(node) === port)) return err(`Every node already uses port ${to}.`)
-    if (datacenters.length === 0) return err('The files do not say which datacenter the nodes are in.')
+    if (datacenters.length === 0) return err('Foretell cannot find the datacenter of the nodes in your files.')
     return ok({
       title: `Change the client port to ${to}`,
       rationale: joinSentences(
-        'Once a node restarts with the new port, drivers that use the old port cannot reach it.',
+        'After a node restarts with the new port, drivers that use the old port cannot reach it.',
         datacenters.length > 1 &&
-          'So this plan changes one datacenter at a time, while its clients use another datacenter.',
+          'So this plan changes one datacenter at a time. During the change, its clients use another datacenter.',
       ),
       steps: datacenters.map(({ name }) => createPortStep(name, port)),
     })
@@ -85,7 +85,7 @@ const createPortStep = (datacenter: string, port: number): PlanStep => ({
             'You have checked in the driver documentation how your drivers find the port.',
             "A driver either reads each node's port from `system.peers_v2`, or uses one port for all nodes.",
           )
-        : 'You can change the port in your drivers, which use one port for all nodes.',
+        : 'You are able to change the port in your drivers. Each driver uses one port for all nodes.',
     },
     { description: `Firewalls allow clients to connect to port ${port}.` },
   ],

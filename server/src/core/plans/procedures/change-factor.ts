@@ -130,8 +130,8 @@ function planRaising(params: PlanParameters, cluster: Cluster): Omit<PlanOutline
         safeguard.needsRepairFirst ? [keyspace.name] : [],
         `Repair keyspace ${keyspace.name}`,
         joinSentences(
-          'Without this repair,',
-          'a read that includes a new replica can miss a write that reached only some of the old ones.',
+          'Some writes may have reached only some of the old replicas.',
+          'Without this repair, a read that uses a new replica may miss those writes.',
         ),
       ),
       ...withRestrictedReads([safeguard], 'the RF change', stages.map(createRaiseStep)),
@@ -171,7 +171,7 @@ function planLowering(params: PlanParameters): Omit<PlanOutline, 'title'> {
   return {
     rationale: joinSentences(
       'Some writes may exist only on the replicas that you remove, so repair first.',
-      'Nodes that are no longer replicas keep the data on disk until a cleanup.',
+      'Nodes that are no longer replicas keep the data on disk until you run a cleanup.',
     ),
     steps: [
       ...listRepairSteps(

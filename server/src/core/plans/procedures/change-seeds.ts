@@ -26,7 +26,7 @@ export const changeSeedsProcedure: Procedure = {
       prompt: 'Select the nodes that will be the seeds',
       isMultiple: true,
       listChoices: listSeedChoices,
-      withoutChoices: 'The files do not state the address of any node.',
+      withoutChoices: 'Foretell cannot find the address of any node in your files.',
     },
   ],
   plan({ to }, state) {
@@ -42,7 +42,8 @@ export const changeSeedsProcedure: Procedure = {
     const isNewSeed = (seed: string) => newSeeds.includes(seed)
     return ok({
       title: `Change the seeds to ${formatList(newSeeds, 6)}`,
-      rationale: 'A starting node finds the other nodes through its seeds. If no seed responds, it may fail to start.',
+      rationale:
+        'A starting node finds the other nodes through its seeds. If no seed responds, the node may fail to start.',
       steps: [
         createSeedStep(
           'Add the new seeds and keep the old ones',
@@ -55,7 +56,7 @@ export const changeSeedsProcedure: Procedure = {
         createSeedStep(
           'Remove the old seeds',
           seeds => (seeds.every(isNewSeed) ? seeds : newSeeds),
-          'Until this step is done, the old seeds are still seeds. Do not replace or remove them before that.',
+          'The old seed nodes stay in the seed lists until this step is done. Do not replace or remove them earlier.',
         ),
       ],
     })

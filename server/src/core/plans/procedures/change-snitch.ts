@@ -26,7 +26,7 @@ export const changeSnitchProcedure: Procedure = {
       return err(
         joinSentences(
           `This plan can only switch to ${targetSnitch}.`,
-          `Your files do not determine the datacenter and rack names that ${to} would use.`,
+          `Foretell cannot tell from your files which datacenter and rack names ${to} would use.`,
         ),
       )
     const problem = validateNodesEditable(state, nodes) ?? validateNodes(nodes)
@@ -110,14 +110,14 @@ const switchSnitchStep = createRollingStep({
   ],
   verify: joinSentences(
     `\`nodetool describecluster\` on each restarted node must show ${targetSnitch},`,
-    `and \`nodetool status\` the same datacenters and racks as before.`,
+    `and \`nodetool status\` must show the same datacenters and racks as before.`,
   ),
   finalActions: [
     {
       kind: 'do',
       instruction: joinSentences(
         joinSentences(
-          'Once every node has the new snitch,',
+          'After every node has the new snitch,',
           'move cassandra-topology.properties out of the configuration folders, if it exists.',
         ),
         'The new snitch falls back on that file, so an outdated copy can put a node in the wrong datacenter.',
@@ -127,7 +127,7 @@ const switchSnitchStep = createRollingStep({
   ],
   outOfOrder: joinSentences(
     'A node that keeps the old snitch continues to report its old datacenter and rack names.',
-    'The old and new names match only as long as nobody edits them.',
+    'If someone edits the names later, the old and new snitch will report different names.',
   ),
   write: (drafts, state: PlanClusterState) =>
     draftSettingEdit(drafts, state.cluster.nodes, ['endpoint_snitch'], targetSnitch),

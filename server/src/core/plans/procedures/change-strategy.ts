@@ -67,7 +67,7 @@ export const changeStrategyProcedure: Procedure = {
           : joinSentences(
               'NetworkTopologyStrategy chooses replicas by datacenter and rack, so other nodes can become replicas.',
               'The new replicas lack the existing data until you run a repair.',
-              'Every datacenter gets replicas, because any of them may hold the only replica of some data now.',
+              'Every datacenter gets replicas, because each one may now hold the only replica of some data.',
             ),
       steps: [...listStrategySteps(cluster, factors), ...(moved.length > 0 ? [createCleanupStep(moved)] : [])],
     })
@@ -148,7 +148,7 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
     outOfOrder: joinSentences(
       'SimpleStrategy ignores datacenters.',
       'If you add a datacenter before this step, its nodes can become replicas without having the data.',
-      moved.length > 0 && 'Between the statement and the end of the repair, some replicas are empty.',
+      moved.length > 0 && 'After the ALTER KEYSPACE statement, some replicas are empty until the repair ends.',
     ),
   }
   return [
@@ -156,8 +156,8 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
       moved,
       'Repair before the strategy changes',
       joinSentences(
-        'Only one replica of each token range is certain to stay.',
-        'Without the repair, the writes that this replica has missed can be lost.',
+        'For each token range, only one of the current replicas is certain to remain a replica.',
+        'Without the repair, any writes that it has missed may be lost.',
       ),
     ),
     ...withRestrictedReads(safeguards, 'the strategy change', [alterStep]),
@@ -166,9 +166,9 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
 
 const assumedAuthPrecondition: PlanPrecondition = {
   description: joinSentences(
-    'Keyspace `system_auth` still uses SimpleStrategy,',
-    'which is assumed because your files do not state its replication.',
-    'If it does not, add its ALTER KEYSPACE statement to your schema files and run the plan again.',
+    'Keyspace `system_auth` still uses SimpleStrategy.',
+    'Foretell assumes this because it cannot find the replication of that keyspace in your files.',
+    'If it uses another strategy, add its ALTER KEYSPACE statement to your schema files and run the plan again.',
   ),
   verifyWith: listKeyspacesCommand,
 }

@@ -43,7 +43,7 @@ export const clientEncryptionProcedure: Procedure = {
       rationale: joinSentences(
         'A node that requires TLS rejects unencrypted clients, and a node without TLS rejects TLS clients.',
         'A change to the TLS settings takes effect when the node restarts.',
-        'So in this plan, the nodes accept both kinds of connection until every client has switched.',
+        'So in this plan, the nodes accept both kinds of connection until every client has the new setting.',
       ),
       steps: [
         createAcceptBothStep(to === 'on' ? 'off' : 'on'),
@@ -63,7 +63,7 @@ const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
     title: 'Accept clients with and without TLS',
     preconditions: [{ description: 'Each node has a keystore with its own certificate.' }],
     verify: 'Both `cqlsh` and `cqlsh --ssl` must connect to a restarted node.',
-    outOfOrder: 'Without this step, each restarted node rejects the clients that have not switched yet.',
+    outOfOrder: 'Without this step, each restarted node rejects the clients that still use the old TLS setting.',
     write(drafts, { cluster }) {
       for (const node of cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
         const values = [
@@ -98,18 +98,18 @@ const createSwitchClientsStep = (to: 'on' | 'off', nodes: readonly Node[]): Plan
       ),
     },
   ],
-  outOfOrder: 'A client that has not switched will be disconnected in the next step.',
+  outOfOrder: 'A client that still uses the old TLS setting will be disconnected in the next step.',
 })
 
 const createEnforceStep = (to: 'on' | 'off'): PlanStep =>
   createRollingStep({
     title: to === 'on' ? 'Require TLS' : 'Stop accepting TLS',
-    preconditions: [{ description: 'Every client has switched, including jobs that connect only occasionally.' }],
+    preconditions: [{ description: 'Every client uses the new TLS setting, including jobs that rarely connect.' }],
     verify:
       to === 'on'
-        ? '`cqlsh --ssl` must connect to a restarted node, and `cqlsh` must fail.'
+        ? '`cqlsh --ssl` must connect to a restarted node, and `cqlsh` without `--ssl` must fail.'
         : '`cqlsh` must connect to a restarted node, and `cqlsh --ssl` must fail.',
-    outOfOrder: 'Any client that has not switched will be rejected.',
+    outOfOrder: 'Any client that still uses the old TLS setting will be rejected.',
     write(drafts, { cluster }) {
       const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)
       draftSettingEdit(drafts, nodes, [section, 'enabled'], String(to === 'on'))

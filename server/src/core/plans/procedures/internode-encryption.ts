@@ -115,9 +115,9 @@ const listOperatorPreconditions = (nodes: readonly Node[]): readonly PlanPrecond
     ? [
         {
           description: joinSentences(
-            'You mount the keystore and truststore yourself, with `extraVolumes`, and set their paths and passwords.',
-            'The K8ssandra operator does so only while internode_encryption is not `none`.',
-            'Without the stores, the first node that restarts in this step will not start.',
+            'You have mounted the keystore and truststore with `extraVolumes`, and set their paths and passwords.',
+            'The K8ssandra operator does not do this for you if internode_encryption is `none`.',
+            'Without these files, the first node that you restart in this step will fail to start.',
           ),
         },
       ]
@@ -153,8 +153,8 @@ const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanSte
       preconditions: [
         {
           description: joinSentences(
-            'Each node has a keystore with its own certificate,',
-            'and a truststore with the certificate authority that signed the certificates of all nodes.',
+            'Each node has a keystore with its own certificate.',
+            'Each node also has a truststore with the certificate authority (CA) that signed all node certificates.',
           ),
         },
         ...listOperatorPreconditions(nodes),
@@ -162,7 +162,7 @@ const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanSte
       verify: describeListenerCheck('optionally encrypted'),
       outOfOrder: joinSentences(
         'Without this step, every peer rejects the first node that connects with TLS.',
-        'Before 5.0, that node will not start, even with `optional: true`, and logs "Unable to gossip with any peers".',
+        'Before 5.0, that node will not start, even with `optional: true`. It logs "Unable to gossip with any peers".',
         'In 5.0 and later, a node with `optional: true` retries without TLS.',
       ),
     },

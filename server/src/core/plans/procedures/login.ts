@@ -46,7 +46,7 @@ export const enableAuthProcedure: Procedure = {
     return ok({
       title: 'Enable authentication and authorization',
       rationale: joinSentences(
-        'Once a node restarts with authentication enabled, it rejects clients without credentials.',
+        'After a node restarts with authentication enabled, it rejects clients without credentials.',
         'A node without authentication ignores credentials, so clients can start sending them early.',
       ),
       steps: [
@@ -132,7 +132,7 @@ function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
       },
     ],
     outOfOrder: joinSentences(
-      'By default, keyspace `system_auth` has RF 1, so a user cannot log in while the node that stores the role is down.',
+      'By default, keyspace `system_auth` has RF 1. If one node is down, the roles stored on it cannot log in.',
       'Without the repair, the new replicas lack the role `cassandra`, and logins can fail.',
     ),
   }
@@ -141,7 +141,7 @@ function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
 const emptyReplicasWarning: PlanPrecondition = {
   description: joinSentences(
     'You can start the repair right after the statement.',
-    'Authentication is already enabled, so if the statement adds replicas, some logins will fail until the repair ends.',
+    'Authentication is already enabled. If the statement adds replicas, some logins will fail until the repair ends.',
   ),
 }
 
@@ -150,7 +150,7 @@ function buildAlterAuthAction(cluster: Cluster): PlanStepAction {
     return {
       kind: 'do',
       instruction: joinSentences(
-        'Use `ALTER KEYSPACE` to give keyspace `system_auth` NetworkTopologyStrategy,',
+        'Use `ALTER KEYSPACE` to switch keyspace `system_auth` to NetworkTopologyStrategy,',
         `with RF ${recommendedAuthRf} in each datacenter that \`nodetool status\` shows.`,
       ),
     }
@@ -181,8 +181,8 @@ function createFirstNodeStep({ isEnabled, key, value, missing, buildSetupAction,
       {
         description: joinSentences(
           `No client uses node ${getFirstNode(state).name}.`,
-          'Drivers discover every node automatically, so block its client port in a firewall.',
-          `Unblock the port once the clients have their ${missing}. Until then, the node will reject them.`,
+          'Drivers discover every node automatically, so block the client port of this node in a firewall.',
+          `Unblock the port after the clients have their ${missing}. Until then, the node will reject them.`,
         ),
       },
     ],
@@ -259,14 +259,14 @@ const configureClientsStep: PlanStep = {
         'Check the configuration of each client. A node without authentication cannot show which clients have credentials.',
     },
   ],
-  outOfOrder: 'Each node will reject clients without credentials once it restarts with authentication enabled.',
+  outOfOrder: 'After a node restarts with authentication enabled, it will reject clients without credentials.',
 }
 
 const enableAuthenticationStep = createRollingStep({
   title: 'Enable authentication on every node',
   verify:
     '`cqlsh` without credentials must fail on a restarted node, and the clients must log no authentication errors.',
-  outOfOrder: 'While only some nodes require authentication, whether a client can connect depends on the node.',
+  outOfOrder: 'Until every node requires authentication, some nodes will accept a client that other nodes reject.',
   write: (drafts, { cluster }) =>
     draftSettingEdit(
       drafts,
@@ -280,7 +280,7 @@ const enableAuthorizationStep = createRollingStep({
   title: 'Enable authorization on every node',
   verify: 'The clients must log no "Unauthorized" errors.',
   preconditions: [{ description: 'Every role has the permissions that it needs.', verifyWith: 'LIST ALL PERMISSIONS' }],
-  outOfOrder: 'All requests of a role without permissions will be rejected.',
+  outOfOrder: 'If a role has no permissions, all of its requests will be rejected.',
   write: (drafts, { cluster }) =>
     draftSettingEdit(
       drafts,

@@ -79,7 +79,7 @@ function resolveRemoval(
   if (successor === undefined)
     return err(
       to === undefined
-        ? `There is no other datacenter with data for the clients of ${datacenter}.`
+        ? `The clients of ${datacenter} cannot move, because no other datacenter has data.`
         : joinSentences(
             `Invalid --to "${to}".`,
             `Expected another datacenter of this cluster, with data, for the clients of ${datacenter}.`,
@@ -202,7 +202,7 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
       msg`Repair [keyspace|keyspaces] ${names} before [it is|they are] copied`,
       joinSentences(
         'A rebuild copies each token range from only one replica.',
-        'Without the repair, the copy lacks the writes that this replica has missed.',
+        'Without the repair, the copy will lack any writes that the source replica has missed.',
       ),
     ),
     ...withRestrictedReads(

@@ -43,7 +43,7 @@ export function planDeadDatacenterRemoval(request: PlanRequest, removal: Datacen
           'That can happen in any keyspace that uses SimpleStrategy.',
           // MigrationCoordinator.awaitSchemaRequests waits for every schema version in gossip.
           !isSince(start.cluster.version.series, '6.0') &&
-            'A new node can also time out while it waits for the old schema version of the dead nodes.',
+            'A new node may also time out, because it waits for the old schema version that the dead nodes had.',
         ),
       }),
       repairAfterRemovalStep,

@@ -39,7 +39,7 @@ export const removeNodeProcedure: Procedure = {
     return ok({
       title: `Remove the dead node ${name}`,
       rationale: joinSentences(
-        'The other nodes take over the token ranges of the dead node, and stream them from the surviving replicas.',
+        'The other nodes take over the token ranges of the dead node, and stream the data from the surviving replicas.',
         `If a new node will replace the dead node, use ${code('foretell plan replace-node')} instead.`,
         'That plan moves the data only once.',
       ),

@@ -96,7 +96,8 @@ function computeAddressEdits(state: PlanClusterState, { node, newAddress }: Repl
   if (address?.kind === 'known' && span && isRendered(span.file))
     return computeRenderedEdits(state, address.value, newAddress)
   const target = span && prepareAddressRename(state.snapshot, span.file.path, span.start)
-  if (!target) return err(`The files do not state the address of node ${node.name}. Run the plan without --to.`)
+  if (!target)
+    return err(`Foretell cannot find the address of node ${node.name} in your files. Run the plan without --to.`)
   return target.ok ? target.value.rename(newAddress) : target
 }
 
@@ -159,7 +160,7 @@ function listReplaceActions(
 ): readonly PlanStepAction[] {
   const peers =
     newAddress === undefined ? [] : (cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== node.name)
-  const lookUp = `Look up ADDRESS, the address of the dead node, with \`${nodetoolCommands.status}\`.`
+  const lookUp = `Replace ADDRESS with the address of the dead node, which \`${nodetoolCommands.status}\` shows.`
   const tunnel = joinSentences(
     `Bring up WireGuard on the new host.`,
     `If its key or endpoint is new, update its ${findNetworkTool(cluster.mesh) ? 'peer entry' : '[Peer] section'} on the other hosts first.`,
@@ -215,7 +216,7 @@ const createRemoveFlagStep = (name: string): PlanStep => ({
     },
   ],
   outOfOrder:
-    'If you used the older option replace_address instead and leave it set, the node will fail at its next start.',
+    'If you used the older option replace_address, remove it too. Otherwise, the next start of the node will fail.',
 })
 
 /** Gives each node the seed list that it has in `start`, with the new address in place of the old one. */

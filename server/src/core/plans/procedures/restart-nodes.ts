@@ -113,7 +113,7 @@ const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): P
   },
   outOfOrder:
     nodes.length === 1
-      ? 'A node that stops without a drain replays its commit log at the next start, which takes longer.'
+      ? 'If a node stops without a drain, its next start takes longer, because it must replay its commit log.'
       : 'If you start a batch before the previous one is up, too many replicas of some data may be down.',
 })
 

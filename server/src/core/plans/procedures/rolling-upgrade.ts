@@ -77,7 +77,7 @@ function validateUpgrade(target: CassandraVersion, { nodes }: Cluster): string |
   const undeclared = nodes.find(({ version }) => !version.stated)
   if (undeclared)
     return joinSentences(
-      'foretell.yaml does not state the current Cassandra version.',
+      'foretell.yaml does not specify the current Cassandra version.',
       `Add the version that your nodes run, such as ${code(`cassandra: "${undeclared.version.series}"`)}.`,
     )
   const newer = nodes.find(
@@ -115,12 +115,12 @@ function planRemainingSteps(state: PlanClusterState, target: CassandraVersion): 
     return err(
       joinSentences(
         `Every node already runs Cassandra ${version} or later.`,
-        target.patch === undefined && 'For a patch upgrade, give the whole version number to --to.',
+        target.patch === undefined && 'For a patch upgrade, pass the full version number to --to.',
       ),
     )
   return ok({
     title: `Finish the upgrade to Cassandra ${version}`,
-    rationale: 'Every node runs the new version, but the files still have settings for the transition.',
+    rationale: 'Every node runs the new version, but the files still have temporary settings from the upgrade.',
     steps,
   })
 }

@@ -118,14 +118,14 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
       {
         kind: 'do',
         instruction: copy,
-        verify: 'The file on each peer must contain the new public key, while `wg show` still lists the old one.',
+        verify: 'The file on each peer must contain the new public key. `wg show` must still list the old key.',
         undo: 'Restore the previous files.',
       },
     ],
     outOfOrder: joinSentences(
       `A peer that reloads its file or reboots before the next step loses its tunnel to host ${name}.`,
-      hasInlineKey(iface) && `If host ${name} does so, it loses all its tunnels.`,
-      'Continue right away.',
+      hasInlineKey(iface) && `If host ${name} itself reloads or reboots, it loses all its tunnels.`,
+      'Continue with the next step immediately.',
     ),
   }
 }
@@ -158,8 +158,8 @@ function createSwitchStep(iface: MeshInterface, mesh: Mesh): PlanStep {
       ...(node ? [{ kind: 'do' as const, instruction: describeRepairAfterDowntime(state, node.name) }] : []),
     ],
     outOfOrder: joinSentences(
-      'From the first command until a peer has reloaded its file,',
-      `the tunnel between that peer and host ${host.name} is down.`,
+      `After the first command, the tunnels of host ${host.name} are down.`,
+      'Each tunnel comes back when its peer has reloaded its file.',
     ),
   }
 }

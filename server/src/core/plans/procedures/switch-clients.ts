@@ -67,8 +67,8 @@ const createSwitchAwayStep = (from: string, to: string): PlanStep => ({
       kind: 'do',
       instruction: `In the drivers, set the local datacenter to ${to} and use its nodes as contact points.`,
       verify: joinSentences(
-        `\`nodetool tpstats\` shows the Native-Transport-Requests count rising in ${to},`,
-        `and no longer in ${from}.`,
+        `\`nodetool tpstats\` shows a rising Native-Transport-Requests count in ${to}.`,
+        `In ${from}, the count has stopped rising.`,
       ),
       undo: `In the client drivers, set the local datacenter back to ${from}, and restore the old contact points.`,
     },
@@ -124,7 +124,7 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
       description: joinSentences(
         `If datacenter ${from} was down for longer than gc_grace_seconds, deleted data can come back.`,
         'In that case, do not move the clients yet, and do not start any node that is still stopped.',
-        'First recover the datacenter as the maintenance step describes for such a long outage.',
+        'First follow the recovery instructions for such a long outage, which are in the maintenance step.',
       ),
     },
     { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },
@@ -156,7 +156,11 @@ function listCatchUpPreconditions(state: PlanClusterState, from: string): readon
   const hintCoverage = formatHintCoverage(state, [`dc:${from}`])
   const repair = 'run `nodetool repair -full` on each of its nodes before you move the clients back.'
   if (hintCoverage === undefined)
-    return [{ description: `Some writes get no usable hints. If datacenter ${from} was down at all, ${repair}` }]
+    return [
+      {
+        description: `Hints do not cover all missed writes. If datacenter ${from} was down at all, ${repair}`,
+      },
+    ]
   const hintCheck = isSince(state.cluster.version.series, '4.1') ? { verifyWith: 'nodetool listpendinghints' } : {}
   return [
     {

@@ -42,7 +42,9 @@ export function generateSnapshotPlan(
     cluster.nodes.every(({ name }) => nodes.some(other => other.name === name)),
   )
   if (!planned)
-    return err('The nodes in the files and in the snapshot cannot be planned as one cluster. Run `foretell nodes`.')
+    return err(
+      'Foretell cannot combine the nodes in your files and in the snapshot into one cluster. Run `foretell nodes`.',
+    )
   const result = generate(
     { ...request, ...(node === undefined ? {} : { node }) },
     { snapshot: standIn, cluster: planned },
@@ -81,8 +83,8 @@ function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): r
         ? 'The workspace has no configuration files for these nodes.'
         : msg`The workspace has no configuration files for [node|nodes] ${withoutFiles}.`,
       'The plan assumes defaults for the settings that the snapshot does not show, such as authentication and encryption.',
-      'The real seed lists are unknown too. Check that they name only nodes that stay in the cluster.',
-      'If the node that you remove, replace or move is in no seed list, skip the seed edits.',
+      'The real seed lists are unknown too. Check that they list only nodes that will stay in the cluster.',
+      'Skip the edits to the seed lists if you are removing, replacing or moving a node that is not a seed.',
       !version.stated &&
         `The plan assumes Cassandra ${version.series}. Add the output of \`nodetool version\` to be sure.`,
     ),

@@ -74,7 +74,7 @@ function createConfirmationStep(target: CassandraVersion, canWait: boolean): Pla
     ],
     edit: state => draftClusterVersion(state, target),
     actions: () => (canWait ? [wait] : []),
-    outOfOrder: 'The remaining steps can fail or cut off a node that still runs the old version.',
+    outOfOrder: 'If a node still runs the old version, the remaining steps may fail or disconnect that node.',
   }
 }
 
@@ -82,7 +82,7 @@ const pointOfNoReturn: PlanPrecondition = {
   description: joinSentences(
     'You have decided not to roll back the upgrade.',
     'After this step, you can roll back only by restoring the snapshot on every node.',
-    'That loses all writes made since the snapshot.',
+    'You would then lose all writes made after the snapshot.',
   ),
 }
 
@@ -122,7 +122,8 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
     ],
     outOfOrder: joinSentences(
       'Schema and topology changes fail until the service is initialized.',
-      'Until you reconfigure the service, it has a single member. Those changes fail whenever that member is down.',
+      'Until you reconfigure the service, it has a single member.',
+      'Schema and topology changes also fail whenever that member is down.',
     ),
   }
 }
@@ -155,11 +156,11 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
       'This cannot be undone, because the node now writes SSTables in the new format.',
       'If you set storage_compatibility_mode back to its previous value, the node will not start.',
     ),
-    outOfOrder: 'A node that still runs the old version cannot read the SSTables that nodes in this mode stream to it.',
+    outOfOrder: 'Nodes in this mode stream SSTables in the new format. A node on the old version cannot read them.',
   })
   const none = createRollingStep({
     title: 'Set storage_compatibility_mode to NONE',
-    preconditions: [{ description: 'Every node has restarted in mode UPGRADING.' }],
+    preconditions: [{ description: 'Every node has restarted with `storage_compatibility_mode: UPGRADING`.' }],
     ...buildModeChange('NONE', node => !isInFinalMode(node)),
     undo: joinSentences(
       'Set storage_compatibility_mode back to `UPGRADING` and restart the node.',

@@ -56,8 +56,8 @@ function listNodeGroups({ cluster }: PlanClusterState, { oldNodes }: UpgradeRequ
       outOfOrder:
         datacenters.length > 1
           ? joinSentences(
-              'If you upgrade several datacenters at once,',
-              'clients have nowhere to fail over to if the new version has a problem.',
+              'If the new version has a problem, clients need a datacenter on the old version to fail over to.',
+              'So do not upgrade several datacenters at once.',
             )
           : 'If you stop two batches of nodes at the same time, all replicas of some data may be down.',
     }),
@@ -88,17 +88,18 @@ function describeRolloutLimit({ deployment, name }: Node): string | undefined {
     case 'cass-operator':
       return joinSentences(
         joinSentences(
-          'The CassandraDatacenter has `canaryUpgrade: true` and `canaryUpgradeCount: 1`,',
-          'which you remove for the next step.',
+          'The CassandraDatacenter has `canaryUpgrade: true` and `canaryUpgradeCount: 1`.',
+          'Remove both fields for the next step.',
         ),
-        'The operator then upgrades one pod of the first rack, which may not be the one named here.',
+        'With these fields, cass-operator upgrades one pod of the first rack.',
+        'It may be a different pod than the one named here.',
       )
     case 'k8ssandra':
     case 'casskop':
     case 'instaclustr':
       return joinSentences(
         'You have tested the upgrade on another cluster.',
-        'The operator chooses the order of the pods, and does not wait for you after the first one.',
+        'The Kubernetes operator chooses the order of the pods, and does not pause after the first pod.',
       )
     default:
       return undefined
@@ -150,13 +151,13 @@ function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequireme
     return joinSentences(
       `${reinstall} Leave the data directories as they are, and start the node.`,
       `Restore snapshot ${snapshot} only if the node fails to start.`,
-      'A restored node needs a repair once all nodes run the old version.',
+      'If you restore the snapshot, repair that node after all nodes run the old version again.',
     )
   return joinSentences(
     reinstall,
-    'Move its SSTables, commit log, hints and saved caches aside, but keep the snapshots folders.',
+    'Move its SSTables, commit log, hints and saved caches elsewhere, but keep the snapshots folders.',
     `Copy the files of snapshot ${snapshot} back into every table folder, including those of the system keyspaces.`,
-    'Start the node. It lacks the writes made since the snapshot.',
-    'Once all nodes run the old version, run `nodetool repair -full` on this node.',
+    'Start the node. It lacks the writes made after the snapshot.',
+    'After all nodes run the old version again, run `nodetool repair -full` on this node.',
   )
 }

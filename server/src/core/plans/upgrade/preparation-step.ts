@@ -41,13 +41,14 @@ export const createPreparationStep = (
     schemaAgreementPrecondition,
     {
       description:
-        'Each node has free disk space for a snapshot. As compaction runs, the snapshot can grow as large as the data.',
+        'Each node has free disk space for a snapshot. Over time, compaction can make it as large as the data itself.',
       verifyWith: 'df -h',
     },
   ],
   actions: ({ cluster }) => listPreparationActions(cluster, upgrade),
   outOfOrder: joinSentences(
-    'Without a snapshot, you cannot restore a node whose data the old version no longer reads.',
+    'The old version may be unable to read the data of an upgraded node.',
+    'Without a snapshot, you cannot restore such a node.',
     !upgrade.isPatch && 'Repairs, schema changes and topology changes can fail while nodes run different versions.',
   ),
 })
@@ -99,7 +100,7 @@ function listCompatibilityPreconditions(
   const firewallCheck = {
     description: joinSentences(
       `Firewalls allow connections between nodes on storage_port${storagePort ? ` (${storagePort})` : ''}.`,
-      'Upgraded nodes use that port for TLS with each other, instead of ssl_storage_port.',
+      'For TLS between upgraded nodes, that port replaces ssl_storage_port.',
     ),
   }
   return [
