@@ -189,12 +189,15 @@ seed_provider:
   expect(listMessages(withRf2).map(text => text.split(' ')[0])).toEqual(['warning[failure/lost-with-one-node]'])
 })
 
-test('offers no local consistency level to a workload that requires strong consistency', () => {
+test.each([
+  ['failure/lost-with-one-datacenter', 'EACH_QUORUM'],
+  ['consistency/non-local-level', 'QUORUM'],
+])('%s offers no local consistency level to a workload that requires strong consistency', (rule, level) => {
   const listFixTitles = (options: string) =>
     getFindings(
-      'failure/lost-with-one-datacenter',
-      `#- cluster: 2x3\n${twoDatacenterSchema}${workload(`read: LOCAL_QUORUM, write: EACH_QUORUM${options}`)}`,
+      rule,
+      `#- cluster: 2x3\n${twoDatacenterSchema}${workload(`read: LOCAL_QUORUM, write: ${level}${options}`)}`,
     ).map(finding => finding.fixes().map(({ title }) => title))
-  expect(listFixTitles('')).toEqual([['Change EACH_QUORUM to LOCAL_QUORUM']])
+  expect(listFixTitles('')).toEqual([[`Change ${level} to LOCAL_QUORUM`]])
   expect(listFixTitles(', strong: true')).toEqual([[]])
 })

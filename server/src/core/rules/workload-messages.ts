@@ -137,6 +137,11 @@ export function createLevelFixes(
   ]
 }
 
+/** Offers the local counterpart of a level, unless that could give up the strong consistency that is required. */
+export function createLocalLevelFixes(subject: Pick<WorkloadUseTolerance, 'workload' | 'use'>): readonly Fix[] {
+  return subject.workload.config?.strong ? [] : createLevelFixes(subject, toLocalLevel(subject.use.level))
+}
+
 /** Finds the link between two datacenters in foretell.yaml that has a configured round trip. */
 export function findLinkWithRoundTrip(cluster: Cluster, a: string, b: string): LinkConfig | undefined {
   return cluster.config.links.find(

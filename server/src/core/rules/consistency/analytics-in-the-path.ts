@@ -6,7 +6,7 @@ import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
 import {
-  createLevelFixes,
+  createLocalLevelFixes,
   describeLocalLevelFailover,
   describeWorkloadUse,
   locateConsistencyLevel,
@@ -79,7 +79,7 @@ workloads:
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace), ...remote],
-          fixes: () => createLevelFixes({ workload, use }, toLocalLevel(use.level)),
+          fixes: () => createLocalLevelFixes({ workload, use }),
         }
       }
     }

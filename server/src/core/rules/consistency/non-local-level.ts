@@ -9,7 +9,7 @@ import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
 import {
-  createLevelFixes,
+  createLocalLevelFixes,
   describeLocalLevelFailover,
   describeWorkloadUse,
   findLinkWithRoundTrip,
@@ -76,7 +76,7 @@ workloads:
           ),
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],
-          fixes: () => createLevelFixes({ workload, use }, toLocalLevel(use.level)),
+          fixes: () => createLocalLevelFixes({ workload, use }),
         }
       }
   },

@@ -8,14 +8,13 @@ import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
 import {
-  createLevelFixes,
+  createLocalLevelFixes,
   describeAssumedLevel,
   describeLocalLevelFailover,
   describeWorkloadUse,
   getFailureEntities,
   groupBySmallestFailure,
   locateWorkloadUse,
-  toLocalLevel,
 } from '../workload-messages.ts'
 
 export default defineRule({
@@ -100,8 +99,7 @@ workloads:
         ),
         // The clients' datacenters are left out of the related entities because they are not the ones that fail.
         ...getFailureEntities(keyspace, [], failures),
-        // A local level would give up the strong consistency that the workload requires.
-        fixes: () => (workload.config?.strong ? [] : createLevelFixes(first, toLocalLevel(use.level))),
+        fixes: () => createLocalLevelFixes(first),
       }
     }
   },

@@ -66,7 +66,8 @@ SaveConfig = false
       ),
       entities: [settingEntity(parsed, 'SaveConfig')],
       // Delete every SaveConfig line, or an earlier one would take effect.
-      fixes: () => [{ title: 'Delete the SaveConfig line', safe: true, edits: lines.map(deleteLines) }],
+      // The fix is not safe, because changes that exist only on the running interface would no longer be saved.
+      fixes: () => [{ title: 'Delete the SaveConfig line', safe: false, edits: lines.map(deleteLines) }],
     }
   },
 })
