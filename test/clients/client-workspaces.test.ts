@@ -198,6 +198,52 @@ describe('values that the files do not settle', () => {
     },
   )
 
+  const assertWith = (client: string, assertion: string, workload = '') =>
+    load(`${client}#- foretell.yaml\nassertions: ["${assertion}"]\nworkloads: [${workload}]\n`)
+      .findings.filter(({ rule }) => rule.startsWith('assertions/'))
+      .map(({ rule, message }) => `${rule} ${message}`)
+  const withLevel = twoDatacenters + springFile('dc1', 'request.consistency: ${CL:local_quorum}')
+  const withSerial =
+    twoDatacenters +
+    springFile('dc1', 'request.consistency: local_quorum', 'request.serial-consistency: ${S:local_serial}')
+  const withFailover =
+    twoDatacenters + driverFile(two, `advanced.${remoteNodes}`, `advanced.${remoteNodes.replace('2', '${?REMOTE}')}`)
+
+  test.each([
+    ['shop survives datacenter dc2', 'datacenter dc1, but `DC` may set another value. Set `clients`', withDefault],
+    ['shop survives any 1 node', 'LOCAL_QUORUM, but `CL` may set another value. Set `read` and `write`', withLevel],
+    ['shop stays local', '`CL`', withLevel],
+    ['shop survives datacenter dc2', '`S`', withSerial],
+    ['shop survives datacenter dc1', '`REMOTE` may set another value. Set `failover`', withFailover],
+  ])('"%s" does not pass on an assumed value: %s', (assertion, text, client) => {
+    const findings = assertWith(client, assertion)
+    expect(findings).toEqual([expect.stringMatching(/^assertions\/undecidable/)])
+    expect(findings[0]).toContain(text)
+  })
+
+  test.each([
+    ['shop survives any 1 node', '', withDefault],
+    ['shop stays local', '', withDefault],
+    ['shop from dc1 survives datacenter dc2', '', withDefault],
+    ['shop survives datacenter dc2', '{ keyspace: shop, clients: [dc1] }', withDefault],
+    ['shop LOCAL_QUORUM survives any 1 node', '', withLevel],
+    ['shop survives any 1 node', '{ keyspace: shop, read: ONE, write: ONE }', withLevel],
+  ])('"%s" passes with any value, given the workloads [%s]', (assertion, workload, client) => {
+    expect(assertWith(client, assertion, workload)).toEqual([])
+  })
+
+  test('a client keeps its consistency level when foretell.yaml replaces its default datacenter', () => {
+    const client = withDefault.replace('local_quorum', 'quorum')
+    expect(assertWith(client, 'shop survives datacenter dc1', '{ keyspace: shop, clients: [dc2] }')).toEqual([
+      expect.stringMatching(/^assertions\/failed/),
+    ])
+  })
+
+  test('a predicted failure names the assumed datacenter', () => {
+    const { findings } = load(withDefault.replace("'dc1': 3", "'dc1': 2"))
+    expect(findings.find(({ rule }) => rule === 'failure/lost-with-one-node')!.message).toContain('`DC` may set')
+  })
+
   test.each(["'dc2': 3", "'dc1': 7, 'dc2': 3"])('a default datacenter gives no error with %s', factors => {
     const listErrors = (text: string) =>
       load(text.replace("'dc1': 3, 'dc2': 3", factors)).findings.filter(

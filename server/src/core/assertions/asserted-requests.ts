@@ -28,14 +28,18 @@ import {
   resolveClientDatacenters,
 } from '../simulation/workload-requests.ts'
 
+export interface AssertedKeyspace {
+  readonly cluster: Cluster
+  readonly keyspace: Keyspace
+  readonly replication: RingReplication
+}
+
 /** The client requests that an assertion covers. */
 export function listAssertedRequests(
-  cluster: Cluster,
-  keyspace: Keyspace,
-  replication: RingReplication,
+  { cluster, keyspace, replication }: AssertedKeyspace,
   assertion: SurvivalAssertion | LocalityAssertion,
+  workloads = getWorkloads(keyspace),
 ): Result<readonly ClientRequest[]> {
-  const workloads = getWorkloads(keyspace)
   const requests = new Map<string, ClientRequest>()
   const located =
     workloads.length > 0

@@ -12,6 +12,7 @@ import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
 import { getClusterAnalysisInput } from '../simulation/cluster-projection.ts'
 import { getOutageSettings } from '../simulation/failure-timeline.ts'
+import type { ClientRequest } from '../simulation/workload-requests.ts'
 import { listAssertedRequests } from './asserted-requests.ts'
 import {
   type AssertionResult,
@@ -21,6 +22,7 @@ import {
   passedAssertionResult,
   toFailureUnit,
 } from './assertion-result.ts'
+import { evaluateAssumedSettings } from './assumed-requests.ts'
 import { evaluateReachabilityAssertion } from './reachability-assertion.ts'
 import { evaluateSurvivalAssertion } from './survival-assertion.ts'
 import {
@@ -72,16 +74,21 @@ function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
 function evaluateKeyspace(cluster: Cluster, keyspace: Keyspace, assertion: SurvivalAssertion): AssertionResult {
   const replication = getRingReplication(keyspace)
   if (!replication) return createUndecidedResult(`the replication of keyspace ${code(keyspace)} is unknown`)
-  const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
+  const requests = listAssertedRequests({ cluster, keyspace, replication }, assertion)
   if (!requests.ok) return createUndecidedResult(requests.error)
   const projection = getClusterAnalysisInput(cluster)
-  const results = requests.value.map(request =>
-    evaluateSurvivalAssertion(
-      { cluster, projection, replication, request, keyspace: keyspace.name },
-      assertion.failure,
-    ),
+  const evaluate = (request: ClientRequest) =>
+    evaluateSurvivalAssertion({ cluster, projection, replication, request, keyspace: keyspace.name }, assertion.failure)
+  const result = findWorstResult([
+    ...requests.value.map(evaluate),
+    ...evaluateHintCoverage(cluster, keyspace, assertion),
+  ])
+  if (result.kind !== 'holds') return result
+  return evaluateAssumedSettings(
+    { cluster, keyspace, replication },
+    assertion,
+    request => evaluate(request).kind === 'holds',
   )
-  return findWorstResult([...results, ...evaluateHintCoverage(cluster, keyspace, assertion)])
 }
 
 /**

@@ -26,6 +26,7 @@ import {
   passedAssertionResult,
   toFailureUnit,
 } from './assertion-result.ts'
+import { evaluateAssumedSettings } from './assumed-requests.ts'
 
 const createFailedResult = (reason: string, datacenters: readonly string[], keyspace?: string): AssertionResult => ({
   kind: 'failed',
@@ -93,11 +94,11 @@ export function evaluateLocalityAssertion(
 ): AssertionResult {
   const replication = getRingReplication(keyspace)
   if (!replication) return createUndecidedResult(`the replication of keyspace ${code(keyspace)} is unknown`)
-  const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
+  const requests = listAssertedRequests({ cluster, keyspace, replication }, assertion)
   if (!requests.ok) return createUndecidedResult(requests.error)
   if (cluster.datacenters.length === 1) return passedAssertionResult
   const nonLocal = requests.value.find(request => !isLocalRequest(request))
-  if (!nonLocal) return passedAssertionResult
+  if (!nonLocal) return evaluateAssumedSettings({ cluster, keyspace, replication }, assertion, isLocalRequest)
   const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
   const timed = toTimedRequest(nonLocal, paxos)
   const time =

@@ -2,6 +2,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import type { Workload } from '../keyspace/workload.ts'
 import { type ClientSetting, describeClient, describeOverride } from './client.ts'
 import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
 
@@ -10,12 +11,15 @@ export interface AssumedClientSetting {
     | 'keyspace'
     | 'local datacenter'
     | 'consistency level'
+    | 'serial consistency level'
     | 'max-nodes-per-remote-dc'
     | 'allow-for-local-consistency-levels'
   /** The keyspace of the workload. */
   readonly keyspace: string
   /** The local datacenters of the workload. */
   readonly clients: readonly string[]
+  /** The consistency level of the workload's reads and writes. */
+  readonly level: string | undefined
   /** A full sentence. */
   readonly text: string
 }
@@ -24,10 +28,18 @@ export const listAssumedClientSettings: (cluster: Cluster) => readonly AssumedCl
   cluster.clients.flatMap(client => client.profiles.flatMap(profile => listForProfile(cluster, { client, profile }))),
 )
 
+/** Lists the assumed settings of one workload. Equal workloads of several clients are merged, so they match by level. */
+export function listWorkloadAssumptions({ keyspace, config }: Workload): readonly AssumedClientSetting[] {
+  if (!keyspace.cluster || !config) return []
+  return listAssumedClientSettings(keyspace.cluster).filter(
+    assumed => assumed.keyspace === keyspace.name && (!config.levelsFrom || assumed.level === config.write),
+  )
+}
+
 function listForProfile(cluster: Cluster, source: ClientProfile): readonly AssumedClientSetting[] {
   const workload = toWorkloadConfig(cluster, source)
   if (!workload) return []
-  const { keyspace, clients, failover } = workload
+  const { keyspace, clients, failover, write: level, serial } = workload
   const { client, profile } = source
   const { localDatacenter, maxNodesPerRemoteDc, allowsLocalLevels } = profile.loadBalancing
   const declared = cluster.config.workloads.filter(config => config.keyspace === keyspace)
@@ -39,7 +51,7 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
     const override = describeOverride(setting.unlessVariable)
     const name = capitalize(describeClient(client))
     const text = `${name} is assumed to use ${noun} ${setting.value}, but ${override} may set another value.`
-    return [{ noun, keyspace, clients, text }]
+    return [{ noun, keyspace, clients, level, text }]
   }
   const failsOver = failover.length > 0 && isOpen(({ spans }) => spans.has('failover'))
   return [
@@ -50,6 +62,7 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
       cluster.datacenters.length > 1 && isOpen(config => config.clients.length > 0),
     ),
     ...describe('consistency level', profile.consistency, isOpen(hasLevels)),
+    ...describe('serial consistency level', profile.serialConsistency, serial !== undefined && isOpen(hasLevels)),
     ...describe('max-nodes-per-remote-dc', maxNodesPerRemoteDc, failsOver),
     ...describe('allow-for-local-consistency-levels', allowsLocalLevels, failsOver),
   ]

@@ -75,11 +75,19 @@ function completeWorkload(
   config: WorkloadConfig,
   fromClients: readonly EffectiveWorkloadConfig[],
 ): readonly EffectiveWorkloadConfig[] {
-  const matching = fromClients.filter(
-    ({ keyspace, clients }) =>
-      keyspace === config.keyspace &&
-      (config.clients.length === 0 || clients.every(name => config.clients.includes(name))),
-  )
+  // The datacenters in foretell.yaml replace one that is only a default, as in `${DC:east}`.
+  const relocate = (fromClient: EffectiveWorkloadConfig) => {
+    const { localDatacenter } = fromClient.levelsFrom!.profile.loadBalancing
+    const isAssumed = localDatacenter.kind === 'known' && localDatacenter.unlessVariable !== undefined
+    return isAssumed && config.clients.length > 0 ? { ...fromClient, clients: config.clients } : fromClient
+  }
+  const matching = fromClients
+    .map(relocate)
+    .filter(
+      ({ keyspace, clients }) =>
+        keyspace === config.keyspace &&
+        (config.clients.length === 0 || clients.every(name => config.clients.includes(name))),
+    )
   const isCovered = config.clients.every(name => matching.some(({ clients }) => clients.includes(name)))
   const isComplete = hasLevels(config) && config.clients.length > 0 && config.spans.has('failover')
   const changesNothing = (merged: EffectiveWorkloadConfig) =>

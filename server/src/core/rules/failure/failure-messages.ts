@@ -2,6 +2,7 @@
 import type { ReplicaShortage, SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
+import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
 import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import type { WorkloadUseTolerance } from '../../simulation/workload-tolerance.ts'
@@ -45,4 +46,13 @@ function isEveryNodeReplica({ cluster, replication }: Keyspace, { datacenter, pl
 export function formatAffectedClientClause(uses: readonly WorkloadUseTolerance[]): string {
   const clients = uses.flatMap(({ client }) => client ?? [])
   return clients.length === 0 ? '' : ` to clients in ${formatDatacenters(clients)}`
+}
+
+/** Names the assumption if the datacenter of the affected clients is only a default, as in `${DC:east}`. */
+export function describeAssumedDatacenter(uses: readonly WorkloadUseTolerance[]): string | undefined {
+  return uses
+    .flatMap(({ workload, client }) =>
+      listWorkloadAssumptions(workload).filter(({ clients }) => client !== undefined && clients.includes(client)),
+    )
+    .find(({ noun }) => noun === 'local datacenter')?.text
 }

@@ -16,6 +16,7 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
+import { describeAssumedDatacenter } from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-datacenter',
@@ -96,6 +97,7 @@ workloads:
           ...uses.slice(1).map(other => `The requests will also fail ${describeFailureCase(other)}.`),
           workload.levelsAssumed ? describeAssumedLevel(workload) : suggestLocalQuorum(use.level),
           !workload.levelsAssumed && suggestLocalQuorum(use.level) && describeLocalLevelFailover(workload),
+          describeAssumedDatacenter(uses),
         ),
         // The clients' datacenters are left out of the related entities because they are not the ones that fail.
         ...getFailureEntities(keyspace, [], failures),

@@ -15,7 +15,7 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeUnreachableReplicas } from './failure-messages.ts'
+import { describeAssumedDatacenter, describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for three nodes that reach each other only through `hub`. */
 const hubAndSpokes = `
@@ -160,6 +160,7 @@ workloads:
           describeUnreachableReplicas(failures[0]!),
           gateways.length > 1 && msg`The same applies to [gateway|gateways] ${gateways.slice(1)}.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'Add direct tunnels between the nodes.',
+          describeAssumedDatacenter(uses),
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

@@ -15,7 +15,12 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedData, formatAffectedClientClause, predictReplicaShortage } from './failure-messages.ts'
+import {
+  describeAffectedData,
+  describeAssumedDatacenter,
+  formatAffectedClientClause,
+  predictReplicaShortage,
+} from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-node',
@@ -95,6 +100,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
           describeShortage(request, worst.short),
           workload.levelsAssumed ? describeAssumedLevel(workload) : describeRemedies(request, shortages),
+          describeAssumedDatacenter(uses),
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

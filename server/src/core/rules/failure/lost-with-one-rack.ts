@@ -15,7 +15,12 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeAffectedData, formatAffectedClientClause, predictReplicaShortage } from './failure-messages.ts'
+import {
+  describeAffectedData,
+  describeAssumedDatacenter,
+  formatAffectedClientClause,
+  predictReplicaShortage,
+} from './failure-messages.ts'
 
 export default defineRule({
   id: 'failure/lost-with-one-rack',
@@ -109,6 +114,7 @@ workloads:
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
           ...failures.map(describeReplicasInRack),
           levelsAssumed ? describeAssumedLevel(workload) : describeRemedy(keyspace),
+          describeAssumedDatacenter(uses),
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

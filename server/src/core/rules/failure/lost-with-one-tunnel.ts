@@ -13,7 +13,7 @@ import {
   groupBySmallestFailure,
   locateWorkloadUse,
 } from '../workload-messages.ts'
-import { describeUnreachableReplicas } from './failure-messages.ts'
+import { describeAssumedDatacenter, describeUnreachableReplicas } from './failure-messages.ts'
 
 /** Fixture files for one tunnel that carries all traffic between dc1 and dc2. */
 const twoGateways = `
@@ -133,6 +133,7 @@ workloads:
           describeUnreachableReplicas(failures[0]!),
           gateways.length > 0 && `The requests will also fail if ${describeGateways(gateways)} goes down.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'Add direct tunnels between all nodes.',
+          describeAssumedDatacenter(uses),
         ),
         ...getFailureEntities(keyspace, uses, failures),
       }

@@ -1,0 +1,89 @@
+/**
+ * Checks that an assertion does not pass only because of a client setting that production may replace, such as the
+ * default in `${DC:east}`. The requests are evaluated again with every other value of the setting.
+ */
+
+import { isLocalLevel, listAllowedLevels } from '../analysis/requests/consistency-level.ts'
+import { joinSentences } from '../format/message-template.ts'
+import { type AssumedClientSetting, listWorkloadAssumptions } from '../model/client/assumed-settings.ts'
+import { canFailOverAt } from '../model/client/client-routing.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { getWorkloads, type Workload } from '../model/keyspace/workload.ts'
+import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
+import { type ClientRequest, getDefaultCommitLevel } from '../simulation/workload-requests.ts'
+import { type AssertedKeyspace, listAssertedRequests } from './asserted-requests.ts'
+import { type AssertionResult, createUndecidedResult, passedAssertionResult } from './assertion-result.ts'
+
+type RequestAssertion = SurvivalAssertion | LocalityAssertion
+
+/** Returns the final result of an assertion that passes with the assumed values. */
+export function evaluateAssumedSettings(
+  { cluster, keyspace, replication }: AssertedKeyspace,
+  assertion: RequestAssertion,
+  passes: (request: ClientRequest) => boolean,
+): AssertionResult {
+  for (const workload of getWorkloads(keyspace)) {
+    const assumptions = new Map(listWorkloadAssumptions(workload).map(assumed => [assumed.noun, assumed]))
+    if (assumptions.size === 0) continue
+    const asserted = listAssertedRequests({ cluster, keyspace, replication }, assertion, [workload])
+    let requests = asserted.ok ? asserted.value : []
+    for (const { noun, text } of assumptions.values()) {
+      const variants = requests.flatMap(request => listVariants(request, noun, { cluster, workload, assertion }))
+      if (!variants.every(passes)) {
+        const advice = `Set ${workloadKeys[noun]} for this keyspace under \`workloads\` in foretell.yaml`
+        return createUndecidedResult(joinSentences('its result depends on an assumed value.', text, advice))
+      }
+      requests = [...requests, ...variants]
+    }
+  }
+  return passedAssertionResult
+}
+
+const workloadKeys: { readonly [N in AssumedClientSetting['noun']]: string } = {
+  keyspace: '`keyspace`',
+  'local datacenter': '`clients`',
+  'consistency level': '`read` and `write`',
+  'serial consistency level': '`read`, `write` and `serial`',
+  'max-nodes-per-remote-dc': '`failover`',
+  'allow-for-local-consistency-levels': '`failover`',
+}
+
+/** Lists the requests that the client would send with other values of a setting, unless the assertion names one. */
+function listVariants(
+  request: ClientRequest,
+  noun: AssumedClientSetting['noun'],
+  { cluster, workload, assertion }: { cluster: Cluster; workload: Workload; assertion: RequestAssertion },
+): readonly ClientRequest[] {
+  const { operation, client, failover } = request
+  const driver = workload.config?.failoverFrom?.profile
+  switch (noun) {
+    case 'keyspace':
+      return []
+    case 'local datacenter': {
+      if (assertion.clientDatacenters.length > 0) return []
+      const driverTargets = failover.length > 0 ? [client, ...failover] : []
+      const targets = driver ? driverTargets : workload.failover
+      return cluster.datacenters
+        .filter(({ name }) => name !== client)
+        .map(({ name }) => ({
+          ...request,
+          client: name,
+          failover: targets.filter(target => target !== name),
+        }))
+    }
+    case 'consistency level':
+    case 'serial consistency level':
+      if (assertion.level || !workload.config?.levelsFrom) return []
+      if ((operation === 'lwt') !== (noun === 'serial consistency level')) return []
+      return listAllowedLevels(operation).map(level => ({
+        ...request,
+        level,
+        ...getDefaultCommitLevel(operation, level),
+        failover: driver && !canFailOverAt(driver, level) ? [] : failover,
+      }))
+    case 'max-nodes-per-remote-dc':
+      return driver ? [{ ...request, failover: [] }] : []
+    case 'allow-for-local-consistency-levels':
+      return driver && isLocalLevel(request.level) ? [{ ...request, failover: [] }] : []
+  }
+}
