@@ -209,6 +209,28 @@ spec: { clusterName: shop, serverType: cassandra, serverVersion: 4.1.8, size: 3 
     expect(planText(state, 'upgrade', '--to 4.1.10')).toMatch(/canaryUpgrade: true.*Remove `canaryUpgrade`/s)
   })
 
+  const planWith = (fields: string, ...request: [string, string?]) =>
+    planText(
+      createClusterState(parseFixtureFiles(datacenter('dc1').replace('size: 3', `size: 6, ${fields}`) + schema)),
+      ...request,
+    )
+  const failedPrecondition = 'must restart one pod at a time'
+
+  test.each(['2', '"20%"'])('does not claim a safe restart with maxUnavailable: %s', value => {
+    expect(planWith(`maxUnavailable: ${value}`, 'rolling-restart')).toContain(failedPrecondition)
+    const upgrade = planWith(`maxUnavailable: ${value}`, 'upgrade', '--to 4.1.10')
+    expect(upgrade).toContain(failedPrecondition)
+    expect(upgrade).toContain('restarts the pods one rack at a time')
+  })
+
+  test.each([
+    'maxUnavailable: 1',
+    'maxUnavailable: "10%"',
+    'maxUnavailable: 2, racks: [{ name: a }, { name: b }, { name: c }]',
+  ])('accepts a restart with %s', fields => {
+    expect(planWith(fields, 'rolling-restart')).not.toContain(failedPrecondition)
+  })
+
   test('declines a step that changes only one node', () => {
     expect(tryPlanText(state, 'login')).toMatchObject({ error: expect.stringContaining('a whole datacenter at once') })
   })

@@ -156,6 +156,8 @@ export interface OperatorFacts {
   readonly annotations: ManifestFields
   /** The value of `spec.auth` in a K8ssandraCluster. */
   readonly authSpan: Span | undefined
+  /** How many pods of a rack an update may restart at once, as written: a number or a percentage. */
+  readonly maxUnavailable: string | undefined
   /** The RF by keyspace that the annotation `k8ssandra.io/dc-replication` requests for this datacenter. */
   readonly requestedReplication: Located<ReadonlyMap<string, number>> | undefined
 }

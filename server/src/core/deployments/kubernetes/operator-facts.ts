@@ -51,6 +51,7 @@ export function readOperatorFacts(datacenter: OperatorDatacenter, { object, spec
     dataClaim: readFields(spec, 'storageConfig', 'cassandraDataVolumeClaimSpec'),
     annotations: readFields(kind === 'K8ssandraCluster' ? spec : root, 'metadata', 'annotations'),
     authSpan: findManifestField(root, 'spec', 'auth')?.span,
+    maxUnavailable: readManifestString(spec, 'maxUnavailable')?.value,
     requestedReplication: readRequestedReplication(root, datacenterName.value),
   }
 }

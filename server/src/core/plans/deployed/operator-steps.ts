@@ -20,6 +20,7 @@ import {
   runsOn,
 } from './operator-actions.ts'
 import { adaptKeystoreEdits } from './operator-keystores.ts'
+import { checkMaxUnavailable, listParallelRacks } from './operator-restarts.ts'
 import { adaptTopologyStep } from './operator-topology.ts'
 import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
 import { findOperatorName, formatPodKubectl, getPlatform } from './platform.ts'
@@ -38,7 +39,13 @@ export function adaptPlanToOperator(plan: Plan): Result<Plan> {
     const actions = adapted.actions.flatMap(action =>
       action.kind === 'restart' ? adaptRestart(action, step, followsCanary) : adaptCommand(action, step, plan),
     )
-    return { ...adapted, actions, pendingEdits: followsCanary ? [] : adapted.pendingEdits }
+    const preconditions = [
+      ...adapted.preconditions,
+      ...adapted.actions.flatMap(action =>
+        action.kind === 'restart' ? checkMaxUnavailable(step.after.cluster, action.batches.flat()) : [],
+      ),
+    ]
+    return { ...adapted, preconditions, actions, pendingEdits: followsCanary ? [] : adapted.pendingEdits }
   })
   return ok({ ...plan, steps })
 }
@@ -175,8 +182,8 @@ function adaptRestart(
   if (!first) return []
   const undo = listChangedNodes(step, 'version').length > 0 ? upgradeUndo : action.undo
   if (step.pendingEdits.length > 0) {
-    const effect =
-      'The Kubernetes operator drains and restarts the pods one at a time, so do not restart them yourself.'
+    const pace = listParallelRacks(step.after.cluster, nodes).length > 0 ? 'one rack at a time' : 'one at a time'
+    const effect = `The Kubernetes operator drains and restarts the pods ${pace}, so do not restart them yourself.`
     const apply = buildApplyAction(nodes, effect, undo)
     const changeCheck = action.verify?.replace(describeRestartCheck(action.batches), '').trim()
     const removeCanary: PlanStepAction = { kind: 'do', instruction: 'Remove `canaryUpgrade` and `canaryUpgradeCount`.' }
