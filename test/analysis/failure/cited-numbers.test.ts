@@ -4,7 +4,6 @@ import {
   computeConvictionSeconds,
   computeStartupConvictionSeconds,
 } from '../../../server/src/core/analysis/failure/failure-detection.ts'
-import { computeDefaultHeap } from '../../../server/src/core/analysis/failure/heap-sizing.ts'
 import {
   binomialCoefficient,
   computeExpectedNeighbors,
@@ -16,6 +15,7 @@ import {
   summarizeQuorum,
 } from '../../../server/src/core/analysis/failure/outage-probability.ts'
 import { listFailureTimelineEvents } from '../../../server/src/core/analysis/failure/timeline.ts'
+import { computeDefaultHeap } from '../../../server/src/core/catalog/heap-sizing.ts'
 
 describe('vnodes and outages (Lynch and Snyder 2018)', () => {
   it.each([

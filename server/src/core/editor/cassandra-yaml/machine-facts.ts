@@ -1,9 +1,10 @@
 /**
  * Known facts about a node's machine: heap size (configured, or derived from its memory), cores and data directories.
  */
-import { computeDefaultHeap, getCalculatedHeap, usesHalfOfMemory } from '../../analysis/failure/heap-sizing.ts'
+
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { computeDefaultHeap, getCalculatedHeap, usesHalfOfMemory } from '../../catalog/heap-sizing.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'

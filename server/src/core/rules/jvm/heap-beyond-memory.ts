@@ -1,7 +1,7 @@
 /** Reports a heap that takes more than half of the node's memory. Cassandra also needs memory outside the heap. */
 
-import { getCalculatedHeap } from '../../analysis/failure/heap-sizing.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { getCalculatedHeap } from '../../catalog/heap-sizing.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'

@@ -4,6 +4,7 @@
  */
 
 import { isSeriesBefore, isSeriesBetween, isSince } from '../../../catalog/cassandra-version.ts'
+import { getCalculatedHeap } from '../../../catalog/heap-sizing.ts'
 import { findQuantityType, parseQuantity } from '../../../catalog/quantity.ts'
 import { getSettingsCatalog } from '../../../catalog/settings-catalog.ts'
 import { knownValue } from '../../../source/fact.ts'
@@ -129,8 +130,9 @@ const reserveSettings = [
   'internode_application_send_queue_reserve_endpoint_capacity',
   'internode_application_send_queue_reserve_global_capacity',
 ]
-/** The largest heap size that cassandra-env.sh computes. */
-const getMaxComputedHeapBytes = ({ series }: StartupConfig): number => (isSince(series, '5.0') ? 31744 : 8192) * 1048576
+/** The largest heap size that cassandra-env.sh computes in any release of the series, with any garbage collector. */
+const getMaxComputedHeapBytes = ({ series }: StartupConfig): number =>
+  getCalculatedHeap({ stated: true, series, candidates: [series] }, false).maxBytes
 
 function* validateMessageSizes(config: StartupConfig): Iterable<StartupError> {
   const internode = getKnownAmount(config, 'internode_max_message_size')

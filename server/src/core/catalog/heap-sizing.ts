@@ -1,6 +1,6 @@
 /** The heap size that cassandra-env.sh calculates when none is set. The formula changed in Cassandra 5.0.4. */
 
-import { type CassandraVersion, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { type CassandraVersion, isVersionCertainlySince } from './cassandra-version.ts'
 
 const mebibyte = 2 ** 20
 
