@@ -28,7 +28,7 @@ export const listAssumedClientSettings: (cluster: Cluster) => readonly AssumedCl
   cluster.clients.flatMap(client => client.profiles.flatMap(profile => listForProfile(cluster, { client, profile }))),
 )
 
-/** Lists the assumed settings of one workload. Equal workloads of several clients are merged, so they match by level. */
+/** Lists the assumed settings of a workload. It may stand for several equal clients, so they match by level. */
 export function listWorkloadAssumptions({ keyspace, config }: Workload): readonly AssumedClientSetting[] {
   if (!keyspace.cluster || !config) return []
   return listAssumedClientSettings(keyspace.cluster).filter(
