@@ -49,7 +49,9 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use a consistency level that is valid for the operation.',
-    'If the nodes forbid a valid level, you can instead allow it on every node that clients connect to.',
+    'If a guardrail blocks the level, you can instead remove the level from',
+    '`read_consistency_levels_disallowed` or `write_consistency_levels_disallowed`.',
+    'Do this on every node that clients connect to.',
   ),
   errorMessages: [
     'InvalidRequestException',

@@ -29,7 +29,7 @@ export default defineRule({
     bulletList(
       joinSentences(
         'K8ssandraCluster: use `additionalOptions` under `jvmOptions`.',
-        'To replace the default G1 garbage collector, also pass `-XX:-UseG1GC`.',
+        'If you choose a garbage collector other than G1, also turn off G1 with `-XX:-UseG1GC`.',
       ),
       'CassandraDatacenter: use `additional-jvm-opts` under `jvm17-server-options`.',
     ),
@@ -75,8 +75,10 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`${code(option)} has no effect. It applies only to Java 11, but these pods run Java 17 or later.`,
-          option === 'gc' && 'The pods will use the default garbage collector, G1.',
+          msg`The ${code(option)} ${option === 'jvm11-server-options' ? 'section' : 'setting'}`,
+          'works only with Java 11.',
+          'These pods run Java 17 or later, so they will',
+          option === 'gc' ? 'use the default garbage collector, G1.' : 'ignore it.',
           describeAlternative(option),
         ),
         cause: option,
@@ -85,7 +87,11 @@ spec:
 })
 
 function describeAlternative(option: string): string {
-  if (option === 'gc') return 'To use another one, add its JVM flag and `-XX:-UseG1GC` to `additionalOptions`.'
+  if (option === 'gc')
+    return joinSentences(
+      'To use a different collector, add two flags to `additionalOptions`:',
+      'the flag for that collector, and `-XX:-UseG1GC` to turn off G1.',
+    )
   return option === 'jvm11-server-options'
     ? 'Pass the JVM flags in `additional-jvm-opts` under `jvm17-server-options`.'
     : 'Pass the JVM flags in `additionalOptions`.'

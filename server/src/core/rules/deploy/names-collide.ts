@@ -17,19 +17,20 @@ export default defineRule({
   rationale: joinParagraphs(
     joinSentences(
       'A node will not start if it finds only seeds of the other cluster.',
-      'The shared seed service lists the seeds of both clusters.',
+      'This can happen because one Kubernetes Service lists the seeds of both clusters.',
     ),
     joinSentences(
-      'The Kubernetes operator names that service after the cluster.',
-      'It converts the name to lowercase, and removes spaces and any digits that start a word.',
+      'The Kubernetes operator builds the Service name from the cluster name, in lowercase and without spaces.',
+      'It also drops digits at the start of a word, so "Ring 8" becomes `ring`.',
     ),
   ),
   remedy: joinParagraphs(
     joinSentences(
-      'Put the clusters in separate namespaces, or give them names such as `ring8` and `ring9`.',
-      'Start each name with a letter, and use only lowercase letters and digits.',
+      'Put the clusters in separate namespaces.',
+      'Alternatively, use cluster names with only lowercase letters and digits, such as `ring8` and `ring9`.',
+      'The first character must be a letter.',
     ),
-    'Choose the name before you create the cluster, because the Kubernetes operator rejects a later change.',
+    'You cannot rename a cluster that already exists, because the Kubernetes operator rejects the change.',
   ),
   errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
@@ -66,10 +67,10 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`This cluster will share a seed service with cluster "${otherName.value}",`,
-          msg`because the Kubernetes operator converts both names to "${sharedName}".`,
+          msg`The Kubernetes operator simplifies both this cluster name and "${otherName.value}" to "${sharedName}".`,
+          'The two clusters will therefore look up their seeds in the same Kubernetes Service.',
           'A node that finds only seeds of the other cluster will not start.',
-          'Use another namespace, or another name with only lowercase letters.',
+          'Use another namespace, or a cluster name with only lowercase letters.',
         ),
         related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }

@@ -9,7 +9,7 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'datacenter override that the Kubernetes operator ignores',
+  title: 'datacenter-level setting that the Kubernetes operator ignores',
   description: joinSentences(
     'Reports a datacenter in a K8ssandraCluster that tries to override a cluster-level setting with `false`,',
     '`0` or an empty string.',

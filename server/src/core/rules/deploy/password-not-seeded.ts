@@ -10,19 +10,19 @@ export default defineRule({
   effects: ['exposes'],
   certainty: 'proven',
   versions: 'all',
-  title: 'Cassandra login that the Bitnami image will not set up',
+  title: 'Cassandra user or password that the Bitnami image will not create',
   description: joinSentences(
     'Reports a cluster of Bitnami containers that sets CASSANDRA_USER or CASSANDRA_PASSWORD,',
     'but has no container with CASSANDRA_PASSWORD_SEEDER=yes.',
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'Each new container tries to log in with your password, fails and exits.',
-      'After a restart, it runs with the default user `cassandra` and the default password.',
+      'Each container exits on its first start, because it cannot log in with your password.',
+      'After a restart, Cassandra runs, but the user `cassandra` still has its default password.',
     ),
     joinSentences(
-      'Only a container with CASSANDRA_PASSWORD_SEEDER=yes creates your user or sets its password,',
-      'and only on its first start.',
+      'The image sets up your user and password only if a container has CASSANDRA_PASSWORD_SEEDER=yes',
+      'on its first start.',
     ),
   ),
   remedy: joinParagraphs(

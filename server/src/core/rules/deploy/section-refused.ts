@@ -11,8 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'config section that the Kubernetes operator rejects for this Cassandra version',
   description: joinSentences(
-    'Reports a section under `config` in a Kubernetes operator resource that is for another',
-    'Cassandra version or `serverType`.',
+    'Reports a section under `config` that does not match the Cassandra version or `serverType`',
+    'of the Kubernetes operator resource.',
     'An example is `jvm-options` with Cassandra 4.1.',
   ),
   rationale: joinSentences(

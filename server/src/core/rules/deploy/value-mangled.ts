@@ -32,9 +32,9 @@ export default defineRule({
       'In a cluster, datacenter or rack name, use only letters, digits, spaces, dots, hyphens and underscores.',
     ),
     joinSentences(
-      'To keep `#` or a colon in CASSANDRA_CLUSTER_NAME, put single quotes inside the double quotes: `"\'Shop #2\'"`.',
-      'This works only for that variable in the official image.',
-      'It does not protect `&`, `/` or `\\`.',
+      'There is one exception, for CASSANDRA_CLUSTER_NAME in the official image.',
+      'You can keep `#` or a colon if you quote the name twice, as in `"\'Shop #2\'"`.',
+      'You must still remove `&`, `/` and `\\`.',
     ),
   ),
   sources: [

@@ -16,9 +16,10 @@ export default defineRule({
   description: joinParagraphs(
     'Reports an environment variable that the Cassandra image ignores, for one of these reasons:',
     bulletList(
-      'The name is misspelled, or has a space before `=`.',
-      'The name belongs to another Cassandra image.',
-      'The image does not write the variable into a configuration file that you mount.',
+      'The variable name is misspelled.',
+      'There is a space between the name and `=`.',
+      'The variable works only with a different Cassandra image.',
+      'You mount your own configuration file, and the image does not write the value into it.',
     ),
   ),
   rationale: joinParagraphs(
@@ -95,7 +96,7 @@ services:
         effect: 'never-works',
         message: joinSentences(
           describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
-          identityVariablePattern.test(alternative ?? '') &&
+          identityLabels.has(alternative ?? '') &&
             joinSentences(
               msg`If the node already has data, set ${alternative} to the value that the node currently uses.`,
               'With a different value, the node might not start.',
@@ -120,6 +121,7 @@ function describeUnwrittenVariables(
   variables: readonly string[],
   { path, missingLine }: { readonly path: string; readonly missingLine: string | undefined },
 ): string {
+  const labels = variables.flatMap(variable => identityLabels.get(variable) ?? [])
   return joinSentences(
     msg`${variables} [has|have] no effect,`,
     missingLine === undefined
@@ -127,17 +129,21 @@ function describeUnwrittenVariables(
       : msg`because the mounted file ${path} has no line that starts with ${code(missingLine)}.`,
     missingLine === undefined
       ? 'Edit that file instead, or remove the mount and use only variables.'
-      : 'Add such a line so that the entrypoint script can replace it, or remove the variable.',
-    variables.some(variable => identityVariablePattern.test(variable)) && identityWarning,
+      : 'Add such a line, or remove the variable.',
+    labels.length > 0 &&
+      msg`If the node already has data, make sure that its ${labels} [stays|stay] the same, or it might not start.`,
   )
 }
 
-/** The variables for values that a node stores with its data. */
-const identityVariablePattern = /^CASSANDRA_(?:DC|DATACENTER|RACK|CLUSTER_NAME|NUM_TOKENS|ENDPOINT_SNITCH)$/
-const identityWarning = joinSentences(
-  'If the node already has data, keep the value that it currently uses.',
-  'With a different value, the node might not start.',
-)
+/** The variables for values that a node stores with its data, and what messages call each value. */
+const identityLabels: ReadonlyMap<string, string> = new Map([
+  ['CASSANDRA_DC', 'datacenter name'],
+  ['CASSANDRA_DATACENTER', 'datacenter name'],
+  ['CASSANDRA_RACK', 'rack name'],
+  ['CASSANDRA_CLUSTER_NAME', 'cluster name'],
+  ['CASSANDRA_NUM_TOKENS', 'number of tokens'],
+  ['CASSANDRA_ENDPOINT_SNITCH', 'snitch'],
+])
 
 function describeIgnoredVariable(variable: string, alternative: string | undefined, isCompose: boolean): string {
   if (variable.endsWith(':'))
@@ -149,8 +155,9 @@ function describeIgnoredVariable(variable: string, alternative: string | undefin
     return msg`${alternative} is not set, because its name ends with a space. Remove the space.`
   if (variable.trimEnd() === alternative)
     return joinSentences(
-      msg`${alternative} is not set, because the space before \`=\` is part of the name.`,
-      'Recent versions of Compose reject the file. Remove the spaces around `=`.',
+      msg`There is a space between ${alternative} and \`=\`.`,
+      'Recent Compose versions will reject the file, and older versions will not set the variable.',
+      'Remove the spaces around `=`.',
     )
   return joinSentences(
     msg`This image does not read ${variable}, so the variable has no effect.`,

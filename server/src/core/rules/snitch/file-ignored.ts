@@ -27,10 +27,13 @@ export default defineRule({
   title: 'dc and rack settings that the snitch ignores',
   description: joinParagraphs(
     joinSentences(
-      'Reports a datacenter and rack that the configured snitch does not read.',
-      'They can be set in cassandra-rackdc.properties, or in the environment variables of a container.',
+      'Reports `dc` and `rack` in cassandra-rackdc.properties if your snitch does not read that file.',
+      'The same applies to container variables such as CASSANDRA_DC.',
     ),
-    'Before Cassandra 6.0, the rule also reports an outdated datacenter or rack in cassandra-topology.properties.',
+    joinSentences(
+      'For Cassandra versions before 6.0, the rule also checks cassandra-topology.properties.',
+      'It reports a line that puts a node in the wrong datacenter or rack.',
+    ),
   ),
   rationale: joinParagraphs(
     joinSentences(

@@ -79,9 +79,9 @@ prefer_local=false
     yield {
       span: first.span,
       message: joinSentences(
-        msg`[Node|Nodes] ${locations.map(({ node }) => node)} will bypass the WireGuard tunnel.`,
-        msg`With prefer_local enabled, nodes in datacenter ${datacenter}`,
-        'connect to each other at their listen_address.',
+        msg`Traffic from [node|nodes] ${locations.map(({ node }) => node)} will bypass the WireGuard tunnel.`,
+        msg`With prefer_local enabled, a node connects to the listen_address of other nodes in ${datacenter}.`,
+        msg`On ${nodesOutsideTunnel}, listen_address is not a WireGuard address.`,
         'Set `prefer_local=false`.',
       ),
       related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),

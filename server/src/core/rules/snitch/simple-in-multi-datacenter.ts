@@ -28,10 +28,10 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'Every datacenter except datacenter1 has no nodes.',
-      'SimpleSnitch ignores cassandra-rackdc.properties, and puts every node in datacenter1 and rack1.',
+      'SimpleSnitch puts every node in datacenter1 and rack1, so your other datacenters stay empty.',
+      'It ignores cassandra-rackdc.properties.',
     ),
-    'If a keyspace names another datacenter, the effect depends on the version:',
+    'If the replication settings of a keyspace include an empty datacenter:',
     bulletList(
       'Cassandra 4.0 and later reject the keyspace statement.',
       joinSentences(

@@ -26,20 +26,20 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'encrypted or not yet downloaded file',
+  title: 'file that is encrypted or is only a placeholder, such as a Git LFS pointer',
   description: joinSentences(
     'Reports a configuration file that Foretell cannot check because it is encrypted.',
     'Also reports a Git LFS or git-annex pointer, which is a placeholder for content that is stored elsewhere.',
   ),
   rationale: joinSentences(
-    'Foretell cannot find mistakes in a file that is encrypted or not downloaded.',
+    'Foretell cannot find mistakes in a file that is encrypted or is only a placeholder.',
     'It still checks the node or host, but treats every setting that the file could contain as unknown.',
   ),
   remedy: joinParagraphs(
     'The file needs no change. If you want Foretell to check it:',
     numberedList(
       'Make a copy of the repository.',
-      'In that copy, decrypt or download the file.',
+      'In that copy, decrypt the file, or download its content with Git LFS or git-annex.',
       'Run Foretell on the copy.',
     ),
   ),

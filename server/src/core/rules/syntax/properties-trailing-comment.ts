@@ -32,7 +32,7 @@ export default defineRule({
     'First look up the datacenter and rack names of the node in `nodetool status`:',
     bulletList(
       joinSentences(
-        'If a name includes the comment: keep the line, because the node will not start with another name.',
+        'If a name includes the comment: keep the line, because the node will not start if that name changes.',
         'To correct the name, migrate to a new datacenter.',
       ),
       'If the names do not include the comment, or the node is new: move the comment to its own line.',
@@ -61,15 +61,17 @@ rack=r3
       const label =
         parsed.kind === 'topology' ? `location of ${entry.key}` : (keyLabels[entry.key] ?? `value of ${entry.key}`)
       const setsLocation = parsed.kind === 'topology' || entry.key === 'dc' || entry.key === 'rack'
+      const noun = parsed.kind === 'topology' ? 'location' : `${label} name`
       const file = parsed.file
       const sourceText = file.text.slice(entry.valueSpan.start, entry.valueSpan.end)
       const inSource = findTrailingComment(sourceText)
       yield {
         span: entry.valueSpan,
         message: joinSentences(
-          `The ${label} is "${truncate(entry.value.trimEnd())}",`,
-          `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
-          setsLocation ? locationRemedy : 'Move the comment to its own line.',
+          `The comment is part of the ${parsed.kind === 'rackdc' && setsLocation ? noun : label}:`,
+          `"${truncate(entry.value.trimEnd())}".`,
+          `In this file, ${code(trailing.marker)} starts a comment only at the start of a line.`,
+          setsLocation ? describeLocationFix(noun) : 'Move the comment to its own line.',
         ),
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),
@@ -96,10 +98,13 @@ rack=r3
   },
 })
 
-const locationRemedy = joinSentences(
-  'If the node joined the cluster with this comment, keep the line, because the node will not start with another name.',
-  'Otherwise, move the comment to its own line.',
-)
+function describeLocationFix(noun: string): string {
+  return joinSentences(
+    `If the node has already joined the cluster with this ${noun}, keep the line,`,
+    `because the node will not start with a different ${noun}.`,
+    'Otherwise, move the comment to its own line.',
+  )
+}
 
 const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
 
