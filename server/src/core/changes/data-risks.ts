@@ -44,8 +44,8 @@ function describeGroup(risks: readonly DataRisk[]): string {
   const datacenters = [...new Set(risks.flatMap(risk => risk.datacenter ?? risk.access?.datacenter ?? []))]
   const where = msg` in ${datacenters}`
   const from = access && isLocalLevel(access.level) && where
-  const assumption = access?.origin === 'assumed' && `Foretell assumes that your clients use ${access.level}.`
-  const level = msg`${access?.level}${from}`
+  const assumption = access?.origin === 'assumed' && ' (assumed consistency level)'
+  const level = msg`${access?.level}${assumption}${from}`
   switch (kind) {
     case 'data-lost':
       return `Data in ${keyspace} will be lost, because none of the remaining replicas has it.`
@@ -53,22 +53,15 @@ function describeGroup(risks: readonly DataRisk[]): string {
       return joinSentences(
         `Writes to ${keyspace} at ${level} can be lost,`,
         `because the replicas that acknowledged them are removed before a repair.`,
-        assumption,
       )
     case 'no-source':
       return msg`The rebuild will fail, because ${keyspace} has no replicas in [datacenter|datacenters] ${datacenters}.`
     case 'empty-read':
       return access?.origin === 'login'
         ? `Logins can fail, because empty replicas of ${keyspace} can answer reads at ${level}.`
-        : joinSentences(
-            `Reads of ${keyspace} at ${level} can return no data, because empty replicas can answer them.`,
-            assumption,
-          )
+        : `Reads of ${keyspace} at ${level} can return no data, because empty replicas can answer them.`
     case 'stale-read':
-      return joinSentences(
-        `Reads of ${keyspace} at ${level} can miss acknowledged writes that are not repaired yet.`,
-        assumption,
-      )
+      return `Reads of ${keyspace} at ${level} can miss acknowledged writes that are not repaired yet.`
     case 'left-empty':
       return joinSentences(
         msg`Replicas of ${keyspace}${datacenters.length > 0 && where}`,

@@ -20,9 +20,10 @@ export default defineRule({
   versions: 'all',
   title: 'unnecessary bootstrap in a new datacenter',
   description: joinParagraphs(
-    'Reports nodes that will bootstrap in a new datacenter before any keyspace has replicas there.',
-    'If one of your keyspaces uses SimpleStrategy, the bootstrap is necessary and is not reported. With ' +
-      'authentication enabled, this includes `system_auth`, which uses SimpleStrategy by default.',
+    'Reports nodes that will bootstrap in a new datacenter, although no keyspace has replicas there yet.',
+    'The rule reports nothing if one of your keyspaces uses SimpleStrategy, because the new nodes then need to ' +
+      'bootstrap. If authentication is enabled, the rule also checks keyspace `system_auth`, which uses ' +
+      'SimpleStrategy by default.',
   ),
   rationale:
     'Adding the datacenter takes longer than necessary, because only one node can bootstrap at a time. With ' +
@@ -75,8 +76,8 @@ seed_provider:
         message: joinSentences(
           msg`[Node|Nodes] ${bootstrapping} will bootstrap with nothing to stream,`,
           msg`because Foretell finds no keyspace with replicas in datacenter ${datacenter}.`,
-          'To save time, set `auto_bootstrap: false`,',
-          'but only if all non-system keyspaces use NetworkTopologyStrategy.',
+          'If all non-system keyspaces use NetworkTopologyStrategy, set `auto_bootstrap: false` to save time.',
+          'A keyspace with SimpleStrategy needs the bootstrap.',
           msg`After the nodes have joined, add ${datacenter} to the keyspaces and run ${code('nodetool rebuild')}.`,
         ),
         entities: [datacenter],

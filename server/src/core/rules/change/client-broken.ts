@@ -30,12 +30,12 @@ export default defineRule({
     ),
   ),
   rationale: joinParagraphs(
-    'The application will fail. When it fails depends on the cause:',
+    'The application will fail, either immediately or at its next restart:',
     bulletList(
-      'No contact point remains: at its next restart, which may be long after the edit. It needs contact points only ' +
-        'to start.',
-      'Its local datacenter is removed: immediately.',
-      'The nodes require TLS or a password that it does not use: immediately.',
+      'If its local datacenter is removed, it fails immediately.',
+      'If the nodes require TLS or a password that it does not use, it fails immediately.',
+      'If no contact point remains, it fails at its next restart, which may be much later. A client needs its ' +
+        'contact points only at startup.',
     ),
   ),
   remedy: joinParagraphs(

@@ -116,8 +116,9 @@ function describeAddition(
     ? 'Wait until K8ssandra has rebuilt the new nodes'
     : capitalize(describeRebuild(pair.after.cluster, source))
   const message = joinSentences(
-    msg`Keyspace ${keyspace} gets ${newRf} empty [replica|replicas] in datacenter ${datacenter}.`,
-    level !== undefined && `Reads at consistency level ${level} may miss existing data.`,
+    msg`This edit adds ${newRf} [replica|replicas] of keyspace ${keyspace} in datacenter ${datacenter}.`,
+    newRf === 1 ? 'It will be empty at first.' : 'They will be empty at first.',
+    level !== undefined && `Your clients read at consistency level ${level}, so they may miss existing data.`,
     level !== undefined && 'Switch all clients to LOCAL_QUORUM before you alter the keyspace.',
     `${rebuild} before you send clients to ${datacenter}.`,
   )

@@ -20,12 +20,12 @@ export default defineRule({
     'Reports an edit that replaces or removes a path in data_file_directories, commitlog_directory or ' +
     'hints_directory.',
   rationale: joinParagraphs(
-    'The node will not find its files, because Cassandra does not move them:',
+    'The node will not find its files, because Cassandra does not move them. The effect depends on the directory:',
     bulletList(
-      'Data: the node acts like a new node. If a running node knows its address, it will not start. Otherwise, it ' +
-        'may start with no data.',
-      'Commit log: writes that were not flushed are lost, unless the node was shut down cleanly.',
-      'Hints: the stored hints are never delivered.',
+      'Data directory: the node behaves like a new, empty node. It will not start if another running node already ' +
+        'knows its address. If no running node knows the address, it may start without its data.',
+      'Commit log directory: writes that were not flushed are lost, unless the node was shut down cleanly.',
+      'Hints directory: the stored hints are never delivered.',
     ),
   ),
   remedy: joinParagraphs(

@@ -28,10 +28,10 @@ export default defineRule({
     'Reports a change of internode encryption that breaks a rolling restart, such as `internode_encryption: none` ' +
     'directly to `all`. Restarted nodes cannot connect to nodes that still have the old settings.',
   rationale: joinParagraphs(
-    'A restarted node may fail to start. It connects with TLS, and nodes with the old settings reject the ' +
-      'connection. If it reaches no node and is not a seed, its startup fails.',
-    'From Cassandra 5.0, `optional: true` in server_encryption_options prevents this failure, because the node ' +
-      'retries without TLS. Earlier versions do not retry.',
+    'A restarted node may fail to start. It connects with TLS, but the nodes that still have the old settings reject ' +
+      'TLS. To start, a node must reach at least one other node, unless it is a seed.',
+    'In Cassandra 5.0 and later, `optional: true` in server_encryption_options prevents this failure, because the ' +
+      'node then retries without TLS. Earlier versions do not retry, even with `optional: true`.',
   ),
   remedy: joinParagraphs(
     'From Cassandra 4.0, edit server_encryption_options in steps, with a rolling restart after each step:',

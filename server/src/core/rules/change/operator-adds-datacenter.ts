@@ -24,10 +24,12 @@ export default defineRule({
       'Reads may use the new, empty replicas, for example at QUORUM.',
     ),
   ),
-  rationale:
-    'By default, K8ssandra replicates only the system keyspaces to a new datacenter. It also alters and rebuilds ' +
-    `your own keyspaces if you add the annotation ${annotation}. If that annotation omits a keyspace, K8ssandra ` +
-    'stops with an error.',
+  rationale: joinParagraphs(
+    'By default, K8ssandra replicates only the system keyspaces to a new datacenter.',
+    `To replicate your own keyspaces too, list them all in the annotation ${annotation}. K8ssandra then adds the ` +
+      'datacenter to their replication and copies their data to it. If a keyspace is missing from the list, ' +
+      'K8ssandra stops with an error.',
+  ),
   remedy: joinParagraphs(
     `In the edit that adds the datacenter, add the annotation ${annotation} to the K8ssandraCluster. Give every ` +
       `keyspace a replication factor in it, such as ${code('{"west": {"shop": 3, "audit": 0}}')}.`,

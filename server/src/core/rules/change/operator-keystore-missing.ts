@@ -24,8 +24,8 @@ export default defineRule({
     'server_encryption_options. The rule reports nothing if you set the path of your own keystore.',
   rationale: joinParagraphs(
     'The first node that restarts will stay down, and the rolling restart will stop there.',
-    'With `optional: true`, a node accepts TLS connections, so it needs a keystore to start. But with ' +
-      '`internode_encryption: none`, K8ssandra does not mount the keystore from `serverEncryptionStores`.',
+    'The node needs a keystore to start, because `optional: true` makes it accept TLS connections. But when ' +
+      'internode_encryption is `none`, K8ssandra does not mount the keystore from `serverEncryptionStores`.',
   ),
   remedy: joinParagraphs(
     numberedList(
@@ -89,7 +89,7 @@ spec:
         span: edited?.side === 'before' ? edited.span : getSettingSpan(after, edited?.name ?? `${section}.optional`),
         message: joinSentences(
           `Node ${after.name} will not start, because it has no keystore.`,
-          '`optional: true` requires one, but K8ssandra does not mount it with `internode_encryption: none`.',
+          '`optional: true` requires a keystore, but K8ssandra mounts no keystore when internode_encryption is `none`.',
           'Mount the keystore and truststore yourself with `extraVolumes`, and set their paths and passwords',
           'in server_encryption_options.',
         ),

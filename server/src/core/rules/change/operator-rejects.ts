@@ -144,8 +144,8 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       effect: isBypassed ? 'breaks-later' : 'refuses',
       message: joinSentences(
         `The Kubernetes operator ${isBypassed ? 'does not support' : 'will reject'} this edit, because ${reason}.`,
-        isBypassed && 'The bypass annotation only turns off validation.',
         remedy,
+        isBypassed && `Your annotation ${code(bypassAnnotation)} hides the error, but does not make the edit work.`,
       ),
     }
   }
@@ -165,10 +165,10 @@ function describeRackRestore({ datacenter: { before } }: OperatorChange): string
     before.racks.length > 0
       ? msg`Restore [rack|racks] ${listRackNames(before)} in datacenter ${before.datacenter}.`
       : joinSentences(
-          `Datacenter ${before.datacenter} has one rack, named ${code('default')}.`,
-          'Remove the `racks` list, or put `default` first in it.',
+          `Datacenter ${before.datacenter} had no ${code('racks')} list, so its nodes are in rack ${code('default')}.`,
+          'To keep that name, remove the new list or make `default` its first entry.',
         )
-  return joinSentences(restore, useNewDatacenter('To change the racks'))
+  return joinSentences(restore, useNewDatacenter('If you need different racks'))
 }
 
 const explanations: { readonly [R in OperatorRejection]: (change: OperatorChange) => readonly [string, string] } = {

@@ -9,7 +9,7 @@ import { describeDataRisks } from '../../changes/data-risks.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
@@ -60,7 +60,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'SimpleStrategy', 'replication_factor': 1};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[change/replicas-dropped]: no data moves
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[change/replicas-dropped]: No data moves
 `,
   ],
   valid: `
@@ -82,13 +82,14 @@ function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {
     for (const { datacenter, before: oldRf, after: newRf } of listAnyFactorChanges(pair)) {
       if (newRf === 0 || newRf >= oldRf || isGeneratedByOperator(pair.after)) continue
       const subject = `Keyspace ${code(pair.after)} goes from RF ${oldRf} to RF ${newRf}${datacenter === undefined ? '' : ` in datacenter ${datacenter}`}.`
-      const dropsReplicas = newRf < countNodes(pair.before, datacenter)
+      const nodeCount = countNodes(pair.before, datacenter)
+      const dropsReplicas = newRf < nodeCount
       yield {
         span: pair.after.replication.span,
         effect: dropsReplicas ? 'breaks-later' : 'informs',
         message: joinSentences(
           subject,
-          dropsReplicas ? describeDrop(pair, oldRf, newRf) : 'Every node keeps its replica, so no data moves.',
+          dropsReplicas ? describeDrop(pair, oldRf, newRf) : describeKeptReplicas(nodeCount, datacenter),
         ),
         entities: [pair.after],
         cause: `${pair.after.name} ${oldRf} ${newRf}`,
@@ -107,17 +108,23 @@ function countNodes({ cluster }: Keyspace, datacenter: string | undefined): numb
   return nodes?.length ?? 0
 }
 
+function describeKeptReplicas(nodeCount: number, datacenter: string | undefined): string {
+  const scope = datacenter === undefined ? 'the cluster' : 'the datacenter'
+  if (nodeCount === 0) return `No data moves, because ${scope} has no nodes.`
+  return msg`No data moves, because ${scope} has only ${nodeCount} [node|nodes], which [keeps|each keep] all the data.`
+}
+
 function describeDrop(pair: BeforeAfter<Keyspace>, oldRf: number, newRf: number): string {
   const getTolerance = (rf: number) => rf - computeQuorum(rf)
   const risks = listReplicationRisks(pair).filter(({ kind }) => kind === 'writes-lost' || kind === 'stale-read')
   const { name, cluster } = pair.after
   return joinSentences(
     describeDataRisks(risks)[0] ?? 'Some writes may exist only on the replicas that are removed.',
-    getTolerance(newRf) < getTolerance(oldRf) &&
-      `A quorum will tolerate ${pluralize(getTolerance(newRf), 'replica')} down instead of ${getTolerance(oldRf)}.`,
     `Before this change, run ${code(`nodetool repair --full ${name}`)} on each node.`,
     cluster?.nodes.every(isOperatorManaged)
       ? 'After the change, free the disk space with a cleanup CassandraTask.'
       : `After the change, run ${code(`nodetool cleanup ${name}`)} to free disk space.`,
+    getTolerance(newRf) < getTolerance(oldRf) &&
+      `A quorum will tolerate ${pluralize(getTolerance(newRf), 'replica')} down instead of ${getTolerance(oldRf)}.`,
   )
 }

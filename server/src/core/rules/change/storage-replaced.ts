@@ -7,7 +7,7 @@ import {
   type StorageChange,
 } from '../../changes/deployment/storage-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
-import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
@@ -20,10 +20,14 @@ export default defineRule({
   versions: 'all',
   title: 'removed, renamed or ephemeral data volume',
   description: joinParagraphs(
-    'Reports a container that will no longer find its data or commit log, because its volume changes or is removed. ' +
-      'Changing the Compose project name, StatefulSet name or mount path has the same effect.',
-    'Losing the data files on a persistent volume is an error, except on a single development node. All other cases ' +
-      'are warnings.',
+    'Reports a container that will no longer find its data or commit log after one of these edits:',
+    bulletList(
+      'A volume is added, replaced or removed.',
+      'The mount path of a volume changes.',
+      'The Compose project or the StatefulSet is renamed.',
+    ),
+    'The finding is an error if the node loses data files that were on a persistent volume. It is a warning in all ' +
+      'other cases, and always for a single development node.',
   ),
   rationale: joinParagraphs(
     'The node will not find its files, because Docker and Kubernetes do not copy them to a new volume.',
@@ -104,21 +108,22 @@ services:
 
 function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: StorageChange): string {
   const [oldStorage, newStorage] = [describeStorage(before), describeStorage(after)]
-  const isData = setting === 'data_file_directories'
+  const contents = setting === 'data_file_directories' ? 'data' : 'commit log'
   const unit = pair.after.deployment?.kind === 'compose' ? 'container' : 'pod'
   const isRejected = listStatefulSetRejections(pair).some(({ key }) => key.startsWith('volumeClaimTemplates'))
   return joinSentences(
-    `Node ${pair.after.name} will start without its ${isData ? 'data' : 'commit log'} when its ${unit} is recreated.`,
+    `Node ${pair.after.name} will start without its ${contents} when its ${unit} is recreated.`,
+    `The ${contents} is currently stored in ${oldStorage}.`,
     oldStorage === newStorage
-      ? `The files are in ${oldStorage}, but ${after.directory} will no longer point to them.`
-      : `The files are in ${oldStorage}, but ${after.directory} will be in ${newStorage}.`,
+      ? `After this edit, ${after.directory} will no longer point to that ${contents}.`
+      : `This edit puts ${after.directory} in ${newStorage}, but does not copy the ${contents} there.`,
     !isPersistent(after) && `Anything written to ${after.directory} will be lost when the ${unit} is deleted.`,
     isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
     isPersistent(before) && 'Revert this edit to keep the old volume.',
     isPersistent(after) &&
       joinSentences(
-        `To move the files${isPersistent(before) ? ' instead' : ''}, work on one node at a time.`,
-        `Drain and stop the node, copy the files, and then recreate its ${unit}.`,
+        `To move the ${contents}${isPersistent(before) ? ' instead' : ''}, work on one node at a time.`,
+        `Drain and stop the node, copy the ${contents} to the new location, and then recreate its ${unit}.`,
       ),
   )
 }

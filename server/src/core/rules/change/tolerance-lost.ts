@@ -23,11 +23,11 @@ export default defineRule({
     'LOCAL_QUORUM. Foretell simulates one node, rack, datacenter, tunnel or gateway down, before and after the ' +
     'edit.',
   rationale:
-    'A single failure, such as one node down, may now make some or all requests to the keyspace fail. Before the ' +
-    'edit, those requests succeeded during the same failure.',
+    'A single failure, such as one node down, may now make some or all requests to the keyspace fail. With the old ' +
+    'replication, the keyspace could tolerate such a failure.',
   remedy:
-    'Restore the old replication, unless no client needs the keyspace during the reported failure. ' +
-    '`foretell resilience` shows the failures that each keyspace tolerates.',
+    'Restore the old replication. Keep the new replication only if your clients can work without this keyspace ' +
+    'whenever the failure in the finding happens. `foretell resilience` shows which failures each keyspace tolerates.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Foretell: simulation of every failure before and after the edit', 'Cassandra: ConsistencyLevel'],
   // Another new finding about the keyspace names the cause.
@@ -80,7 +80,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         message: joinSentences(
           `Requests to keyspace ${code(keyspace)} at ${formatList(levels)}`,
           `will no longer tolerate the failure of ${units.join(' or ')}.`,
-          'Before this edit, they succeeded during such a failure.',
+          'With the old replication, they could tolerate such a failure.',
         ),
         entities: [keyspace],
       }

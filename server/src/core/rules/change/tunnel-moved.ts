@@ -22,9 +22,10 @@ export default defineRule({
     'Reports an edit that changes ListenPort on a WireGuard host, and also the matching Endpoint on one of its ' +
     'peers. The edit is correct, but it interrupts the tunnel.',
   rationale: joinParagraphs(
-    'The tunnel is down between the WireGuard reloads on its two hosts, because the peer sends to the wrong port.',
-    'The outage is shorter if the host with the new ListenPort reloads first and has PersistentKeepalive set. The ' +
-      'peer then learns the new port from the next keepalive.',
+    'After you reload WireGuard on one host, the tunnel is down until you reload it on the other host. During that ' +
+      'time, the peer sends packets to the wrong port.',
+    'To shorten the outage, first reload the host whose port changes. If that host has PersistentKeepalive set, its ' +
+      'next keepalive tells the peer the new port.',
   ),
   remedy: joinParagraphs(
     numberedList(
@@ -77,16 +78,17 @@ PersistentKeepalive = 25
       if (oldPort === undefined || newPort === undefined || oldPort === newPort || port.kind !== 'known') continue
       if (!hasPeerUsingPort(change, after, newPort)) continue
       const keepalive = Math.max(0, ...after.peers.map(({ section }) => knownValue(section.keepalive) ?? 0))
+      const name = formatInterfaceName(after)
       yield {
         span: port.span ?? after.span,
         message: joinSentences(
-          `Host ${formatInterfaceName(after)} will listen on port ${newPort} instead of ${oldPort}.`,
-          'Each tunnel will be down until the peer learns the new port',
+          `Host ${name} will listen on port ${newPort} instead of ${oldPort}, which interrupts its tunnels.`,
+          `First open the new port in the firewall, and reload WireGuard on ${name}.`,
+          'Then update Endpoint on each peer, and reload WireGuard there.',
+          'A tunnel recovers when you reload its peer,',
           keepalive > 0
-            ? `(within ${keepalive} s if it gets keepalives).`
-            : 'from the next packet that this host sends.',
-          'Open the new port in the firewall, and reload WireGuard on this host first.',
-          'Then update Endpoint on each peer and reload it.',
+            ? `or within ${keepalive} s if ${name} sends keepalives to that peer.`
+            : `or earlier if ${name} sends a packet to that peer.`,
         ),
         entities: [hostEntity(after)],
       }

@@ -76,7 +76,7 @@ PersistentKeepalive = 25
         span: privateKey.kind === 'known' ? privateKey.value.span : after.span,
         message: joinSentences(
           `Host ${name} gets a new WireGuard key.`,
-          'Its tunnels will be down from the update of one end until the update of the other.',
+          'After you update one end of a tunnel, the tunnel is down until you update the other end.',
           `Choose a time when the cluster can tolerate an outage of ${name}.`,
           'Update all hosts within max_hint_window, so that hints cover the outage.',
         ),

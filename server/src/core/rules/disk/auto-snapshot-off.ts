@@ -23,8 +23,8 @@ export default defineRule({
   remedy: joinParagraphs(
     'Set auto_snapshot to `true`, or remove the line.',
     joinSentences(
-      'If snapshots use too much disk space, delete old ones by name.',
-      'Without a name, Cassandra 3.11 deletes all snapshots, including backups.',
+      'If snapshots use too much disk space, delete old ones with the steps below.',
+      'Do not omit `-t NAME`, or Cassandra 3.11 will delete all snapshots, including your backups.',
     ),
     numberedList(
       'List the snapshots with `nodetool listsnapshots`.',
