@@ -23,7 +23,9 @@ describe('the undo of ALTER KEYSPACE', () => {
       'remove-datacenter',
       '--dc dc2',
     )
-    expect(getStep(text, 'from the replication')).toContain(`Run ${alter('reports', "'dc1': 3, 'dc2': 3")}`)
+    expect(getStep(text, 'from the replication')).toContain(
+      `To restore RF 3 in datacenter dc2, run ${alter('reports', "'dc1': 3, 'dc2': 3")}`,
+    )
     expect(getStep(text, 'Copy keyspace')).toContain('If clients have used the new replicas in datacenter dc1, first')
   })
 

@@ -25,8 +25,8 @@ export function checkKeyspacesKnown(which: string, detail: string): PlanPrecondi
   return {
     description: joinSentences(
       `For every keyspace ${which}, your schema files show the same replication as the running cluster.`,
+      'If a keyspace is missing or different, correct the files and run `foretell plan` again.',
       detail,
-      'If the files omit a keyspace or show different replication, correct them and run `foretell plan` again.',
     ),
     verifyWith: listKeyspacesCommand,
   }

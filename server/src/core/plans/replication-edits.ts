@@ -1,6 +1,7 @@
 /** Changes to the replication of keyspaces in a plan: the migration to add, and the ALTER KEYSPACE statement to run. */
 
 import { code, joinSentences } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
@@ -106,8 +107,10 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
   const unknown = 'Restore the previous replication with ALTER KEYSPACE, and repair the keyspace.'
   if (!before) return unknown
   const statement = code(formatAlterKeyspace(name, formatFactors(before)))
-  if ([...before].some(([datacenter, rf]) => rf > (factors.get(datacenter) ?? 0)))
-    return `Run ${statement} ${repairAfterUndo}`
+  const restored = [...before]
+    .filter(([datacenter, rf]) => rf > (factors.get(datacenter) ?? 0))
+    .map(([datacenter, rf]) => `RF ${rf} in datacenter ${datacenter}`)
+  if (restored.length > 0) return `To restore ${formatList(restored, 4)}, run ${statement} ${repairAfterUndo}`
   const [raised] = [...factors].find(([datacenter, rf]) => rf > (before.get(datacenter) ?? 0)) ?? []
   if (raised === undefined) return unknown
   return before.get(raised)
@@ -116,7 +119,7 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
         `If clients have used the new replicas in datacenter ${raised},`,
         'first move those clients away and run a full repair of the keyspace.',
         name === authKeyspaceName &&
-          `On Cassandra 4.1 and later, you cannot remove them until all nodes of ${raised} have left the ring.`,
+          `Cassandra 4.1 and later will reject the next statement until all nodes of ${raised} have left the ring.`,
         `Finally, remove the new replicas with ${statement}`,
       )
 }

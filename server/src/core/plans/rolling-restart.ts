@@ -47,11 +47,10 @@ export function groupNodesByDatacenter(
 export function describeRestartCheck(batches: readonly (readonly string[])[]): string {
   const isBatched = batches.some(batch => batch.length > 1)
   return joinSentences(
-    batches.length > 1 && `Check the following before you restart the next ${isBatched ? 'batch' : 'node'}.`,
-    `On ${isBatched ? 'each node of the restarted batch' : 'the restarted node'},`,
+    batches.length > 1 && `Do these checks before you restart the next ${isBatched ? 'batch' : 'node'}.`,
+    `On ${isBatched ? 'each' : 'the'} restarted node,`,
     '`nodetool statusbinary` must print "running".',
-    `On ${isBatched ? 'a node outside that batch' : 'another node'},`,
-    '`nodetool status` must show every node as UN.',
+    'On one other node, `nodetool status` must show every node as UN.',
   )
 }
 

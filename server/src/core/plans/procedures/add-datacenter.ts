@@ -133,7 +133,7 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
     },
     checkKeyspacesKnown(
       'that holds your data',
-      'If a keyspace uses SimpleStrategy, the new nodes become its replicas while they are still empty.',
+      'Also, none of these keyspaces may use SimpleStrategy, because the empty new nodes would become replicas.',
     ),
     { description: `Every client driver has its local datacenter set, so that none starts using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),

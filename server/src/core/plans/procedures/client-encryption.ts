@@ -62,7 +62,7 @@ const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
   createRollingStep({
     title: 'Accept clients with and without TLS',
     preconditions: [{ description: 'Each node has a keystore with its own certificate.' }],
-    verify: 'Both `cqlsh` and `cqlsh --ssl` must connect to a restarted node.',
+    verify: 'A restarted node must accept both `cqlsh` and `cqlsh --ssl`.',
     outOfOrder: 'Without this step, each restarted node rejects the clients that still use the old TLS setting.',
     write(drafts, { cluster }) {
       for (const node of cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
@@ -107,8 +107,8 @@ const createEnforceStep = (to: 'on' | 'off'): PlanStep =>
     preconditions: [{ description: 'Every client uses the new TLS setting, including jobs that rarely connect.' }],
     verify:
       to === 'on'
-        ? '`cqlsh --ssl` must connect to a restarted node, and `cqlsh` without `--ssl` must fail.'
-        : '`cqlsh` must connect to a restarted node, and `cqlsh --ssl` must fail.',
+        ? 'A restarted node must accept `cqlsh --ssl` and reject plain `cqlsh`.'
+        : 'A restarted node must accept plain `cqlsh` and reject `cqlsh --ssl`.',
     outOfOrder: 'Any client that still uses the old TLS setting will be rejected.',
     write(drafts, { cluster }) {
       const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)

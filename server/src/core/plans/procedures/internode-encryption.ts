@@ -106,7 +106,7 @@ const createOptionsStep = (
 const describeListenerCheck = (policy: 'unencrypted' | 'optionally encrypted' | 'encrypted') =>
   joinSentences(
     `In the system.log of each restarted node, the line "Listening on address" must show "encryption: ${policy}".`,
-    policy === 'optionally encrypted' && 'That is correct for this step, where nodes accept both TLS and plain text.',
+    policy === 'optionally encrypted' && 'This means that the node accepts both TLS and plain text.',
   )
 
 /** Cassandra opens the keystore whenever `optional` is true, even if internode_encryption is none. */

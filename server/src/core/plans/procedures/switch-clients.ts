@@ -122,9 +122,9 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
   preconditions: state => [
     {
       description: joinSentences(
-        `If datacenter ${from} was down for longer than gc_grace_seconds, deleted data can come back.`,
-        'In that case, do not move the clients yet, and do not start any node that is still stopped.',
-        'First follow the recovery instructions for such a long outage, which are in the maintenance step.',
+        `Datacenter ${from} was down for less than gc_grace_seconds.`,
+        'If it was down for longer, deleted data can come back, so do not move the clients and do not start any node.',
+        'First follow the instructions that start with "Down for more than" in the previous step.',
       ),
     },
     { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },

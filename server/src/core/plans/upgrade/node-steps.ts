@@ -121,15 +121,16 @@ function buildUpgradeAction(
   return {
     kind: 'restart',
     batches,
-    instruction: joinSentences(
-      nodes.every(runsFromImage)
-        ? `Start each node from the image of Cassandra ${version}, with the same data volume.`
-        : joinSentences(
-            `After you stop a node, put the new configuration files in place. Then install Cassandra ${version}.`,
-            'Keep this order, because a Debian package starts Cassandra as soon as it is installed.',
-          ),
-      settings.size > 0 && `The node must have ${formatList([...settings], 4)} before the new version starts.`,
-    ),
+    instruction: nodes.every(runsFromImage)
+      ? joinSentences(
+          settings.size > 0 && `Before the new version starts, each node must have ${formatList([...settings], 4)}.`,
+          `Start each node from the image of Cassandra ${version}, with the same data volume.`,
+        )
+      : joinSentences(
+          'Copy the new configuration files to the stopped node.',
+          settings.size > 0 && `Check that its cassandra.yaml has ${formatList([...settings], 4)}.`,
+          `Install Cassandra ${version} only after that, because a Debian package starts Cassandra immediately.`,
+        ),
     verify: joinSentences(
       describeRestartCheck(batches),
       joinSentences(

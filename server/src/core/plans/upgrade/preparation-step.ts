@@ -40,8 +40,10 @@ export const createPreparationStep = (
     stableRingPrecondition,
     schemaAgreementPrecondition,
     {
-      description:
-        'Each node has free disk space for a snapshot. Over time, compaction can make it as large as the data itself.',
+      description: joinSentences(
+        'Each node has enough free disk space for a snapshot.',
+        "Over time, compaction can make the snapshot use as much space as the node's data.",
+      ),
       verifyWith: 'df -h',
     },
   ],
