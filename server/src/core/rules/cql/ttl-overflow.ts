@@ -31,11 +31,10 @@ export default defineRule({
   title: 'default TTL beyond the maximum expiration date',
   description: joinParagraphs(
     joinSentences(
-      'Reports a `default_time_to_live` that makes data expire after 2038-01-19,',
-      'if the cluster cannot store later dates.',
+      'Reports a `default_time_to_live` that is too long for a cluster whose latest expiration date is 2038-01-19.',
       'For example, with a TTL of 10 years, writes start to fail in January 2028.',
     ),
-    `The rule does not report a TTL whose writes keep working until at least ${firstDistantYear}.`,
+    `The rule reports a TTL only if writes start to fail before ${firstDistantYear}.`,
   ),
   rationale: joinParagraphs(
     joinSentences(

@@ -21,16 +21,16 @@ export default defineRule({
   title: 'no hints for a second outage',
   description: joinParagraphs(
     joinSentences(
-      'Reports a datacenter that may miss writes if it goes down twice.',
-      'Hints from the first outage take time to deliver, and old undelivered hints block new ones.',
+      'Reports a datacenter that may miss writes if it goes down again soon after an outage.',
+      'The risk exists only until the hints from the first outage are delivered.',
     ),
     'Foretell estimates the delivery time from `longestOutage` and the write load in foretell.yaml.',
   ),
   rationale: joinParagraphs(
     'A node that goes down a second time may miss writes until it is repaired. No error is logged.',
     joinSentences(
-      'A coordinator stores no new hints for a node if it still has one that is older than max_hint_window.',
-      'The setting hint_window_persistent_enabled turns this behavior on.',
+      'With `hint_window_persistent_enabled: true`, a coordinator checks its oldest undelivered hint for the node.',
+      'If that hint is older than max_hint_window, the coordinator stores no new hints for the node.',
     ),
   ),
   remedy: joinSentences(
@@ -79,9 +79,10 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `Datacenter ${datacenter} may miss writes in a second outage.`,
-        `Undelivered hints from a first outage of ${formatDuration(outage.value)} (longestOutage)`,
-        `will block new hints, starting ${gapStart} after that outage begins.`,
+        `Datacenter ${datacenter} may miss writes if it goes down twice.`,
+        'Cassandra stops storing hints when undelivered hints are older than max_hint_window.',
+        `With a longestOutage of ${formatDuration(outage.value)},`,
+        `this happens ${gapStart} after ${datacenter} first goes down.`,
         `Run a repair if ${datacenter} goes down again before all hints are delivered.`,
       ),
       entities: [cluster],

@@ -18,7 +18,7 @@ export default defineRule({
   title: 'hints disabled for an unknown datacenter',
   description: 'Reports a name in hinted_handoff_disabled_datacenters that matches no datacenter of the cluster.',
   rationale: joinSentences(
-    'A misspelled datacenter name disables no hints.',
+    'If the name of a datacenter is misspelled, hints stay enabled for that datacenter.',
     'Cassandra does not check the names in hinted_handoff_disabled_datacenters.',
   ),
   remedy: 'Use the exact name of the datacenter. Names are case-sensitive.',
@@ -46,7 +46,7 @@ hinted_handoff_disabled_datacenters:
           span,
           message: joinSentences(
             `There is no datacenter "${value}" (known datacenters: ${formatList([...datacenterNames], 5)}).`,
-            'This entry in hinted_handoff_disabled_datacenters disables no hints.',
+            'This entry in hinted_handoff_disabled_datacenters has no effect.',
             'Correct the name or remove it.',
           ),
           entities: [datacenterEntity(cluster, value)],

@@ -50,10 +50,10 @@ export default defineRule({
   versions: 'all',
   title: 'AllowedIPs entry without a route in systemd-networkd or netplan',
   description: joinParagraphs(
-    'Reports an AllowedIPs entry that has no route into the tunnel. The rule checks .netdev and netplan files.',
+    'Reports an AllowedIPs entry in a .netdev or netplan file if the host has no route for it into the tunnel.',
     joinSentences(
-      'A wide range such as `10.0.0.0/8` is reported only if it contains the address of a Cassandra node.',
-      'A routing daemon usually adds the routes for other wide ranges.',
+      'Wide ranges such as `10.0.0.0/8` usually get their routes from a routing daemon.',
+      'In such a range, the rule checks only the addresses of Cassandra nodes.',
     ),
   ),
   rationale: joinParagraphs(
@@ -66,10 +66,13 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     'Add the missing route:',
-    bulletList('netplan: add `routes` to the tunnel.', 'systemd-networkd: add a [Route] section to the .network file.'),
+    bulletList(
+      'netplan: add the AllowedIPs range to the `routes` list of the tunnel.',
+      'systemd-networkd: add a [Route] section for the range to the .network file.',
+    ),
     joinSentences(
-      'With systemd 250 or later, `RouteTable=main` in the .netdev file adds routes for all AllowedIPs.',
-      "Do not use it if an entry, such as `0.0.0.0/0`, contains a peer's Endpoint address.",
+      'With systemd 250 or later, you can instead set `RouteTable=main` in the .netdev file to route all AllowedIPs.',
+      "Do not set it if an AllowedIPs range, such as `0.0.0.0/0`, contains a peer's Endpoint address.",
       'The encrypted packets would loop back into the tunnel.',
     ),
     'If another program adds the route, suppress the finding.',

@@ -26,8 +26,8 @@ export default defineRule({
       'Also reports an Endpoint for a peer that has no fixed ListenPort.',
     ),
     joinSentences(
-      'A different port is correct if a router forwards it, so the rule reports only likely mistakes.',
-      'For example, one host uses port 51821, but the other hosts use ListenPort 51820 at the same address.',
+      'With port forwarding, the two ports can differ on purpose, so the rule reports only likely mistakes.',
+      'For example, it reports a host that connects to port 51821 when all other hosts reach that peer on port 51820.',
     ),
   ),
   rationale: joinParagraphs(

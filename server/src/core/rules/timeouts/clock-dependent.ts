@@ -49,7 +49,7 @@ cross_node_timeout: true
       span: setting.span,
       message: joinSentences(
         `Requests to ${describeNode(node)} may time out if the clocks of the nodes differ.`,
-        "With cross_node_timeout, it measures the age of a request from the sender's timestamp.",
+        "Because cross_node_timeout is true, the node uses the sender's timestamp to calculate the age of a request.",
         'Run NTP or chrony on every node.',
       ),
       entities: [nodeSettingEntity(node, 'cross_node_timeout')],

@@ -121,11 +121,24 @@ interface MisreadValue {
   readonly equivalent?: string
   /** The value that the text resembles, which is probably the intended one. */
   readonly intended?: string
+  /** The address only lacks a prefix length, and the default length is probably the intended one. */
   readonly isCosmetic?: boolean
 }
 
+function describeMisread({ value, interpretation, equivalent, intended, isCosmetic }: MisreadValue): string {
+  const suggestion = intended ?? equivalent
+  return joinSentences(
+    isCosmetic
+      ? msg`${code(value)} has no prefix length, so WireGuard interprets it as ${interpretation}.`
+      : msg`WireGuard interprets ${code(value)} as ${interpretation}.`,
+    suggestion === undefined
+      ? 'Replace it with the value that you intended.'
+      : msg`Replace it with ${code(suggestion)}, unless you intended a different value.`,
+  )
+}
+
 function createViolation(parsed: ParsedWireGuard, key: WireGuardSettingName, misread: MisreadValue): Violation {
-  const { span, value, interpretation, equivalent, intended, isCosmetic } = misread
+  const { span, equivalent, intended, isCosmetic } = misread
   const createFix = (text: string, safe: boolean): Fix => ({
     title: `Replace with ${text}`,
     safe,
@@ -134,10 +147,7 @@ function createViolation(parsed: ParsedWireGuard, key: WireGuardSettingName, mis
   return {
     span,
     effect: isCosmetic ? 'tidies' : 'breaks-later',
-    message: joinSentences(
-      msg`WireGuard interprets ${code(value)} as ${interpretation}.`,
-      'Write the intended value in its full form.',
-    ),
+    message: describeMisread(misread),
     entities: [settingEntity(parsed, key)],
     fixes: () => [
       ...(intended === undefined ? [] : [createFix(intended, false)]),
@@ -190,7 +200,7 @@ function* checkMissingMasks(parsed: ParsedWireGuard): Generator<Violation> {
       yield createViolation(parsed, 'AllowedIPs', {
         span: prefix.span,
         value: prefix.text,
-        interpretation: isZeroAddress ? `${cidr}, which is a single address and not a default route` : cidr,
+        interpretation: `${cidr}, which is a single address${isZeroAddress ? ' and not a default route' : ''}`,
         equivalent: cidr,
         ...(isZeroAddress ? { intended: prefix.family === 4 ? '0.0.0.0/0' : '::/0' } : { isCosmetic: true }),
       })

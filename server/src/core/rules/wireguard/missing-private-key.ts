@@ -53,7 +53,7 @@ PersistentKeepalive = 25
 Name=wg0
 Kind=wireguard
 [WireGuard]
-#^^^^^^^^^^ warning[wireguard/missing-private-key]: PrivateKeyFile=
+#^^^^^^^^^^ warning[wireguard/missing-private-key]: PrivateKeyFile
 ListenPort=51820
 `,
   ],
@@ -97,7 +97,9 @@ PersistentKeepalive = 25
         'This interface has no private key. It will not come up unless',
         parsed.managed.tool === 'netplan'
           ? 'another file on the host supplies one. Set `key` to the path of a key file.'
-          : 'a systemd drop-in file or credential on the host supplies one. Add `PrivateKeyFile=`.',
+          : 'a systemd drop-in file or credential on the host supplies one.',
+        // With a trailing `=`, the text after the name would be redacted as a secret.
+        parsed.managed.tool !== 'netplan' && 'In [WireGuard], set `PrivateKeyFile` to the path of a key file.',
       )
       yield { span: header!, effect: 'breaks-later', message, entities: [settingEntity(parsed, 'PrivateKey')] }
       return
