@@ -165,6 +165,10 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
   const { compatibilityMode, legacySslPortKey, initializesCms } = upgrade
   const factors = listCmsReplicationFactors(cluster)
   const reconfigure = ['nodetool cms reconfigure', ...(factors.length < 6 ? factors : [])].join(' ')
+  // The warning about rollback belongs to the first step that cannot be undone, if the upgrade has such a step.
+  const hasIrreversibleStep = initializesCms || compatibilityMode !== undefined
+  const from = formatCassandraVersion(upgrade.from)
+  const rollbackWarning = `After this step, you cannot roll back to ${from} without losing data.`
   const steps = [
     describeJavaRequirement(upgrade),
     'Pause repairs, schema changes and topology changes, and run `nodetool snapshot` on every node.',
@@ -172,15 +176,23 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
       `Start each upgraded node with ${code(`storage_compatibility_mode: ${compatibilityMode}`)}.`,
     legacySslPortKey !== undefined &&
       `Start each upgraded node with ${code(`${legacySslPortKey}: true`)} in server_encryption_options.`,
-    joinSentences(describeRollout(cluster), describeRollbackLimit(upgrade)),
+    hasIrreversibleStep
+      ? describeRollout(cluster)
+      : joinSentences(describeRollout(cluster), describeRollbackLimit(upgrade)),
     initializesCms &&
       joinSentences(
+        rollbackWarning,
         `When all nodes run ${target.series},`,
         `run \`nodetool cms initialize\` on one of them and then ${code(reconfigure)}.`,
       ),
     legacySslPortKey !== undefined && `When all nodes run ${target.series}, set ${code(legacySslPortKey)} to false.`,
     compatibilityMode !== undefined &&
-      'Set storage_compatibility_mode to `UPGRADING` and do a rolling restart. Then do the same with `NONE`.',
+      joinSentences(
+        !initializesCms && rollbackWarning,
+        `When all nodes run ${target.series},`,
+        'set storage_compatibility_mode to `UPGRADING` and do a rolling restart.',
+      ),
+    compatibilityMode !== undefined && 'Set storage_compatibility_mode to `NONE` and do another rolling restart.',
     upgrade.changesSstableFormat
       ? 'Run `nodetool upgradesstables` on each node, and resume repairs.'
       : 'Resume repairs.',
