@@ -35,8 +35,8 @@ export default defineRule({
       'At LOCAL_ONE and LOCAL_QUORUM, it also needs `allow-for-local-consistency-levels`.',
     ),
     joinSentences(
-      'An execution profile takes both options from the default profile.',
-      'Its own values apply only if it also changes a setting under `basic.load-balancing-policy`.',
+      'The driver ignores these two options inside an execution profile.',
+      'To use them there, also change a `basic.load-balancing-policy` setting in that profile.',
     ),
   ),
   remedy: joinParagraphs(
@@ -177,9 +177,10 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
       effect: consistency.span ? 'breaks-later' : 'informs',
       basis,
       message: joinSentences(
-        `${name} will not fail over, because`,
-        `${consistency.span ? '' : 'the default level '}${consistency.value} is a local consistency level.`,
+        `${name} will not fail over.`,
         outage,
+        `It uses ${consistency.value}${consistency.span ? '' : ' (the default)'},`,
+        'and the driver does not fail over at this consistency level unless you allow it.',
         'Set `allow-for-local-consistency-levels = true` if the application can tolerate stale reads after a failover.',
       ),
     }

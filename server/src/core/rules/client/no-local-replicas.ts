@@ -18,9 +18,9 @@ export default defineRule({
   description: "Reports a client whose keyspace has no replicas in the client's local datacenter.",
   rationale: joinParagraphs(
     joinSentences(
-      'Requests at LOCAL_ONE and LOCAL_QUORUM always fail,',
-      "because these levels count only replicas in the coordinator's datacenter.",
-      'Driver failover does not help, because the request and its only retry go to local nodes.',
+      "Requests at LOCAL_ONE and LOCAL_QUORUM always fail, because they need replicas in the client's datacenter.",
+      'Enabling failover does not help.',
+      'The driver tries only twice, and both attempts go to local nodes.',
     ),
     'At other consistency levels, every request waits for replicas in another datacenter.',
   ),

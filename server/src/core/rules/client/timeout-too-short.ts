@@ -22,7 +22,7 @@ export default defineRule({
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'client timeout below the minimum latency',
+  title: 'client timeout too short for requests to another datacenter',
   description: joinParagraphs(
     joinSentences(
       'Reports a client whose request timeout is below the minimum latency of a request to another datacenter.',
@@ -163,5 +163,5 @@ const describeRequests = (level: ConsistencyLevel): string => `${level} ${isSeri
 /** A lightweight transaction whose condition is not met needs fewer round trips. */
 function describeEffect(isCertain: boolean, isPlain: boolean): string {
   if (!isCertain) return 'A small delay will make them time out.'
-  return isPlain ? 'They will always time out.' : 'They will time out whenever their condition is met.'
+  return isPlain ? 'They will always time out.' : 'Every transaction whose IF condition is true will time out.'
 }

@@ -30,11 +30,11 @@ export default defineRule({
     joinSentences(
       'The client cannot connect through this contact point.',
       'A node accepts clients only on its `rpc_address` and `native_transport_port` (9042 by default).',
-      'Port 7000 is for other nodes, and 7199 is for JMX.',
+      'Port 7000 is for traffic between nodes, and 7199 is for JMX.',
     ),
     joinSentences(
-      'In application.conf, the driver ignores a contact point without a port.',
-      'Spring Boot properties default to `spring.cassandra.port`.',
+      'A contact point without a port is ignored in application.conf.',
+      'In Spring Boot properties, it gets the port from `spring.cassandra.port`.',
     ),
   ),
   remedy: "Set each contact point to `host:port`, with the node's `rpc_address` and `native_transport_port`.",

@@ -34,10 +34,10 @@ export default defineRule({
     ),
   ),
   rationale: joinParagraphs(
-    'With a phi_convict_threshold below 7, Cassandra may mark a healthy node down before its tunnel reconnects.',
+    'Cassandra may mark a healthy node down when WireGuard restarts on its host.',
     joinSentences(
-      'When one end of a tunnel restarts, the other end notices only after a packet gets no response.',
-      'Without keepalive, traffic stops for up to 16.1 seconds.',
+      'A tunnel without keepalive needs up to 16.1 seconds to reconnect.',
+      'With a phi_convict_threshold below 7, Cassandra does not wait that long.',
     ),
   ),
   remedy: joinParagraphs(

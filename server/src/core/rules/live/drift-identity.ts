@@ -31,7 +31,7 @@ export default defineRule({
       'A node saves its cluster name, partitioner, number of tokens, datacenter and rack when it joins,',
       'and checks them at startup.',
     ),
-    'On Cassandra 5.0, a changed partitioner is worse: the node starts without its data.',
+    'On Cassandra 5.0, a changed partitioner is worse: the node starts, but cannot read its data.',
   ),
   remedy: joinParagraphs(
     joinSentences(
@@ -72,7 +72,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      row7
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 partitioner: RandomPartitioner
-#            ^^^^^^^^^^^^^^^^^ 💡 error[live/drift-identity]: without its data
+#            ^^^^^^^^^^^^^^^^^ 💡 error[live/drift-identity]: unable to read its data
 #- local.txt
  broadcast_address | partitioner                                 | release_version
 -------------------+---------------------------------------------+-----------------
@@ -153,14 +153,14 @@ function getEntity(node: Node, { fact }: SavedStateConflict): Entity {
 }
 
 function describeConflict(node: Node, { fact, saved, configured, reaction }: SavedStateConflict): string {
-  const difference = `runs with ${fact} ${code(saved)}, but its files have ${code(configured)}.`
+  const difference = `runs with ${fact} ${code(saved)}, but its configuration files have ${code(configured)}.`
   const remedy = `Set ${fact} to ${code(saved)}.`
   switch (reaction) {
     case 'refuses':
       return joinSentences(msg`Node ${node} will fail its next restart. It`, difference, remedy)
     case 'starts-empty':
       return joinSentences(
-        msg`Node ${node} will come back from its next restart without its data. It`,
+        msg`Node ${node} will be unable to read its data after its next restart, and will start as a new node. It`,
         difference,
         remedy,
       )
@@ -168,7 +168,7 @@ function describeConflict(node: Node, { fact, saved, configured, reaction }: Sav
       return joinSentences(
         msg`Node ${node}`,
         difference,
-        'This Cassandra version ignores the value in the files after a node has joined.',
+        'This Cassandra version ignores the configured value after a node has joined.',
         remedy,
       )
     case 'accepted':

@@ -24,10 +24,10 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'The cluster may not tolerate the failures that your CQL files suggest.',
-      'A cluster that you rebuild from these files will also be different.',
+      'The running cluster may tolerate fewer failures than you expect from your CQL files.',
+      'If you rebuild it from these files, its keyspaces will change.',
     ),
-    'Editing `CREATE KEYSPACE IF NOT EXISTS` does not change an existing keyspace.',
+    'One cause is an edited `CREATE KEYSPACE IF NOT EXISTS`, which never changes an existing keyspace.',
   ),
   remedy: joinParagraphs(
     'If the running cluster is right, copy its replication into the CQL file.',

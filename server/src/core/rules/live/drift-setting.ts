@@ -113,7 +113,7 @@ interface Drift {
 
 const consequences = {
   'node-changed': 'The value was changed on the running node, and the next restart will undo that.',
-  'file-changed': 'The file changed after the node started, and the next restart will apply it.',
+  'file-changed': 'The file changed after the node started, and the next restart will apply the new value.',
   unknown: 'The next restart will change the value.',
 }
 

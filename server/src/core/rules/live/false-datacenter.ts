@@ -23,11 +23,11 @@ export default defineRule({
     'The rule checks only down nodes that have `?` in the Load column.',
   ),
   rationale: joinParagraphs(
-    'The node where you ran nodetool chooses the wrong replicas until the down nodes return.',
+    'The node where you ran nodetool sends requests to the wrong replicas until the down nodes are up again.',
     joinSentences(
-      'After a restart of the whole cluster, it has no gossip information about nodes that are still down.',
-      'If an old cassandra-topology.properties exists,',
-      'GossipingPropertyFileSnitch puts them in the default datacenter of that file.',
+      'After a restart of the whole cluster, gossip has no datacenter for nodes that are still down.',
+      'GossipingPropertyFileSnitch then uses the default datacenter from an old cassandra-topology.properties,',
+      'if that file exists.',
     ),
   ),
   remedy: joinParagraphs(
@@ -66,10 +66,12 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
       yield {
         span: group[0]!.datacenter.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${members} [is|are] down, and nodetool probably shows the wrong datacenter (${name}).`,
+          msg`[Node|Nodes] ${members} [is|are] down, and nodetool lists [it|them] in datacenter ${name}.`,
+          'That datacenter is probably wrong.',
           'The node where you ran nodetool may send requests to the wrong replicas.',
           'Start each down node.',
-          'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties.',
+          'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties,',
+          'because the wrong name may come from that file.',
         ),
         entities: [members[0]!],
         // The nodes are missing from their real datacenters, which are unknown.

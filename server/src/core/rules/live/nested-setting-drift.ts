@@ -81,7 +81,8 @@ export function* checkSeeds(node: Node, outputs: readonly SettingsOutput[]): Ite
     effect: 'informs',
     message: joinSentences(
       msg`Node ${node} was started with the seeds ${code(text)}, but its cassandra.yaml has ${code(configured.join(','))}.`,
-      'The next restart will apply the file. To keep the running seeds, copy them into the file.',
+      'After its next restart, the node will use the seeds in cassandra.yaml.',
+      'To keep the seeds that it uses now, copy them into that file.',
     ),
     related: [{ span: running.span, message: 'value on the running node' }],
     entities: [nodeSettingEntity(node, 'seed_provider')],

@@ -84,11 +84,11 @@ storage_compatibility_mode: NONE
       message:
         incompatible && hasPre50Nodes
           ? joinSentences(
-              `Older nodes cannot read the data that node ${incompatible.name} streams,`,
-              `because it has Cassandra ${incompatible.version.series} with \`storage_compatibility_mode: NONE\`.`,
-              'If the node has never been started with `UPGRADING` or `NONE`,',
-              'use `CASSANDRA_4` until all nodes are upgraded.',
-              'Otherwise, finish the upgrade, because the node will not start if you switch back to `CASSANDRA_4`.',
+              `Node ${incompatible.name} is configured for Cassandra ${incompatible.version.series}`,
+              'with `storage_compatibility_mode: NONE`, so older nodes cannot read the data that it streams.',
+              `If ${incompatible.name} has already run with \`UPGRADING\` or \`NONE\`, upgrade the other nodes,`,
+              `because ${incompatible.name} will no longer start with \`CASSANDRA_4\`.`,
+              'If it has not run in either mode yet, set `CASSANDRA_4` until all nodes are upgraded.',
             )
           : joinSentences(
               msg`[Node|Nodes] ${nodes} [runs|run] Cassandra ${minority},`,

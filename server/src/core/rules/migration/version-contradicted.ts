@@ -19,8 +19,8 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a cassandra.yaml that seems to be written for a different Cassandra version than you specified.',
     joinSentences(
-      'For example, foretell.yaml specifies 3.11, which rejects three or more setting names in cassandra.yaml.',
-      'Cassandra 4.1 accepts all of the names.',
+      'For example, foretell.yaml specifies 3.11, but cassandra.yaml has three or more setting names from 4.1.',
+      'The rule applies only if another version accepts every setting name in the file.',
     ),
   ),
   rationale: joinSentences(

@@ -24,8 +24,8 @@ export default defineRule({
     ),
   ),
   rationale: joinSentences(
-    'Full-size TCP packets are still too large for the network, even with `--set-mss`.',
-    'WireGuard pads each packet to a multiple of 16 bytes, so the value must allow for that padding.',
+    'Full-size TCP packets do not fit the network, because the `--set-mss` value is too high.',
+    'The value must leave room for padding: WireGuard rounds each packet up to a multiple of 16 bytes.',
   ),
   remedy: joinParagraphs(
     'Set the MTU of the WireGuard interface to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
@@ -109,11 +109,10 @@ function* checkClamps(
       yield {
         span,
         message: joinSentences(
-          msg`\`--set-mss ${size}\` allows TCP packets that are too large.`,
-          msg`After WireGuard adds headers and padding, packets from host ${formatInterfaceName(iface)} will exceed`,
+          msg`With \`--set-mss ${size}\`, encrypted TCP packets from host ${formatInterfaceName(iface)} will exceed`,
           msg`the network MTU of ${String(underlayMtu)}.`,
           isConfigured
-            ? msg`Use \`--set-mss ${String(maxMss)}\`, or set \`MTU = ${String(maxMtu)}\` on the WireGuard interface.`
+            ? `Lower \`--set-mss\` to ${maxMss}. Alternatively, lower the MTU of the WireGuard interface to ${maxMtu}.`
             : 'Instead of using `--set-mss`, lower the MTU of the WireGuard interface to fit the path.',
         ),
         entities: [settingEntity(iface.file, 'MTU')],

@@ -26,9 +26,9 @@ export default defineRule({
   rationale: joinParagraphs(
     'The network may fragment or drop packets from the host with the larger MTU.',
     joinSentences(
-      'TCP uses the smaller MTU in both directions.',
-      "But WireGuard then pads each packet to a multiple of 16 bytes, up to the sender's own MTU.",
-      'So the host with the larger MTU can send slightly larger packets.',
+      'Both hosts limit TCP packets to the smaller MTU.',
+      'WireGuard then pads each packet to a multiple of 16 bytes.',
+      'On the host with the larger MTU, the padded packet may exceed the smaller MTU.',
     ),
   ),
   remedy: joinParagraphs(
@@ -104,14 +104,15 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
   const remotes = peers.map(({ remote }) => remote!)
   const [localMtu, remoteMtu] = [findExplicitMtu(iface)!, findExplicitMtu(first!.remote!)!]
   const [smaller, larger] = [Math.min(localMtu, remoteMtu), Math.max(localMtu, remoteMtu)]
+  const largerHost = formatInterfaceName(localMtu > remoteMtu ? iface : remotes[0]!)
   const pathMtu = computePathMtuForUnequalEnds(smaller, larger, getTunnelOuterIpVersion(first!))
   return {
     span: getMtuSpan(iface),
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      msg`With WireGuard's padding and headers, TCP packets will be up to ${String(pathMtu)} bytes.`,
-      msg`A network with an MTU below ${String(pathMtu)} may drop them.`,
+      msg`TCP uses the smaller MTU, but ${largerHost} may add padding because its MTU is larger.`,
+      `After encryption, a ${smaller}-byte packet will have ${pathMtu} bytes, and may be too large for the network.`,
       msg`Set \`MTU = ${String(smaller)}\` on each host that has a larger MTU.`,
     ),
     related: remotes

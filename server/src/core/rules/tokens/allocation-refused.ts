@@ -99,10 +99,11 @@ allocate_tokens_for_local_replication_factor: 3
       effect: rejected ? 'never-works' : 'breaks-later',
       message: joinSentences(
         describeJoinFailure(rejected, nodes),
-        msg`Token allocation for RF ${rf} needs ${rf} racks, but datacenter ${name} has ${racks.length} racks.`,
-        rf - racks.length === 1 ? 'Add a rack,' : `Add ${rf - racks.length} racks,`,
-        msg`or set ${tokenAllocationRfSetting} to ${code(racks.length)}.`,
-        msg`Lower this setting only if every keyspace has RF ${racks.length} or less in this datacenter.`,
+        msg`The setting ${tokenAllocationRfSetting} is ${rf}, which needs ${rf} racks,`,
+        msg`but datacenter ${name} has only ${racks.length} racks.`,
+        rf - racks.length === 1 ? 'Add a rack.' : `Add ${rf - racks.length} racks.`,
+        msg`Alternatively, if every keyspace has RF ${racks.length} or less in ${name},`,
+        msg`lower the setting to ${code(racks.length)}.`,
       ),
       related: racks.slice(0, 5).flatMap(rack => {
         const rackFact = rack.nodes[0]!.location.rack
@@ -131,7 +132,7 @@ allocate_tokens_for_local_replication_factor: 3
 })
 
 function describeJoinFailure(rejected: readonly Node[] | undefined, nodes: readonly Node[]): string {
-  if (!rejected) return 'The next node that is added to an existing rack will fail to join.'
+  if (!rejected) return 'A new node in an existing rack will fail to join.'
   // If all nodes are new, the first ones can join, and the join order decides which ones cannot.
   if (rejected.length === nodes.length) return msg`At least one of the new nodes (${rejected}) will fail to join.`
   return msg`[Node|Nodes] ${rejected} will fail to join.`
