@@ -67,7 +67,10 @@ describe('exits with 2 and gives a reason', () => {
   }
   test('for an unknown or missing calculation name', async () => {
     expect(await getErrorOutput('hint', {})).toContain('Did you mean "hints"?')
-    expect((await runCommand(['calculate'], noFiles)).errorOutput).toContain(calculationNames.join(', '))
+    const { errorOutput: missingName } = await runCommand(['calculate'], noFiles)
+    expect(missingName).toContain('Specify a calculation. Usage: foretell calculate NAME --input FILE')
+    expect(missingName).toMatch(/notice +Time until a failed node is marked down/)
+    for (const name of calculationNames) expect(missingName).toContain(`  ${name}  `)
   })
   test('for an unknown input', async () => {
     expect(await getErrorOutput('hints', { ...outage, writesPerSec: 1 })).toContain('Did you mean "writesPerS"?')

@@ -31,7 +31,7 @@ describe('joining output to files', () => {
       ...save(oneDown.slice(0, 2)),
     }
     expect(await listNodes(files)).toEqual([['db1 files up', 'db9 files undefined', '10.1.0.2 snapshot down']])
-    expect((await run(files, 'simulate --lose db9')).errorOutput).toContain('the snapshot does not list it')
+    expect((await run(files, 'simulate --lose db9')).errorOutput).toContain('saved nodetool output does not list it')
   })
 
   test('matches Compose services by name, and never by position', async () => {

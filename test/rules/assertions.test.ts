@@ -174,7 +174,7 @@ describe('undecided assertions', () => {
     expect(
       listMessages(`#- cluster: 1x4\n${racks}${simpleSchema}${assertions('shop ONE from dc1 survives any 1 rack')}`),
     ).toEqual([
-      'info[assertions/undecidable] Assertion "shop ONE from dc1 survives any 1 rack" cannot be checked because the tokens of nodes db1, db2, db3 and db4 are unknown. Save the output of `nodetool ring` in a file, and set `nodes.NAME.tokens` in foretell.yaml to that file. Alternatively, set initial_token in cassandra.yaml.',
+      'info[assertions/undecidable] Assertion "shop ONE from dc1 survives any 1 rack" cannot be checked because the tokens of nodes db1, db2, db3 and db4 are unknown. Save the output of `nodetool ring` in a file, and put its path under `nodes.NAME.tokens` in foretell.yaml. Alternatively, set initial_token in cassandra.yaml.',
     ])
   })
 

@@ -6,7 +6,7 @@ import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
 import type { CliOptionSpec, CliOptionValues, CliValueOptionSpec, CommandSpec } from './command-spec.ts'
 import { type CliCommandName, commandTable } from './command-table.ts'
-import { formatUsage } from './help.ts'
+import { formatMissingArgumentError, formatUsage } from './help.ts'
 import { stdinPath } from './piped-input.ts'
 import { UsageError } from './usage.ts'
 
@@ -20,12 +20,11 @@ export function parseCliArguments<Name extends CliCommandName>(
   command: Name,
   argv: readonly string[],
 ): { readonly values: CliCommandOptions<Name>; readonly positionals: readonly string[] } {
-  const { options, maxPositionals, requiredArgument, listFirstArguments }: CommandSpec = commandTable[command]
+  const { options, maxPositionals, requiredArgument }: CommandSpec = commandTable[command]
   // Strict mode would throw errors that name neither the option nor a correction, so the tokens are checked here.
   const { values, positionals, tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true })
   for (const token of tokens) if (token.kind === 'option') validateOptionToken(command, token)
-  if (requiredArgument && positionals.length === 0)
-    throw new UsageError(`Missing ${requiredArgument}. Choose from: ${listFirstArguments?.().join(', ')}`)
+  if (requiredArgument && positionals.length === 0) throw new UsageError(...formatMissingArgumentError(command))
   rejectExtraPositionals(command, positionals, maxPositionals)
   const entries = Object.entries(options).map(([name, spec]) => [name, convertOption(name, spec, values[name])])
   return { values: Object.fromEntries(entries), positionals }

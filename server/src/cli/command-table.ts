@@ -250,9 +250,9 @@ export const commandTable = {
     synopsis: '--nodes N',
     summary: 'Plan the tokens of a new ring',
     description:
-      'Allocates tokens for a new ring and shows how evenly the nodes share it. ' +
-      'Uses the algorithm of Cassandra 4.0 and later. ' +
-      'Assumes that the racks take turns adding one node each.',
+      'Calculates tokens for a new ring and shows how evenly the nodes would share the data. Changes nothing. ' +
+      'Uses the token allocation algorithm of Cassandra 4.0 and later. ' +
+      'Assumes that you add one node to each rack in turn, such as r1, r2, r3, then r1 again.',
     maxPositionals: 0,
     options: {
       nodes: { ...integer(1, 1000, 'Number of nodes in the datacenter'), required: true },

@@ -48,6 +48,18 @@ export function formatUsage(command: CliCommandName): string {
   return `Usage: foretell ${command} ${commandTable[command].synopsis}`.trimEnd()
 }
 
+/** Asks for the required argument. Each choice is listed with its summary from the help page, if it has one. */
+export function formatMissingArgumentError(command: CliCommandName): readonly string[] {
+  const { requiredArgument, listFirstArguments, listSections }: CommandSpec = commandTable[command]
+  const names = listFirstArguments?.() ?? []
+  const rows = (listSections?.() ?? [])
+    .flatMap(section => section.rows)
+    .filter(([name]) => names.includes(name))
+    .map(([name, text]) => [name, text.split('\n')[0]!] as const)
+  const choices = rows.length > 0 ? formatSection({ title: 'Choose from', rows }) : [`Choose from: ${names.join(', ')}`]
+  return [`Specify a ${requiredArgument}. ${formatUsage(command)}`, ...choices]
+}
+
 function formatOptionLabel(name: string, spec: CliOptionSpec): string {
   const short = spec.short === undefined ? '' : `-${spec.short}, `
   return `${short}--${name}${spec.type === 'string' ? ` ${spec.placeholder}` : ''}`

@@ -46,7 +46,7 @@ describe('hints for a datacenter that is down', () => {
     const { times, failure } = simulateOutage({ workload: writes }, twoHours)
     expect(times).toEqual([
       'By the end of the outage, about 2.3 GB of hints are stored on each node in dc1.',
-      'Once datacenter dc2 is back, hint delivery takes at least 2 h, because hinted_handoff_throttle is divided by the 5 other nodes.',
+      'Once datacenter dc2 is back, hint delivery takes at least 2 h, because hints are sent at only 1/5 of hinted_handoff_throttle in a cluster of 6 nodes.',
       expect.stringContaining('run `nodetool sethintedhandoffthrottlekb 5120` on each node in dc1'),
     ])
     expect(failure.numbers.map(({ what, unit, relation }) => [what, unit, relation])).toEqual([
@@ -60,7 +60,7 @@ describe('hints for a datacenter that is down', () => {
   test('are estimated per hour when the duration is unknown', () => {
     const { times } = simulateOutage({ workload: writes }, { lose: ['dc:dc2'] })
     expect(times).toEqual([
-      'For each hour that datacenter dc2 is down, hint delivery takes at least 61 min, because hinted_handoff_throttle is divided by the 5 other nodes.',
+      'For each hour that datacenter dc2 is down, hint delivery takes at least 61 min, because hints are sent at only 1/5 of hinted_handoff_throttle in a cluster of 6 nodes.',
     ])
   })
 
@@ -116,7 +116,7 @@ test('a second outage gets no hints while old hints are pending', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
   const { times } = simulateOutage({ workload }, twoHours)
   expect(times).toContain(
-    'A second outage that starts between about 3 h and at least 12 h after the first gets no hints (hint_window_persistent_enabled). Run a repair after such an outage.',
+    'A second outage may get no hints, because old undelivered hints block new ones (hint_window_persistent_enabled). Counted from the start of the first outage, the block begins after about 3 h and ends after at least 12 h. Run a repair if datacenter dc2 goes down again before all hints are delivered.',
   )
   const nonPersistent = withDc1Settings('hint_window_persistent_enabled: false')
   expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('second outage')

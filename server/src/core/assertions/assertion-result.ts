@@ -121,7 +121,7 @@ export function describeMissingRingTokens({ topology }: ClusterAnalysisInput): s
   if (names.length === 0) return 'Foretell cannot compute the token ring for this partitioner'
   const nodes = `${names.length === 1 ? 'node' : 'nodes'} ${formatList(names, 4)}`
   const advice =
-    'Save the output of `nodetool ring` in a file, and set `nodes.NAME.tokens` in foretell.yaml to that file'
+    'Save the output of `nodetool ring` in a file, and put its path under `nodes.NAME.tokens` in foretell.yaml'
   const alternative = 'Alternatively, set initial_token in cassandra.yaml'
   return `the tokens of ${nodes} are unknown. ${advice}. ${alternative}`
 }

@@ -632,9 +632,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Sets how often the dynamic snitch resets its latency scores, so that a slow replica gets another chance.',
   ],
   dynamic_snitch_badness_threshold: [
-    'Controls when reads switch from the nearest replica to a faster one.',
-    'They switch when the nearest replica is slower than the fastest one by more than this value.',
-    'The value is a fraction, not a time.',
+    'Sets how much slower the nearest replica may be before reads switch to a faster one.',
+    'For example, 0.2 means 20 % slower than the fastest replica.',
   ],
   user_defined_functions_enabled: [
     'Controls whether users may create user-defined functions (UDFs) in CQL.',

@@ -30,7 +30,7 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
       'Sets the UDP port on which this host receives packets from its peers. ' +
       'Without ListenPort, WireGuard picks a random port at every start. ' +
       'Peers then have no fixed port to use in their Endpoint. ' +
-      'A number above 65535 is truncated to 16 bits.',
+      'A number above 65535 silently becomes a different port. For example, 70000 becomes 4464.',
     example: '51820',
   },
   {
@@ -91,8 +91,8 @@ export const wireguardKeyDocs: readonly WireGuardKeyDoc[] = [
     section: 'Interface',
     tool: 'wg-quick',
     description:
-      'Runs this command as root before the interface is configured. ' +
-      'With wireguard-tools older than 1.0.20250521, the command runs before the interface is created.',
+      'Runs this command as root after the interface is created, but before it is configured. ' +
+      'With wireguard-tools older than 1.0.20250521, the interface does not exist yet when the command runs.',
     example: 'a shell command, in which `%i` is the interface name',
     repeatable: true,
   },

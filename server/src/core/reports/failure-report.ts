@@ -232,7 +232,7 @@ function describeNonMemberTarget({ clusters }: Snapshot, lose: readonly string[]
   if (name === undefined) return undefined
   return running.some(({ unpairedNodes }) => unpairedNodes?.some(isNamed(name)))
     ? `${describeUnpairedNodes([name])} Or give \`--lose\` the address that the node has now.`
-    : `Node ${name} has files, but the snapshot does not list it as a member of the cluster.`
+    : `Node ${name} has files, but the saved nodetool output does not list it as a member of the cluster.`
 }
 
 interface ClusterRequest

@@ -284,7 +284,8 @@ function checkNodes({ scenario: { cluster, snapshot }, failure }: GateInput, req
       ),
     !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && 'The cluster may have more nodes than are known.',
     missing.length > 0 &&
-      `The snapshot may be cut off, because it has no node in ${formatList(missing)}. Add \`nodetool describecluster\`.`,
+      `The saved output may be cut off, because it has no node in ${formatList(missing)}. ` +
+        'Add `nodetool describecluster`.',
     unlocated.length > 0 &&
       msg`The datacenter or rack of [node|nodes] ${unlocated} is unknown. Add the output of \`nodetool status\`.`,
     misplaced.length > 0 && msg`The real datacenter of the down [node|nodes] ${misplaced} is unknown.`,

@@ -150,7 +150,7 @@ function findKeyspaceReplicas(
   if (replication.kind === 'unrecognised')
     return createUnknownResult(`placement of ${keyspace}`, `Foretell does not support the strategy ${replication.name}`)
   if (cluster.observed && cluster.mayHaveExternalNodes && cluster.nodes.some(isSnapshotNode))
-    return createUnknownResult('other nodes', 'the snapshot may not list every node')
+    return createUnknownResult('other nodes', 'the saved nodetool output may not list every node')
   const canResolveKey = token !== undefined && partitioner !== 'other' && isClusterComplete(cluster)
   const fixedReplicas = canResolveKey && !ring ? findReplicasOfAllRanges(projection, replication) : undefined
   if (fixedReplicas) return { ...base, basis: 'exact', token: String(token), replicas: fixedReplicas }

@@ -114,7 +114,7 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
 })
 
 function describeMissingInput(cluster: Cluster): string | undefined {
-  if (isPartialSnapshot(cluster)) return 'the snapshot does not list every node'
+  if (isPartialSnapshot(cluster)) return 'the saved nodetool output does not list every node'
   const { keyspaces, nodesWithoutDatacenter } = cluster
   const userKeyspaces = keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
   if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'

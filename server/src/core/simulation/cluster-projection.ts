@@ -148,7 +148,7 @@ function projectRing(
 function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly MissingFact[] {
   const isUnknown = (fact: Fact<unknown>) => fact.kind !== 'known'
   const why = cluster.observed
-    ? 'the snapshot may not list every node'
+    ? 'the saved nodetool output may not list every node'
     : 'a seed list names a host that is not among these nodes'
   const otherNodes = { fact: 'other nodes', why }
   return [

@@ -132,7 +132,7 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
 })
 
 const noAuthenticationAssumption =
-  'Authentication is assumed to be disabled, because the snapshot does not show the `authenticator` setting.'
+  'Authentication is assumed to be disabled, because the saved nodetool output does not show whether it is enabled.'
 
 function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
   if (requested?.kind === 'networkTopology') return [...requested.rfByDatacenter.keys()]

@@ -68,6 +68,6 @@ function downgradeForMissingNodes(outcome: ExplainedOutcome): ExplainedOutcome {
     ...outcome,
     verdict: 'unknown',
     ring: { fraction: null, basis: 'bounds', lower: 0, upper: 1 },
-    because: 'the snapshot does not list every node',
+    because: 'the saved nodetool output does not list every node',
   }
 }

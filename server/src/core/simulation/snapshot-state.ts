@@ -69,7 +69,7 @@ export function describeSnapshotSource({ files }: Pick<SnapshotState, 'files'>):
 
 export function describeUnpairedNodes(names: readonly string[]): string {
   return joinSentences(
-    msg`[Node|Nodes] ${names} [has|have] no fixed address, so [it|they] cannot be matched to the rows of the snapshot.`,
+    msg`[Node|Nodes] ${names} [has|have] no fixed address, so [it|they] cannot be found in the nodetool output.`,
     'Run nodetool with `-r` to match nodes by name.',
   )
 }
@@ -83,10 +83,11 @@ export function listSnapshotNotices(state: SnapshotState): readonly string[] {
       ignored.length > 0 && msg`[Node|Nodes] ${ignored} [is|are] down there, but [is|are] treated as up.`,
     ),
     isPartial &&
-      'The snapshot does not list every node, so no result is certain. Save the whole output of `nodetool status`.',
+      'The saved output does not list every node, so no result is certain. Save the whole output of `nodetool status`.',
     assumedUp.length > 0 &&
       joinSentences(
-        msg`The snapshot does not show the state of [node|nodes] ${assumedUp}, so [it is|they are] assumed to be up.`,
+        msg`The saved nodetool output does not show the state of [node|nodes] ${assumedUp},`,
+        `so ${assumedUp.length === 1 ? 'it is' : 'they are'} assumed to be up.`,
         assumedUp.some(({ observed }) => !observed?.views.some(({ output }) => output.kind === 'status')) &&
           'Add the output of `nodetool status`.',
       ),

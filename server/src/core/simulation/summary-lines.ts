@@ -186,12 +186,16 @@ function describeLogins({ clients, results }: RequestGroup, context: SimulationS
   if (outcome.verdict === 'fails') effect = `${subject} fail`
   else if (isLikelyPartlyUnavailable(outcome))
     effect = `${subject} fail for ${formatUnavailableShare(outcome.ring) ?? 'some'} of the roles`
+  const hasSingleReplica = replication.kind === 'simple' && replication.rf.total === 1
+  const needsLocalReplica = level === 'LOCAL_QUORUM' && context.scenario.cluster.datacenters.length > 1
   return joinSentences(
     isAssumed
       ? `If system_auth still has its default replication (${formatReplication(replication)}), ` +
           `${effect} in this scenario.`
       : `${capitalize(effect)}. They read system_auth at ${level}${describeReason(result, context)}`,
-    describeHealthyResult(result),
+    hasSingleReplica && needsLocalReplica && result.healthyVerdict === 'partial'
+      ? 'Some logins fail even with all nodes up, because the only replica of their role is in another datacenter.'
+      : describeHealthyResult(result),
   )
 }
 

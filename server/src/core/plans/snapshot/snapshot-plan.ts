@@ -26,7 +26,8 @@ export function generateSnapshotPlan(
 ): Result<Plan> {
   const running = getRunningCluster(cluster)
   const state = getSnapshotState(running, false)!
-  if (state.isPartial) return err('The snapshot does not list every node. Save the whole output of `nodetool status`.')
+  if (state.isPartial)
+    return err('The saved output does not list every node. Save the whole output of `nodetool status`.')
   const snitch = running.nodes.filter(isSnapshotNode).map(node => knownValue(node.snitch) ?? 'unknown')[0]
   if (procedure === 'change-snitch' && snitch !== undefined && snitch !== 'SimpleSnitch')
     return err('A change of snitch depends on the files of every node. Add them to the workspace.')
@@ -43,7 +44,7 @@ export function generateSnapshotPlan(
   )
   if (!planned)
     return err(
-      'Foretell cannot combine the nodes in your files and in the snapshot into one cluster. Run `foretell nodes`.',
+      'Foretell cannot combine your files and the saved nodetool output into one cluster. Run `foretell nodes`.',
     )
   const result = generate(
     { ...request, ...(node === undefined ? {} : { node }) },
@@ -82,7 +83,8 @@ function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): r
       withoutFiles.length === nodes.length
         ? 'The workspace has no configuration files for these nodes.'
         : msg`The workspace has no configuration files for [node|nodes] ${withoutFiles}.`,
-      'The plan assumes defaults for the settings that the snapshot does not show, such as authentication and encryption.',
+      'The plan assumes defaults for the settings that the saved nodetool output does not show,',
+      'such as authentication and encryption.',
       'The real seed lists are unknown too. Check that they list only nodes that will stay in the cluster.',
       'Skip the edits to the seed lists if you are removing, replacing or moving a node that is not a seed.',
       !version.stated &&
@@ -97,7 +99,7 @@ function checkRingState({ down, changing }: SnapshotState, handled: readonly str
   return [
     others.length > 0 &&
       joinSentences(
-        msg`[Node|Nodes] ${others} [is|are] down in the snapshot. Start or replace [it|them] first.`,
+        msg`[Node|Nodes] ${others} [is|are] down in the saved nodetool output. Start or replace [it|them] first.`,
         'If a node has been down for longer than gc_grace_seconds, starting it can bring deleted data back.',
       ),
     changing.length > 0 &&

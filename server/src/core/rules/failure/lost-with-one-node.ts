@@ -35,7 +35,7 @@ export default defineRule({
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
   ),
   rationale: joinParagraphs(
-    'Even a restart of one node causes errors if the consistency level needs every replica. These levels do:',
+    'Even a restart of one node causes errors at the following consistency levels, because they need every replica:',
     bulletList(
       'ALL, with any replication factor (RF)',
       'A quorum, with RF 1 or 2',

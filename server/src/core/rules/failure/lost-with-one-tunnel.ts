@@ -117,6 +117,9 @@ workloads:
       const { workload, use, failures: failuresByKind } = uses[0]!
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const tunnels = [...new Set(failures.flatMap(({ units }) => units))]
+      const firstFailure = failures[0]!
+      const splitsDatacenter = firstFailure.short.datacenter === firstFailure.datacenter
+      const tunnel = tunnels.length === 1 ? 'This tunnel' : `Tunnel ${firstFailure.units[0]}`
       const gateways = [
         ...new Set(
           failuresByKind
@@ -130,7 +133,8 @@ workloads:
         message: joinSentences(
           `${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(uses)} will fail`,
           `if ${describeTunnels(tunnels)} goes down.`,
-          describeUnreachableReplicas(failures[0]!),
+          splitsDatacenter && `${tunnel} connects two parts of datacenter ${firstFailure.datacenter}.`,
+          describeUnreachableReplicas(firstFailure),
           gateways.length > 0 && `The requests will also fail if ${describeGateways(gateways)} goes down.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'Add direct tunnels between all nodes.',
           describeAssumedDatacenter(uses),

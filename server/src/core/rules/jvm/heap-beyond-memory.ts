@@ -148,9 +148,10 @@ function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Vio
     span: limit.span,
     appliesTo: limit.value <= smallLimitBytes ? 'all' : 'production',
     message: joinSentences(
-      `The container of node ${node.name} will be killed on a host with ${formatBytes(limit.value / share)}`,
-      'of memory or more.',
-      'No heap size is set, so Cassandra calculates one from the host memory and ignores the container limit.',
+      `No heap size is set for node ${node.name}, so Cassandra calculates one from the host memory,`,
+      `not from the container limit of ${formatBytes(limit.value)}.`,
+      `The heap will reach that limit on a host with ${formatBytes(limit.value / share)} or more,`,
+      'and the container will be killed.',
       `Set MAX_HEAP_SIZE to at most ${formatBytes(limit.value / 2)}.`,
       !isVersionCertainlySince(node.version, '5.0') &&
         'Before Cassandra 5.0, also set HEAP_NEWSIZE to a quarter of MAX_HEAP_SIZE.',

@@ -27,7 +27,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'The node starts without the option that you set.',
-    'The startup script skips lines that do not start with `-`, and files for other Cassandra versions.',
+    'The startup script skips lines that do not start with `-`.',
+    'It also skips JVM options files that are meant for another Cassandra version.',
     'If an option is set twice, Java uses the last value.',
   ),
   remedy: joinParagraphs(

@@ -16,7 +16,7 @@ export default defineRule({
   title: 'replace_address still set in the JVM options',
   description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',
   rationale: joinSentences(
-    'A node with replace_address takes the place of a dead node, but its next restart will fail.',
+    'If replace_address is still set after you replace a dead node, the new node will fail to restart.',
     'Cassandra rejects this option on a node that has already joined the cluster.',
   ),
   remedy: joinSentences(

@@ -28,8 +28,8 @@ export default defineRule({
     joinSentences(
       'With `internode_encryption: dc` or `rack`,',
       'a node accepts unencrypted connections from its own datacenter or rack.',
-      'The node trusts the IP address that a host sends in the handshake.',
-      'An attacker can therefore send the address of a node in that datacenter or rack.',
+      'The node does not verify the IP address that a connecting host claims to have.',
+      'An attacker only has to claim the address of a node in that datacenter or rack.',
     ),
   ),
   remedy: joinParagraphs(

@@ -107,18 +107,19 @@ function describeHintForecast(cluster: Cluster, forecast: HintForecast, names: r
   const time = formatEstimate({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
   lines.push(`Once ${recovered}, hint delivery takes ${time}, because ${describeHintDeliveryLimit(forecast)}.`)
   const gap = findSignificantHintGap(backlog)
-  if (gap) lines.push(describeHintGap(gap))
+  if (gap) lines.push(describeHintGap(gap, names))
   const tuning = suggestHintTuning(forecast)
   if (tuning) lines.push(describeTuning(cluster, forecast, tuning, recovered))
   return lines
 }
 
-function describeHintGap({ from, until }: HintBlackout): string {
+function describeHintGap({ from, until }: HintBlackout, names: readonly string[]): string {
   const first = formatEstimate({ value: from, unit: 's', relation: 'about' })
   const last = formatEstimate({ value: until, unit: 's', relation: 'atLeast' })
   return joinSentences(
-    `A second outage that starts between ${first} and ${last} after the first gets no hints`,
-    '(hint_window_persistent_enabled). Run a repair after such an outage.',
+    'A second outage may get no hints, because old undelivered hints block new ones (hint_window_persistent_enabled).',
+    `Counted from the start of the first outage, the block begins after ${first} and ends after ${last}.`,
+    msg`Run a repair if ${names} [goes|go] down again before all hints are delivered.`,
   )
 }
 

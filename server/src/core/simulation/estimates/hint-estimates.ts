@@ -9,7 +9,7 @@ export function describeHintDeliveryLimit({ outage, backlog }: HintForecast): st
   const otherNodeCount = outage.endpoints - 1
   if (backlog.limitedBy === 'round trip') return 'only one page of hints is sent per round trip'
   return otherNodeCount > 1
-    ? `hinted_handoff_throttle is divided by the ${otherNodeCount} other nodes`
+    ? `hints are sent at only 1/${otherNodeCount} of hinted_handoff_throttle in a cluster of ${outage.endpoints} nodes`
     : 'hinted_handoff_throttle limits the rate'
 }
 
