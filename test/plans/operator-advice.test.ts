@@ -70,6 +70,34 @@ describe('a plan for dead nodes', () => {
     expect(replacement!.after.rows).not.toEqual([])
   })
 
+  describe('recovery from "Unable to contact any seeds"', () => {
+    const getStartStep = (version: string, options: string) =>
+      getStep(
+        planText(buildCluster({ nodes: [3], keyspaces: { shop: [3] }, version }), 'replace-node', options),
+        'Start an empty node',
+      )
+
+    test.each([
+      ['3.11', 'restart those nodes one at a time (requests can fail'],
+      ['4.0', 'run `nodetool reloadseeds` on those nodes.'],
+      ['4.1', 'run `nodetool reloadseeds` on those nodes.'],
+      ['5.0', 'run `nodetool reloadseeds` on those nodes.'],
+    ])('changes the seeds of only the other nodes in %s', (version, reload) => {
+      const step = getStartStep(version, '--node a2')
+      expect(step).toContain('If the new node fails with "Unable to contact any seeds" although the seeds are up')
+      expect(step).toContain(
+        `Add 10.20.1.2 to the seeds in cassandra.yaml on every other node, but never on the new node, and ${reload}`,
+      )
+    })
+
+    test.each([
+      ['6.0', '--node a2'],
+      ['5.0', '--node a2 --to 10.20.1.9'],
+    ])('is omitted in %s with %s', (version, options) => {
+      expect(getStartStep(version, options)).not.toContain('Unable to contact any seeds')
+    })
+  })
+
   test('says when dead nodes block a join', () => {
     const plan = (version: string) =>
       planText(

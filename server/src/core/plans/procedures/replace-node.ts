@@ -3,10 +3,12 @@
  * tokens and streams their data from the other replicas.
  */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { prepareAddressRename } from '../../editor/rename/address.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -18,7 +20,7 @@ import { validateDeadNodes } from '../dead-nodes.ts'
 import { needsAddresses } from '../deployed/adapt-plan.ts'
 import { createPlanFileDrafts, draftSettingEdit, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { buildLiveSeedReloadAction, listSeedRemovalSteps } from '../leaving-steps.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
+import { getReloadSeedsCommand, nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { createNodeOption } from '../procedure-options.ts'
 import { writeSeeds } from '../seed-lists.ts'
@@ -165,14 +167,36 @@ function listReplaceActions(
     `Bring up WireGuard on the new host.`,
     `If its key or endpoint is new, update its ${findNetworkTool(cluster.mesh) ? 'peer entry' : '[Peer] section'} on the other hosts first.`,
   )
+  const start = buildStreamingStartAction('replace', node.name, replaceFlag + (oldAddress ?? 'ADDRESS'))
+  const canHibernate = newAddress === undefined && !isSince(cluster.version.series, '6.0')
   return [
     buildConfirmDeadAction([node]),
     ...(oldAddress === undefined ? [{ kind: 'do' as const, instruction: lookUp }] : []),
     ...(node.wireguard.length > 0 ? [{ kind: 'do' as const, instruction: tunnel }] : []),
     ...buildTunnelSyncActions(peers, 'each other host'),
     ...(newAddress === undefined ? [] : listRouteActions(peers, newAddress)),
-    buildStreamingStartAction('replace', node.name, replaceFlag + (oldAddress ?? 'ADDRESS')),
+    { ...start, verify: joinSentences(start.verify, canHibernate && describeHibernateRecovery(cluster, oldAddress)) },
   ]
+}
+
+/**
+ * A node that keeps the address announces the status `hibernate`. Peers then start gossip with it only if it is in
+ * their seed lists (Gossiper.maybeGossipToUnreachableMember, Gossiper.maybeGossipToSeed), and it learns the ring in no
+ * other way. Only its own seed list decides whether it streams (StorageService.isSeed).
+ */
+function describeHibernateRecovery({ version }: Cluster, address: string | undefined): string {
+  const reloadCommand = getReloadSeedsCommand(version.series)
+  return joinSentences(
+    `If the new node ${address === undefined ? 'has the address of the dead node and ' : ''}fails with`,
+    '"Unable to contact any seeds" although the seeds are up, the other nodes have stopped gossiping to its address,',
+    'and a retry alone will fail too.',
+    `Add ${address ?? 'ADDRESS'} to the seeds in cassandra.yaml on every other node, but never on the new node,`,
+    reloadCommand === undefined
+      ? 'and restart those nodes one at a time (requests can fail during each restart, because two nodes are down).'
+      : `and run ${code(reloadCommand)} on those nodes.`,
+    'Then empty the directories of the new node, start it with the same JVM option,',
+    'and revert the edit of the seeds once it is UN.',
+  )
 }
 
 /**
