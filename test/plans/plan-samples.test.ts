@@ -28,7 +28,7 @@ const samples: readonly PlanSample[] = [
     initialFolder: '1-one-datacenter',
     name: 'add-datacenter',
     request: { datacenter: 'porto', hosts: portoHosts },
-    stepByFolder: { '2-nodes-started': 2, '3-copies-kept': 3, '4-filled': 4, '5-with-seeds': 5 },
+    stepByFolder: { '2-nodes-started': 2, '3-replicated': 3, '4-rebuilt': 4, '5-with-seeds': 5 },
   },
   {
     sample: 'rolling-upgrade',
