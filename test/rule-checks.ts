@@ -87,6 +87,7 @@ function checkMarks(id: string, fixture: Fixture): string[] {
   const errors = findings.filter(({ rule, severity }) => rule !== id && severity === 'error')
   return [
     ...(ruleFindings.length === 0 ? ['the rule reports nothing'] : []),
+    ...ruleFindings.flatMap(({ message }) => (message.includes('•') ? [`masked as a secret: ${message}`] : [])),
     ...(marks.length === 0 ? ['no caret marks the finding'] : []),
     ...ruleFindings.filter(finding => !isMarked(finding)).map(finding => `unexpected: ${describeFinding(finding)}`),
     ...marks

@@ -229,7 +229,7 @@ function markAlreadyDownNodes(stage: HTMLElement, names: readonly string[]): voi
   for (const name of names) {
     const button = stage.querySelector<HTMLElement>(`[data-lose="${CSS.escape(`node:${name}`)}"]`)
     if (!button) continue
-    const label = `${button.dataset.label}, already down in the snapshot`
+    const label = `${button.dataset.label}, already down in the saved output`
     button.classList.add('already-down')
     button.removeAttribute('data-lose')
     button.removeAttribute('aria-pressed')

@@ -114,7 +114,7 @@ function describeObservedState(
   { nodes, snapshot }: ReportedCluster,
 ): readonly string[] {
   if (snapshot?.unpaired?.includes(name)) return ['not matched']
-  if (!observed) return nodes.some(node => node.observed?.state === 'up') ? ['not in the snapshot'] : []
+  if (!observed) return nodes.some(node => node.observed?.state === 'up') ? ['not in the saved output'] : []
   return [observed.state, observed.mode].filter(word => word !== 'unknown' && word !== 'normal')
 }
 

@@ -14,6 +14,9 @@ import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
 
+/** Follows any advice to add or move replicas, because the new replicas start empty. */
+export const unrepairedReadsWarning = 'Until the repair has finished, reads can miss existing data.'
+
 export interface ReplicaAdviceQuery {
   readonly cluster: Cluster
   readonly replication: RingReplication
@@ -35,7 +38,7 @@ export function adviseOnNodeFailure(request: ReplicaAdviceQuery, shortages: read
     return joinSentences(advice, 'Use QUORUM instead, which needs RF 3.', adviseOnRf(request, [null], recommendedRf))
   }
   if (replication.kind === 'simple' && isLocalLevel(level) && cluster.datacenters.length > 1)
-    return 'Use NetworkTopologyStrategy with RF 3 in each datacenter, then run a full repair.'
+    return `Use NetworkTopologyStrategy with RF 3 in each datacenter, then run a full repair. ${unrepairedReadsWarning}`
   const fixedCount = fixedReplicaCounts[level]
   const datacenters = [...new Set(shortages.map(({ datacenter }) => datacenter))]
   return adviseOnRf(request, datacenters, fixedCount === undefined ? recommendedRf : fixedCount + 1)
@@ -82,11 +85,14 @@ export function adviseOnRf(
   const tooSmall = datacenters.filter(name => isClusterComplete(cluster) && countNodes(cluster, name) < neededNodes)
   if (tooSmall.length === 0)
     return currentRf < targetRf
-      ? msg`Raise ${subject} to ${targetRf}, then run a full repair.`
+      ? msg`Raise ${subject} to ${targetRf}, then run a full repair. ${unrepairedReadsWarning}`
       : 'Use a consistency level that needs fewer replicas.'
   const locationClause = tooSmall.includes(null) ? 'the cluster has' : msg`${tooSmall as string[]} [has|each have]`
   const raiseClause = currentRf < targetRf && msg`, then raise ${subject} to ${targetRf} and run a full repair`
-  return msg`Add nodes until ${locationClause} at least ${neededNodes}${raiseClause}.`
+  return joinSentences(
+    msg`Add nodes until ${locationClause} at least ${neededNodes}${raiseClause}.`,
+    raiseClause && unrepairedReadsWarning,
+  )
 }
 
 export function getCurrentRf(replication: RingReplication, datacenter: string | null): number {

@@ -64,7 +64,7 @@ export function describeSnapshotSource({ files }: Pick<SnapshotState, 'files'>):
     if (baseName(path) === pastedFileName) return 'the pasted text'
     return baseName(path).startsWith('<stdin>') ? 'standard input' : path
   })
-  return `These results are based on the snapshot in ${formatList(sources)}, which may be out of date.`
+  return `These results are based on the saved output in ${formatList(sources)}, which may be out of date.`
 }
 
 export function describeUnpairedNodes(names: readonly string[]): string {

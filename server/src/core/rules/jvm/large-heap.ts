@@ -64,7 +64,7 @@ export default defineRule({
       span: maxHeapBytes.span ?? node.span,
       message: joinSentences(
         `With a heap of ${formatBytes(heap)}, a full GC may pause ${describeNode(node)}`,
-        'until other nodes mark it down.',
+        'for so long that other nodes mark it down.',
         'Use a heap of 8 to 16 GiB, unless measurements show that you need more.',
       ),
       entities: [node],

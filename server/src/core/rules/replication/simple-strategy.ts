@@ -4,6 +4,7 @@ import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../fo
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { knownValue } from '../../source/fact.ts'
+import { unrepairedReadsWarning } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
 import { formatDatacenters } from '../workload-messages.ts'
 import { formatNetworkTopologyMap } from './replication-messages.ts'
@@ -90,7 +91,8 @@ CREATE KEYSPACE shop WITH replication =
               'ignores racks and any datacenter that you add later.',
               `Use NetworkTopologyStrategy with datacenter ${names[0]}.`,
             ),
-        'Then run a full repair. Until the repair has finished, reads can miss existing data.',
+        'Then run a full repair.',
+        unrepairedReadsWarning,
       ),
       entities: [keyspace],
       fixes: () => {

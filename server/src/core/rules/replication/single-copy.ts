@@ -6,7 +6,7 @@ import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../mo
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
-import { adviseOnRf, recommendedRf } from '../replica-advice.ts'
+import { adviseOnRf, recommendedRf, unrepairedReadsWarning } from '../replica-advice.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -70,7 +70,8 @@ CREATE KEYSPACE shop WITH replication =
 function formatAdvice(keyspace: Keyspace): string {
   const { cluster } = keyspace
   const replication = getRingReplication(keyspace)
-  if (!cluster || !replication) return 'Raise the replication factor to 3, then run a full repair.'
+  if (!cluster || !replication)
+    return `Raise the replication factor to 3, then run a full repair. ${unrepairedReadsWarning}`
   const datacenter =
     replication.kind === 'simple' ? undefined : [...replication.rfByDatacenter].find(([, { total }]) => total > 0)
   return adviseOnRf({ cluster, replication }, [datacenter?.[0] ?? null], recommendedRf)

@@ -59,7 +59,7 @@ rack=r3
       const trailing = entry.placeholder ? undefined : findTrailingComment(entry.value)
       if (!trailing) continue
       const label =
-        parsed.kind === 'topology' ? `location of ${entry.key}` : (keyLabels[entry.key] ?? `value of ${entry.key}`)
+        parsed.kind === 'topology' ? `location of ${entry.key}` : (keyLabels.get(entry.key) ?? `value of ${entry.key}`)
       const setsLocation = parsed.kind === 'topology' || entry.key === 'dc' || entry.key === 'rack'
       const noun = parsed.kind === 'topology' ? 'location' : `${label} name`
       const file = parsed.file
@@ -106,7 +106,10 @@ function describeLocationFix(noun: string): string {
   )
 }
 
-const keyLabels: { readonly [key: string]: string | undefined } = { dc: 'datacenter', rack: 'rack' }
+const keyLabels: ReadonlyMap<string, string> = new Map([
+  ['dc', 'datacenter'],
+  ['rack', 'rack'],
+])
 
 /** Returns the entity of the datacenter or rack that a key of a rackdc file sets. */
 function getLocationEntities(file: FileEntity, key: string): readonly ClaimedLocationEntity[] {
