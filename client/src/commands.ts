@@ -156,7 +156,7 @@ async function showMenu(): Promise<void> {
       { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },
       { label: '$(git-compare) Compare with branch…', command: 'foretell.compareWithBranch' },
       { label: '$(versions) Set Cassandra version…', command: 'foretell.setCassandraRelease' },
-      { label: '$(arrow-up) Migrate to version…', command: 'foretell.migrateToRelease' },
+      { label: '$(arrow-up) Migrate files to Cassandra version…', command: 'foretell.migrateToRelease' },
       { label: '$(book) Explain a rule…', command: 'foretell.explainRule' },
       { label: '$(list-tree) Show clusters', command: 'foretell.clusters.focus' },
       { label: '$(new-file) Create foretell.yaml', command: 'foretell.createConfig' },

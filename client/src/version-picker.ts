@@ -1,6 +1,6 @@
 /**
- * Commands for choosing the Cassandra version. *Set Cassandra Version…* writes the workspace setting, and *Migrate to
- * Version…* first updates the files for that version.
+ * Commands for choosing the Cassandra version. *Set Cassandra Version…* writes the workspace setting, and *Migrate
+ * Files to Cassandra Version…* first updates the files for that version.
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'

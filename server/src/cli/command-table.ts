@@ -109,7 +109,7 @@ export const commandTable = {
       'output-file': outputFile,
       quiet: { ...flag('Print findings without the summary'), short: 'q' },
       select: {
-        ...value('RULE,…', 'Report only these rules or rule groups, such as seeds,mtu/left-to-chance'),
+        ...value('RULE,…', 'Report only these comma-separated rules or groups, such as mtu/left-to-chance or seeds'),
         multiple: true,
       },
       ignore: { ...value('RULE,…', 'Skip these rules or rule groups'), multiple: true },

@@ -63,8 +63,8 @@ export async function changes({ editor, folder, step, picture, whatIf, status })
     await picture('release')
   })
 
-  await step('Migrate to Version… says what it would change, and changes it', async () => {
-    await runCommand('Foretell: Migrate to Version…')
+  await step('Migrate Files to Cassandra Version… says what it would change, and changes it', async () => {
+    await runCommand('Foretell: Migrate Files to Cassandra Version…')
     await quickInput.locator('.monaco-list-row', { hasText: '5.0' }).first().click()
     await page.locator('.monaco-dialog-box', { hasText: 'Cassandra 5.0' }).waitFor()
     await picture('migrate')

@@ -251,11 +251,11 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'If a node is down for longer than this time, it needs a repair.',
   ],
   hinted_handoff_throttle: [
-    'Limits how fast this node sends hints to a node that has come back after an outage.',
+    'Limits how fast this node sends hints to a node that is back after an outage.',
     'The sending rate is this value divided by the number of other nodes in the cluster.',
-    'If many writes were missed, delivering the hints can take longer than the outage itself.',
-    'A new value does not affect deliveries in progress.',
-    'So raise it on the sending nodes before the down node returns.',
+    'If many writes were missed, delivery can take longer than the outage.',
+    'For faster delivery, raise this value on the sending nodes before the outage ends.',
+    'Deliveries in progress keep the old rate.',
   ],
   max_hints_delivery_threads: [
     'Sets how many nodes can receive hints from this node at the same time.',
@@ -492,7 +492,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   server_encryption_options: [
     'Configures TLS for connections between nodes.',
-    'Use `internode_encryption: all`. If other systems may share a tunnel, the traffic inside it also needs TLS.',
+    'Use `internode_encryption: all`, even inside a WireGuard tunnel that other systems may share.',
     'On a running cluster, enable TLS in several steps.',
     'If you enable it in one step, restarted nodes will not reach the other nodes.',
     'In 4.0 and later, storage_port carries both encrypted and unencrypted connections.',
@@ -576,7 +576,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   networking_cache_size: [
     'Sets the amount of memory for the pool of network buffers.',
-    'The default is a sixteenth of the heap, but at most 128 MiB.',
+    'The default is 1/16 of the heap, but at most 128 MiB.',
   ],
   prepared_statements_cache_size: [
     'Sets the amount of memory for the cache of prepared statements.',
@@ -597,7 +597,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   column_index_cache_size: ['Sets the maximum size of a row index that is kept in the key cache.'],
   sstable_preemptive_open_interval: [
     'Lets reads use a new SSTable before its compaction has finished.',
-    'The value is how much data the compaction writes first.',
+    'Reads can start after the compaction has written this much data.',
     'An empty value disables this feature.',
   ],
   sstable: [
@@ -659,7 +659,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   repair_session_space: [
     'Sets the amount of memory for the Merkle trees of one repair session.',
-    'The default is a sixteenth of the heap.',
+    'The default is 1/16 of the heap.',
   ],
   repair_session_max_tree_depth: [
     'Sets the maximum depth of the Merkle trees in a repair session.',
@@ -949,7 +949,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   native_transport_max_request_data_in_flight_per_ip: [
     'Sets the maximum total size of the requests in progress from one IP address.',
     'Above this limit, requests wait. If the connection uses the THROW_ON_OVERLOAD option, they are rejected instead.',
-    'The default is a fortieth of the heap.',
+    'The default is 1/40 of the heap.',
   ],
   non_partition_restricted_index_query_enabled: [
     'Controls whether secondary index queries may omit the partition key. Such queries can involve every node.',

@@ -171,7 +171,7 @@ function describeChange(change: RevisionChange): string {
     case 'keyspace-added':
       return `Keyspace ${code(key)} is new${after === undefined ? '' : `, with RF ${after}`}.`
     case 'replication':
-      return `Keyspace ${code(key)} goes from RF ${before} to RF ${after}.`
+      return `Keyspace ${code(key)} will have RF ${after}. It had RF ${before}.`
     default:
       return joinSentences(describeValueChange(change), command !== undefined && describeLiveCommand(command))
   }

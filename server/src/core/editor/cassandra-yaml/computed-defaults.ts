@@ -31,10 +31,10 @@ const computedDefaults: { readonly [newestName: string]: ComputedDefault } = {
   memtable_offheap_space: { description: 'a quarter of the heap size', compute: fractionOfHeap(4) },
   file_cache_size: { description: 'the smaller of a quarter of the heap and 512 MiB', compute: fractionOfHeap(4, 512) },
   networking_cache_size: {
-    description: 'the smaller of a sixteenth of the heap and 128 MiB',
+    description: 'the smaller of 1/16 of the heap and 128 MiB',
     compute: fractionOfHeap(16, 128),
   },
-  repair_session_space: { description: 'a sixteenth of the heap', compute: fractionOfHeap(16, undefined, 1) },
+  repair_session_space: { description: '1/16 of the heap', compute: fractionOfHeap(16, undefined, 1) },
   prepared_statements_cache_size: {
     description: '1/256 of the heap, at least 10 MiB',
     compute: fractionOfHeap(256, undefined, 10),
@@ -47,7 +47,7 @@ const computedDefaults: { readonly [newestName: string]: ComputedDefault } = {
   index_summary_capacity: { description: '5 % of the heap', compute: fractionOfHeap(20, undefined, 1) },
   native_transport_max_request_data_in_flight: { description: 'a tenth of the heap', compute: fractionOfHeap(10) },
   native_transport_max_request_data_in_flight_per_ip: {
-    description: 'a fortieth of the heap',
+    description: '1/40 of the heap',
     compute: fractionOfHeap(40),
   },
   concurrent_compactors: {

@@ -27,7 +27,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'If the suppression is unused, delete it.',
     joinSentences(
-      'If its `entity` is ambiguous, use one of the full names that the finding lists.',
+      'If the name in its `entity` key has several matches, use a full name from the finding.',
       'For example, change `entity: db1` to `entity: node:prod/db1`.',
     ),
   ),

@@ -3,7 +3,7 @@
  *
  * The check runs where suppressions are applied (findings/suppressions.ts).
  */
-import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -19,10 +19,10 @@ export default defineRule({
     'Also reports an attempt to hide an error with a wildcard, such as `seeds/*`.',
   ),
   rationale: joinParagraphs(
-    'With an unknown rule id, the finding that you wanted to hide is still reported.',
-    joinSentences(
-      'A wildcard such as `seeds/*` hides only warnings and lower severities.',
-      'This prevents you from hiding a new error by accident.',
+    'The finding that you wanted to hide is still reported in both of these cases:',
+    bulletList(
+      'The rule id is unknown.',
+      'You use a wildcard such as `seeds/*` for an error. Wildcards never hide errors.',
     ),
   ),
   remedy: 'Copy the exact rule id from the finding that you want to hide.',

@@ -33,7 +33,8 @@ function describeUnreadableFile({ purpose, reason, span }: UnreadableFile): Pick
     effect: reason === fileNotFoundError ? 'breaks-later' : 'breaks-promise',
     message: joinSentences(
       msg`Cannot read the baseline ${getSpanText(span)}: ${reason}.`,
-      'Known findings are not hidden. Correct the path or the file, or create it with `foretell check --update-baseline`.',
+      'Known findings will reappear.',
+      'Correct the path, restore the file, or create it with `foretell check --update-baseline`.',
     ),
   }
 }

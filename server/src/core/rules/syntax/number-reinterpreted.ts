@@ -50,8 +50,9 @@ seed_provider:
       yield {
         span: value.span,
         message: joinSentences(
-          `Cassandra will use ${number}, because that is how YAML reads ${code(value.text)}.`,
-          'Write the value that you want as a decimal number without leading zeros, underscores or colons.',
+          `Cassandra will read ${code(value.text)} as ${number}.`,
+          'In YAML, a leading zero means octal, a colon means base 60, and `_` is ignored.',
+          'Write the intended number without them.',
         ),
         entities: [settingEntity(parsed, key.text)],
         fixes: () => [

@@ -127,10 +127,13 @@ interface MisreadValue {
 
 function describeMisread({ value, interpretation, equivalent, intended, isCosmetic }: MisreadValue): string {
   const suggestion = intended ?? equivalent
+  if (isCosmetic && suggestion !== undefined)
+    return joinSentences(
+      msg`${code(value)} has no prefix length, so WireGuard interprets it as ${interpretation}.`,
+      msg`If you meant that, write ${code(suggestion)}. Otherwise, add the network's prefix length.`,
+    )
   return joinSentences(
-    isCosmetic
-      ? msg`${code(value)} has no prefix length, so WireGuard interprets it as ${interpretation}.`
-      : msg`WireGuard interprets ${code(value)} as ${interpretation}.`,
+    msg`WireGuard interprets ${code(value)} as ${interpretation}.`,
     suggestion === undefined
       ? 'Replace it with the value that you intended.'
       : msg`Replace it with ${code(suggestion)}, unless you intended a different value.`,
@@ -200,7 +203,9 @@ function* checkMissingMasks(parsed: ParsedWireGuard): Generator<Violation> {
       yield createViolation(parsed, 'AllowedIPs', {
         span: prefix.span,
         value: prefix.text,
-        interpretation: `${cidr}, which is a single address${isZeroAddress ? ' and not a default route' : ''}`,
+        interpretation: isZeroAddress
+          ? `${cidr}, which is a single address and not a default route`
+          : 'a single address',
         equivalent: cidr,
         ...(isZeroAddress ? { intended: prefix.family === 4 ? '0.0.0.0/0' : '::/0' } : { isCosmetic: true }),
       })
@@ -230,7 +235,7 @@ function findMisreadAddress(
       ? {
           span,
           value,
-          interpretation: `${interpretation}, which is a single address without a subnet`,
+          interpretation: 'a single address without a subnet',
           equivalent: interpretation,
           isCosmetic: true,
         }
