@@ -14,7 +14,7 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'running node that stores no hints',
   description: joinSentences(
-    'Reports a running node that has `hinted_handoff_enabled: false` in saved output.',
+    'Reports a running node that stores no hints, according to saved output such as `nodetool statushandoff`.',
     'The rule applies only if your files have no cassandra.yaml for that node.',
   ),
   rationale: joinParagraphs(

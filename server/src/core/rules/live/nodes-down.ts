@@ -117,7 +117,7 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
       message: joinSentences(
         down.length === 1 && isReplacement
           ? `Node ${first.name} is still replacing ${describeDeadNode(first)}, so it serves no reads.`
-          : msg`[Node|Nodes] ${down} [is|are] down in this snapshot.`,
+          : msg`[Node|Nodes] ${down} [is|are] down according to saved nodetool output.`,
         failing.length > 0 && `For some or all data, ${describeRequests(failing)} fail now.`,
         uncertain.length > 0 && `Depending on the tokens, ${describeRequests(uncertain)} may fail now.`,
         critical.length > 0 &&

@@ -21,7 +21,7 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'A topology change fails if a node that streams its data restarts.',
+      'A topology change fails if you restart a node that is streaming data for it.',
       'If the joining, leaving or moving node dies, you must finish or abort that change before you start another.',
     ),
     joinSentences(

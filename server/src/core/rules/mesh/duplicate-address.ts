@@ -28,8 +28,8 @@ export default defineRule({
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
   rationale: joinParagraphs(
     joinSentences(
-      'One of the two hosts is cut off, because a peer assigns each address to only one host.',
-      "The peer drops packets from the second host, and sends that host's traffic to the first host.",
+      'One of the two hosts is cut off.',
+      'Any third host sends all traffic for that address to only one of the two, and drops packets from the other.',
     ),
     'The usual cause is a copied file in which Address was not changed.',
   ),

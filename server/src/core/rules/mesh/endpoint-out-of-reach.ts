@@ -20,10 +20,10 @@ export default defineRule({
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinParagraphs(
     joinSentences(
-      "Reports an Endpoint that probably works only inside the peer's own network.",
-      'The Endpoint is a private address in another datacenter, or the address of a container bridge.',
+      'Reports an Endpoint that is probably unreachable:',
+      'a private address in another datacenter, or the address of a container bridge.',
     ),
-    'The rule applies only if another host uses a public address for the same peer.',
+    'The rule applies only if another WireGuard file has a public Endpoint for that peer.',
   ),
   rationale: joinParagraphs(
     joinSentences(

@@ -39,7 +39,7 @@ export default defineRule({
   versions: 'all',
   title: 'setting whose default changes in the planned upgrade',
   description: joinSentences(
-    'Reports a notable setting that is not in cassandra.yaml and gets a new default when you upgrade.',
+    'Reports an important setting whose default changes in the upgrade, unless cassandra.yaml sets it.',
     'The target version is `upgradeTo` in foretell.yaml.',
   ),
   rationale: joinSentences(

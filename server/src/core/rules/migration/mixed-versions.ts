@@ -84,11 +84,11 @@ storage_compatibility_mode: NONE
       message:
         incompatible && hasPre50Nodes
           ? joinSentences(
-              `Node ${incompatible.name} is configured for Cassandra ${incompatible.version.series}`,
-              'with `storage_compatibility_mode: NONE`, so older nodes cannot read the data that it streams.',
-              `If ${incompatible.name} has already run with \`UPGRADING\` or \`NONE\`, upgrade the other nodes,`,
-              `because ${incompatible.name} will no longer start with \`CASSANDRA_4\`.`,
-              'If it has not run in either mode yet, set `CASSANDRA_4` until all nodes are upgraded.',
+              `Node ${incompatible.name} is configured with \`storage_compatibility_mode: NONE\`,`,
+              'so nodes older than 5.0 cannot read the data that it streams.',
+              `If ${incompatible.name} has not yet run with \`NONE\` or \`UPGRADING\`,`,
+              'change this setting to `CASSANDRA_4` until all nodes are upgraded.',
+              `Otherwise, ${incompatible.name} will not start with \`CASSANDRA_4\`, so upgrade the other nodes.`,
             )
           : joinSentences(
               msg`[Node|Nodes] ${nodes} [runs|run] Cassandra ${minority},`,

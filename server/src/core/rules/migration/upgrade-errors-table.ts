@@ -107,8 +107,8 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
       yield {
         span: flag.span,
         message: joinSentences(
-          'After the upgrade, Java will reject this JVM option.',
-          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java}.`,
+          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java},`,
+          'so the upgraded node will reject this JVM option.',
           describeJavaOptionError(error, java),
         ),
         entities: [settingEntity(node, getJavaOptionName(flag.span))],

@@ -20,7 +20,7 @@ export default defineRule({
     'Reports a cassandra.yaml that seems to be written for a different Cassandra version than you specified.',
     joinSentences(
       'For example, foretell.yaml specifies 3.11, but cassandra.yaml has three or more setting names from 4.1.',
-      'The rule applies only if another version accepts every setting name in the file.',
+      'The rule applies only if all names in the file are valid in one version, here 4.1.',
     ),
   ),
   rationale: joinSentences(

@@ -26,9 +26,9 @@ export default defineRule({
   rationale: joinParagraphs(
     'The network may fragment or drop packets from the host with the larger MTU.',
     joinSentences(
-      'Both hosts limit TCP packets to the smaller MTU.',
-      'WireGuard then pads each packet to a multiple of 16 bytes.',
-      'On the host with the larger MTU, the padded packet may exceed the smaller MTU.',
+      'TCP packets fit the smaller MTU.',
+      'But on the host with the larger MTU, WireGuard pads them to a multiple of 16 bytes.',
+      'This can make them too large for the network.',
     ),
   ),
   remedy: joinParagraphs(
@@ -111,8 +111,8 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      msg`TCP uses the smaller MTU, but ${largerHost} may add padding because its MTU is larger.`,
-      `After encryption, a ${smaller}-byte packet will have ${pathMtu} bytes, and may be too large for the network.`,
+      `With the larger MTU, WireGuard on ${largerHost} may pad a ${smaller}-byte packet.`,
+      `Padding and encryption bring it to ${pathMtu} bytes, which may exceed the MTU of the network.`,
       msg`Set \`MTU = ${String(smaller)}\` on each host that has a larger MTU.`,
     ),
     related: remotes

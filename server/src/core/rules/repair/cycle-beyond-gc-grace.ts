@@ -46,9 +46,9 @@ export default defineRule({
   rationale: joinParagraphs(
     'Deleted rows can come back if their tombstones are purged before a repair reaches them.',
     joinSentences(
-      'Suppose that a row is deleted just after its token range was repaired.',
-      'Its tombstone must wait up to one repair interval plus one whole repair.',
-      'But Cassandra may purge the tombstone after gc_grace_seconds.',
+      'Suppose that a row is deleted just after it was repaired.',
+      'The next repair may reach its tombstone only after the repair interval plus the repair duration.',
+      'But the tombstone may be purged after gc_grace_seconds.',
     ),
   ),
   remedy: joinSentences(

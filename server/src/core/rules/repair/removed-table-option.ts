@@ -23,7 +23,7 @@ export default defineRule({
   title: 'table option that Cassandra rejects',
   description: joinParagraphs(
     joinSentences(
-      'Reports an option of a table or materialized view whose name or value your Cassandra version rejects.',
+      'Reports option names and values that your Cassandra version rejects for a table or materialized view.',
       'This includes the options inside `compaction`, `compression` and `caching`.',
     ),
     'Also reports an invalid primary key, clustering order, static column or table name.',

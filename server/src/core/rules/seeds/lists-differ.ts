@@ -99,7 +99,8 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     certainty: 'proven',
     message: joinSentences(
       msg`[Node|Nodes] ${nodes} [lists itself|list themselves] as a seed, but no other node lists [it|them].`,
-      'A new node that is a seed joins without bootstrapping. It will return empty results until it is repaired.',
+      msg`If ${nodes} [is|are] new, [it|they] will join without bootstrapping`,
+      'and return empty results until repaired.',
       'Use the same seed list on all nodes.',
     ),
     related: rest.slice(0, 20).map(node => ({

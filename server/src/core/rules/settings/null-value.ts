@@ -22,8 +22,7 @@ export default defineRule({
     'Reports a key in cassandra.yaml that needs a value but is empty or null, such as `native_transport_port:` with',
     'nothing after the colon.',
   ),
-  rationale:
-    'Cassandra will not start. It reads an empty value as null, and rejects null for a setting that has a default.',
+  rationale: 'Cassandra will not start. An empty value means null, not the default, and this setting cannot be null.',
   remedy: 'Remove the line to use the default, or set a value.',
   errorMessages: ['Invalid yaml. Those properties […] are not valid'],
   sources: [

@@ -14,7 +14,7 @@ export default defineRule({
   effects: ['costs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'multi-datacenter cluster with a snitch that does not gossip',
+  title: 'hard-to-maintain snitch in a multi-datacenter cluster',
   description: 'Reports PropertyFileSnitch or RackInferringSnitch in a cluster with several datacenters.',
   rationale: joinParagraphs(
     'These snitches make it harder to add or move a node:',
@@ -24,8 +24,8 @@ export default defineRule({
     ),
   ),
   remedy: joinSentences(
-    'Switch to GossipingPropertyFileSnitch, and keep the same datacenter and rack names.',
-    'Each node then sets only its own datacenter and rack.',
+    'On each node, put its current datacenter and rack names in cassandra-rackdc.properties.',
+    'Then switch to GossipingPropertyFileSnitch.',
   ),
   sources: [
     'Cassandra: GossipingPropertyFileSnitch',
