@@ -75,9 +75,9 @@ seed_provider:
         span: bootstrapping[0]!.span,
         message: joinSentences(
           msg`[Node|Nodes] ${bootstrapping} will bootstrap with nothing to stream,`,
-          msg`because Foretell finds no keyspace with replicas in datacenter ${datacenter}.`,
-          'If all non-system keyspaces use NetworkTopologyStrategy, set `auto_bootstrap: false` to save time.',
-          'A keyspace with SimpleStrategy needs the bootstrap.',
+          msg`because no keyspace in your files has replicas in datacenter ${datacenter}.`,
+          'If the running cluster has a non-system keyspace with SimpleStrategy, keep the bootstrap.',
+          'Otherwise, set `auto_bootstrap: false` to save time.',
           msg`After the nodes have joined, add ${datacenter} to the keyspaces and run ${code('nodetool rebuild')}.`,
         ),
         entities: [datacenter],

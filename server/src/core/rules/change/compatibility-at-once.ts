@@ -40,9 +40,9 @@ export default defineRule({
     'If the setting is missing, Cassandra 6.0 uses `NONE`. So does Cassandra 5.0 under cass-operator or K8ssandra.',
   ),
   rationale: joinParagraphs(
-    'A node that goes directly to mode `NONE` uses features that nodes in mode `CASSANDRA_4` do not support. In mode ' +
-      '`UPGRADING`, a node writes the new formats to disk but stays compatible with those nodes.',
-    'After a node writes an SSTable in `UPGRADING` or `NONE`, you cannot roll it back to Cassandra 4.x.',
+    'The order of the modes is `CASSANDRA_4`, `UPGRADING`, `NONE`. A node that skips `UPGRADING` uses features that ' +
+      'nodes still in `CASSANDRA_4` do not support.',
+    'A node cannot go back to Cassandra 4.x after it writes an SSTable in `UPGRADING` or `NONE`.',
   ),
   remedy: joinParagraphs(
     numberedList(

@@ -18,7 +18,7 @@ export default defineRule({
   title: 'new DROP or TRUNCATE statement that deletes data',
   description: joinParagraphs(
     'Reports a new statement that truncates a table, or drops a keyspace, table, materialized view or column. The ' +
-      'rule ignores rollback scripts, and objects that the same edit creates.',
+      'rule ignores rollback scripts, and objects that are new in your change.',
     'The finding is normally an error. It is a warning for a dropped view, in a cleanup script, and on a single ' +
       'development node.',
   ),

@@ -19,7 +19,7 @@ export default defineRule({
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace removed from a datacenter that still has nodes',
+  title: 'replication change that leaves a datacenter with no replicas',
   description: joinParagraphs(
     'Reports an edit that removes a datacenter from the replication of a keyspace, although that datacenter still ' +
       'has nodes.',

@@ -35,7 +35,7 @@ export default defineRule({
     'Restore the old value.',
     'To change the number of tokens, datacenter or rack, you need new nodes. Add a new datacenter, or decommission ' +
       'one node at a time and add it again as a new node.',
-    'This does not work for cluster_name or partitioner. Nodes ignore each other if those settings differ.',
+    'Even new nodes cannot use another cluster_name or partitioner. Nodes with different values ignore each other.',
   ),
   errorMessages: [
     'Saved cluster name … != configured name …',
@@ -64,7 +64,7 @@ rack=row7
 #- edit
 #- dc1/db1/cassandra.yaml (patch)
 partitioner: RandomPartitioner
-#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: without its data
+#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: empty node
 `,
   ],
   valid: `
@@ -123,11 +123,11 @@ function describeConflict(node: Node, { fact, saved, configured, span, reaction 
       return joinSentences(describeStartupFailure('cluster name'), restore)
     case 'partitioner':
       return reaction === 'refuses'
-        ? joinSentences(describeStartupFailure(fact), restore)
+        ? joinSentences(describeStartupFailure(fact), `Set partitioner back to ${code(saved)}.`)
         : joinSentences(
-            `${subject} will start without its data, as a new node, because its partitioner changed.`,
-            `It will skip every SSTable that was written with ${saved}.`,
-            restore,
+            `${subject} will ignore all its SSTables, because its partitioner changed.`,
+            'It will start as a new, empty node.',
+            `Set partitioner back to ${code(saved)}.`,
           )
     case 'num_tokens':
       return joinSentences(

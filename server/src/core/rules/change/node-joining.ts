@@ -19,7 +19,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'new node in an existing datacenter',
-  description: 'Reports nodes that are added to an existing datacenter and do not set `auto_bootstrap: false`.',
+  description: 'Reports new nodes that join an existing datacenter with auto_bootstrap enabled (the default).',
   rationale: joinParagraphs(
     'A new node streams its share of the data during its bootstrap. The existing nodes keep their old copy of that ' +
       'data until you run a cleanup.',

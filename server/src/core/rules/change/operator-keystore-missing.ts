@@ -20,8 +20,8 @@ export default defineRule({
   versions: 'all',
   title: 'internode TLS keystore that K8ssandra does not mount',
   description:
-    'Reports an edit of a K8ssandraCluster that combines `optional: true` with `internode_encryption: none` in ' +
-    'server_encryption_options. The rule reports nothing if you set the path of your own keystore.',
+    'Reports a K8ssandraCluster edit that leaves the nodes without a keystore. This happens when ' +
+    'server_encryption_options has `optional: true`, `internode_encryption: none` and no path to your own keystore.',
   rationale: joinParagraphs(
     'The first node that restarts will stay down, and the rolling restart will stop there.',
     'The node needs a keystore to start, because `optional: true` makes it accept TLS connections. But when ' +

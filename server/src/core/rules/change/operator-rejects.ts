@@ -165,8 +165,9 @@ function describeRackRestore({ datacenter: { before } }: OperatorChange): string
     before.racks.length > 0
       ? msg`Restore [rack|racks] ${listRackNames(before)} in datacenter ${before.datacenter}.`
       : joinSentences(
-          `Datacenter ${before.datacenter} had no ${code('racks')} list, so its nodes are in rack ${code('default')}.`,
-          'To keep that name, remove the new list or make `default` its first entry.',
+          `The new ${code('racks')} list renames the implicit rack ${code('default')}`,
+          `of datacenter ${before.datacenter}.`,
+          'Remove the list, or make `default` its first entry.',
         )
   return joinSentences(restore, useNewDatacenter('If you need different racks'))
 }

@@ -109,8 +109,8 @@ const descriptions = {
     'After an outage, it cannot be the first node to start. Add a running node to the seed list.',
   ),
   'all-replaced': joinSentences(
-    'keeps none of its old seeds. If the new seeds are down when it restarts,',
-    'it will depend on the other nodes that it already knows. Replace the seeds one at a time.',
+    'will have only new seeds. If they are down when it restarts,',
+    'it can find the cluster only through nodes that it already knows. Replace the seeds one at a time.',
   ),
 }
 

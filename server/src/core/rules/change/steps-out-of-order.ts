@@ -47,9 +47,9 @@ client_encryption_options: { enabled: true, optional: true, keystore: /etc/cassa
       yield {
         span,
         message: joinSentences(
-          `The procedure "${title}" must be done in order, one step at a time.`,
+          `Procedure "${title}":`,
           explanation,
-          `Revert the edit, and follow the steps of ${code(`foretell plan ${name}`)}.`,
+          `Revert the edit, and follow ${code(`foretell plan ${name}`)}.`,
         ),
         entities: [cluster],
         relatedEntities: [...cluster.nodes, ...removed, ...cluster.keyspaces],

@@ -63,10 +63,10 @@ storage_port: 7000
         span: getSettingSpan(after, 'storage_port'),
         message: joinSentences(
           `${describeNodeCapitalized(after)} will listen on port ${newPort} after its restart.`,
-          `Nodes that have not restarted will still use port ${oldPort},`,
+          `In a rolling restart, other nodes will still use port ${oldPort},`,
           isCertainlyBefore(after.version, '4.0')
-            ? 'so the cluster will be split in two until the last node restarts. Stop all nodes for this change.'
-            : 'so they may not reach it. Stop all nodes for this change, and add the new port to the seed lists.',
+            ? 'so the cluster will be split until the last node restarts. Instead, stop all nodes, then start them.'
+            : 'so they may not reach it. Instead, add the new port to the seed lists, stop all nodes, then start them.',
         ),
         entities: [nodeSettingEntity(after, 'storage_port')],
         relatedEntities: [after],

@@ -113,17 +113,17 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
   const isRejected = listStatefulSetRejections(pair).some(({ key }) => key.startsWith('volumeClaimTemplates'))
   return joinSentences(
     `Node ${pair.after.name} will start without its ${contents} when its ${unit} is recreated.`,
-    `The ${contents} is currently stored in ${oldStorage}.`,
+    `The files are currently in ${oldStorage}.`,
     oldStorage === newStorage
-      ? `After this edit, ${after.directory} will no longer point to that ${contents}.`
-      : `This edit puts ${after.directory} in ${newStorage}, but does not copy the ${contents} there.`,
+      ? `After this edit, ${after.directory} will no longer point to those files.`
+      : `This edit switches ${after.directory} to ${newStorage}, but does not copy the files.`,
     !isPersistent(after) && `Anything written to ${after.directory} will be lost when the ${unit} is deleted.`,
     isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
     isPersistent(before) && 'Revert this edit to keep the old volume.',
     isPersistent(after) &&
       joinSentences(
-        `To move the ${contents}${isPersistent(before) ? ' instead' : ''}, work on one node at a time.`,
-        `Drain and stop the node, copy the ${contents} to the new location, and then recreate its ${unit}.`,
+        `To move the files${isPersistent(before) ? ' instead' : ''}, work on one node at a time.`,
+        `Drain and stop the node, copy its files to the new location, and then recreate its ${unit}.`,
       ),
   )
 }

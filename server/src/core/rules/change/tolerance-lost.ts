@@ -26,8 +26,8 @@ export default defineRule({
     'A single failure, such as one node down, may now make some or all requests to the keyspace fail. With the old ' +
     'replication, the keyspace could tolerate such a failure.',
   remedy:
-    'Restore the old replication. Keep the new replication only if your clients can work without this keyspace ' +
-    'whenever the failure in the finding happens. `foretell resilience` shows which failures each keyspace tolerates.',
+    'Restore the old replication, unless your clients can accept that a single failure makes this keyspace ' +
+    'unavailable. `foretell resilience` shows which failures each keyspace tolerates.',
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Foretell: simulation of every failure before and after the edit', 'Cassandra: ConsistencyLevel'],
   // Another new finding about the keyspace names the cause.

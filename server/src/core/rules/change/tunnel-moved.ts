@@ -85,10 +85,10 @@ PersistentKeepalive = 25
           `Host ${name} will listen on port ${newPort} instead of ${oldPort}, which interrupts its tunnels.`,
           `First open the new port in the firewall, and reload WireGuard on ${name}.`,
           'Then update Endpoint on each peer, and reload WireGuard there.',
-          'A tunnel recovers when you reload its peer,',
+          'Each tunnel is down between the two reloads,',
           keepalive > 0
-            ? `or within ${keepalive} s if ${name} sends keepalives to that peer.`
-            : `or earlier if ${name} sends a packet to that peer.`,
+            ? `but for at most ${keepalive} s if ${name} sends keepalives through it.`
+            : `or until ${name} sends a packet through it.`,
         ),
         entities: [hostEntity(after)],
       }

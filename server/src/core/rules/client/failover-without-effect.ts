@@ -35,8 +35,8 @@ export default defineRule({
       'At LOCAL_ONE and LOCAL_QUORUM, it also needs `allow-for-local-consistency-levels`.',
     ),
     joinSentences(
-      'The driver ignores these two options inside an execution profile.',
-      'To use them there, also change a `basic.load-balancing-policy` setting in that profile.',
+      'In an execution profile, these two options work only if the profile also changes',
+      'at least one setting under `basic.load-balancing-policy`.',
     ),
   ),
   remedy: joinParagraphs(
