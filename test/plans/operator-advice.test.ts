@@ -47,7 +47,7 @@ describe('the undo of ALTER KEYSPACE', () => {
       '--dc dc2 --new b1=10.20.2.1,r1',
     )
     const step = getStep(text, 'Replicate the keyspaces')
-    expect(step).toContain(`remove the new replicas with ${alter('shop', "'dc1': 3")}`)
+    expect(step).toContain(`To remove the new replicas, run ${alter('shop', "'dc1': 3")}`)
     expect(step).toContain('Reads in keyspace `shop` at LOCAL_QUORUM from dc2 fail even with all nodes up.')
     expect(step).not.toContain('Requests to keyspace `shop` at LOCAL_QUORUM from dc2')
   })
@@ -78,15 +78,15 @@ describe('a plan for dead nodes', () => {
       )
 
     test.each([
-      ['3.11', 'restart those nodes one at a time (requests can fail'],
-      ['4.0', 'run `nodetool reloadseeds` on those nodes.'],
-      ['4.1', 'run `nodetool reloadseeds` on those nodes.'],
-      ['5.0', 'run `nodetool reloadseeds` on those nodes.'],
+      ['3.11', 'Restart those nodes one at a time. Requests can fail'],
+      ['4.0', 'Run `nodetool reloadseeds` on those nodes.'],
+      ['4.1', 'Run `nodetool reloadseeds` on those nodes.'],
+      ['5.0', 'Run `nodetool reloadseeds` on those nodes.'],
     ])('changes the seeds of only the other nodes in %s', (version, reload) => {
       const step = getStartStep(version, '--node a2')
       expect(step).toContain('If the new node fails with "Unable to contact any seeds" although the seeds are up')
       expect(step).toContain(
-        `Add 10.20.1.2 to the seeds in cassandra.yaml on every other node, but never on the new node, and ${reload}`,
+        `On every other node (never on the new node), add 10.20.1.2 to the seeds in cassandra.yaml. (2) ${reload}`,
       )
     })
 

@@ -232,10 +232,11 @@ export const commandTable = {
       new: {
         ...value(
           'HOST',
-          'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. Example: db7=10.20.3.11,r1,198.51.100.71. ' +
-            'ADDRESS is the IP address that the cluster uses. With WireGuard, that is the tunnel address. ' +
-            'ENDPOINT is optional. It is the address that WireGuard peers connect to, without a port. ' +
-            'For the add-site procedure, leave RACK empty, as in gw1=10.20.9.1,,203.0.113.9',
+          'Host to add, as NAME=ADDRESS,RACK[,ENDPOINT]. ' +
+            'ADDRESS is the IP address that the cluster uses (with WireGuard, the tunnel address). ' +
+            'ENDPOINT is the address that WireGuard peers connect to, without a port. ' +
+            'Example: db7=10.20.3.11,r1,198.51.100.71. ' +
+            'The add-site procedure has no RACK, so type two commas: gw1=10.20.9.1,,203.0.113.9',
         ),
         multiple: true,
       },

@@ -116,7 +116,7 @@ test('a second outage gets no hints while old hints are pending', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
   const { times } = simulateOutage({ workload }, twoHours)
   expect(times).toContain(
-    'A second outage may get no hints, because old undelivered hints block new ones (hint_window_persistent_enabled). Counted from the start of the first outage, the block begins after about 3 h and ends after at least 12 h. Run a repair if datacenter dc2 goes down again before all hints are delivered.',
+    'A second outage may get no hints, because old undelivered hints block new ones (hint_window_persistent_enabled). This risk lasts from about 3 h until at least 12 h after the first outage began. Run a repair if datacenter dc2 goes down again before all hints are delivered.',
   )
   const nonPersistent = withDc1Settings('hint_window_persistent_enabled: false')
   expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('second outage')

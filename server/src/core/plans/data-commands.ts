@@ -162,7 +162,7 @@ export function buildStreamingStartAction(
     instruction: `Start Cassandra on node ${node} with empty data directories${withOption}.`,
     verify: joinSentences(
       `${code(nodetoolCommands.netstats)} on node ${node} shows "Mode: NORMAL",`,
-      `and ${code(nodetoolCommands.status)} on another node shows it as UN.`,
+      `and ${code(nodetoolCommands.status)} on another node shows ${node} as UN.`,
       'If streaming fails, run `nodetool bootstrap resume` on the new node.',
     ),
     undo:

@@ -21,12 +21,12 @@ export const noRepairPrecondition: PlanPrecondition = {
 export const listKeyspacesCommand = "cqlsh -e 'SELECT keyspace_name, replication FROM system_schema.keyspaces'"
 
 /** A plan can protect only the keyspaces that it knows. `which` selects those that matter. */
-export function checkKeyspacesKnown(which: string, detail: string): PlanPrecondition {
+export function checkKeyspacesKnown(which: string, firstCheck?: string): PlanPrecondition {
   return {
     description: joinSentences(
-      `For every keyspace ${which}, your schema files show the same replication as the running cluster.`,
+      firstCheck,
+      `For every keyspace ${which}, your schema files must show the same replication as the running cluster.`,
       'If a keyspace is missing or different, correct the files and run `foretell plan` again.',
-      detail,
     ),
     verifyWith: listKeyspacesCommand,
   }

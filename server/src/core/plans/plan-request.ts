@@ -23,7 +23,7 @@ export function toPlanRequest(options: PlanOptions): Result<PlanRequest> {
     if (!host)
       return err(
         joinSentences(
-          `Invalid --new "${text}". Expected NAME=ADDRESS,RACK,ENDPOINT, such as db7=10.20.3.11,r1,198.51.100.71.`,
+          `Invalid --new "${text}". Expected NAME=ADDRESS,RACK[,ENDPOINT], such as db7=10.20.3.11,r1,198.51.100.71.`,
           'These are the name of the host, its IP address in the cluster, its Cassandra rack,',
           'and the address that its WireGuard peers connect to.',
         ),

@@ -119,7 +119,7 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
         `If clients have used the new replicas in datacenter ${raised},`,
         'first move those clients away and run a full repair of the keyspace.',
         name === authKeyspaceName &&
-          `Cassandra 4.1 and later will reject the next statement until all nodes of ${raised} have left the ring.`,
-        `Finally, remove the new replicas with ${statement}`,
+          `Cassandra 4.1 and later reject the ALTER KEYSPACE below until all nodes of ${raised} have left the ring.`,
+        `To remove the new replicas, run ${statement}`,
       )
 }

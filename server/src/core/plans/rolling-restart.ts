@@ -50,7 +50,7 @@ export function describeRestartCheck(batches: readonly (readonly string[])[]): s
     batches.length > 1 && `Do these checks before you restart the next ${isBatched ? 'batch' : 'node'}.`,
     `On ${isBatched ? 'each' : 'the'} restarted node,`,
     '`nodetool statusbinary` must print "running".',
-    'On one other node, `nodetool status` must show every node as UN.',
+    'On another node, `nodetool status` must show every node as UN.',
   )
 }
 

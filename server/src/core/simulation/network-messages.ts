@@ -17,8 +17,8 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
       return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':
       return joinSentences(
-        'Foretell cannot verify some WireGuard public keys, because it could not read the matching private keys.',
-        msg`On [host|hosts] ${names}, it matched some peers to their hosts by address, endpoint or comment instead.`,
+        'Foretell could not read some WireGuard private keys, so it cannot verify the matching public keys.',
+        msg`In the files of [host|hosts] ${names}, it identified some peers only by address, endpoint or comment.`,
         'The results assume that the public keys of those peers are correct.',
       )
     case 'refused-files':

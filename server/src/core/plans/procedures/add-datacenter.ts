@@ -133,7 +133,7 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
     },
     checkKeyspacesKnown(
       'that holds your data',
-      'Also, none of these keyspaces may use SimpleStrategy, because the empty new nodes would become replicas.',
+      'Keyspaces that hold your data must not use SimpleStrategy, because the empty new nodes would become replicas.',
     ),
     { description: `Every client driver has its local datacenter set, so that none starts using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),
@@ -229,7 +229,7 @@ function buildRebuildActions(
 const createRebuildStep = (params: NewDatacenter): PlanStep => ({
   title: `Rebuild datacenter ${params.datacenter}`,
   guarantee: 'as before',
-  preconditions: () => [{ description: `No client reads from datacenter ${params.datacenter}.` }],
+  preconditions: () => [{ description: `Clients must not read from datacenter ${params.datacenter} yet.` }],
   edit(state) {
     const drafts = createPlanFileDrafts(state)
     writeProjectConfig(drafts, state, ['datacenters', params.datacenter, 'state'], undefined)

@@ -144,8 +144,8 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   if (isBalanced)
     return {
       description: joinSentences(
-        `The racks of datacenter ${datacenter} will have similar sizes.`,
-        `After node ${added} joins, rack ${rack} will differ from each other rack by at most 1 node.`,
+        `Datacenter ${datacenter} passes the rack balance check.`,
+        `After node ${added} joins, rack ${rack} will have at most 1 node more or fewer than any other rack.`,
       ),
       isMet: true,
     }

@@ -43,7 +43,8 @@ export const clientEncryptionProcedure: Procedure = {
       rationale: joinSentences(
         'A node that requires TLS rejects unencrypted clients, and a node without TLS rejects TLS clients.',
         'A change to the TLS settings takes effect when the node restarts.',
-        'So in this plan, the nodes accept both kinds of connection until every client has the new setting.',
+        'So in this plan, the nodes accept both kinds of connection',
+        `until ${to === 'on' ? 'every' : 'no'} client uses TLS.`,
       ),
       steps: [
         createAcceptBothStep(to === 'on' ? 'off' : 'on'),

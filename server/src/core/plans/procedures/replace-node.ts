@@ -188,14 +188,14 @@ function describeHibernateRecovery({ version }: Cluster, address: string | undef
   const reloadCommand = getReloadSeedsCommand(version.series)
   return joinSentences(
     `If the new node ${address === undefined ? 'has the address of the dead node and ' : ''}fails with`,
-    '"Unable to contact any seeds" although the seeds are up, the other nodes have stopped gossiping to its address,',
-    'and a retry alone will fail too.',
-    `Add ${address ?? 'ADDRESS'} to the seeds in cassandra.yaml on every other node, but never on the new node,`,
+    '"Unable to contact any seeds" although the seeds are up, a retry alone will not help. Follow these steps.',
+    `(1) On every other node (never on the new node), add ${address ?? 'ADDRESS'} to the seeds in cassandra.yaml.`,
     reloadCommand === undefined
-      ? 'and restart those nodes one at a time (requests can fail during each restart, because two nodes are down).'
-      : `and run ${code(reloadCommand)} on those nodes.`,
-    'Then empty the directories of the new node, start it with the same JVM option,',
-    'and revert the edit of the seeds once it is UN.',
+      ? '(2) Restart those nodes one at a time. Requests can fail during each restart, because two nodes are down.'
+      : `(2) Run ${code(reloadCommand)} on those nodes.`,
+    '(3) Empty the directories of the new node.',
+    '(4) Start the new node with the same JVM option.',
+    '(5) When the new node is UN, restore the seed lists.',
   )
 }
 

@@ -156,7 +156,7 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
       'This cannot be undone, because the node now writes SSTables in the new format.',
       'If you set storage_compatibility_mode back to its previous value, the node will not start.',
     ),
-    outOfOrder: 'Nodes in this mode stream SSTables in the new format. A node on the old version cannot read them.',
+    outOfOrder: 'Nodes in UPGRADING mode stream SSTables in a format that the old Cassandra version cannot read.',
   })
   const none = createRollingStep({
     title: 'Set storage_compatibility_mode to NONE',

@@ -134,7 +134,7 @@ function buildUpgradeAction(
     verify: joinSentences(
       describeRestartCheck(batches),
       joinSentences(
-        `To confirm the upgrade of a node, check that its ${code('nodetool version')} prints`,
+        `On each restarted node, ${code('nodetool version')} must print`,
         `${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
       ),
     ),

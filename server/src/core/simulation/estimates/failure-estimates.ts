@@ -118,14 +118,14 @@ function describeHintGap({ from, until }: HintBlackout, names: readonly string[]
   const last = formatEstimate({ value: until, unit: 's', relation: 'atLeast' })
   return joinSentences(
     'A second outage may get no hints, because old undelivered hints block new ones (hint_window_persistent_enabled).',
-    `Counted from the start of the first outage, the block begins after ${first} and ends after ${last}.`,
+    `This risk lasts from ${first} until ${last} after the first outage began.`,
     msg`Run a repair if ${names} [goes|go] down again before all hints are delivered.`,
   )
 }
 
 function describeTuning(
   cluster: Cluster,
-  { datacenter, coordinatorCount }: HintForecast,
+  { datacenter, coordinatorCount, backlog }: HintForecast,
   { setting, value, deliverySeconds, arrivingPerSecond }: HintTuning,
   recovered: string,
 ): string {
@@ -136,12 +136,14 @@ function describeTuning(
     setting === 'throttle'
       ? `run \`nodetool sethintedhandoffthrottlekb ${value}\``
       : `set \`${node ? getNodeSettingName(node, 'max_hints_delivery_threads') : 'max_hints_delivery_threads'}: ${value}\``
-  const time = formatEstimate({ value: deliverySeconds, unit: 's', relation: 'atLeast' })
+  const oldTime = formatEstimateAmount(backlog.deliverySeconds, 's', 'atLeast')
+  const newTime = formatEstimateAmount(deliverySeconds, 's', 'atLeast')
   const location = coordinatorCount === 1 ? `on the node in ${datacenter}` : `on each node in ${datacenter}`
   const arriving = formatEstimate({ value: arrivingPerSecond, unit: 'B/s', relation: 'about' })
   return joinSentences(
-    `To speed up delivery, ${action} ${location} before ${recovered}.`,
-    `Delivery then takes ${time}, and each returning node receives ${arriving}.`,
+    `To speed up hint delivery, ${action} ${location} before ${recovered}.`,
+    `This cuts the minimum delivery time from ${oldTime} to ${newTime}.`,
+    `Each returning node then receives ${arriving}.`,
   )
 }
 
