@@ -15,14 +15,27 @@ import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 
 const operationTexts: {
-  readonly [K in WorkloadOperation]: { readonly noun: string; readonly rejectionReason: string }
+  readonly [K in WorkloadOperation]: {
+    readonly noun: string
+    readonly beforeLevel: string
+    readonly rejectionReason: string
+  }
 } = {
-  read: { noun: 'reads', rejectionReason: 'ANY is only valid for writes. Use another consistency level.' },
+  read: {
+    noun: 'reads',
+    beforeLevel: 'at',
+    rejectionReason: 'ANY is only valid for writes. Use another consistency level.',
+  },
   write: {
     noun: 'writes',
+    beforeLevel: 'at',
     rejectionReason: 'Serial levels are only valid for lightweight transactions and reads. Use a non-serial level.',
   },
-  serial: { noun: 'lightweight transactions', rejectionReason: 'Use SERIAL or LOCAL_SERIAL.' },
+  serial: {
+    noun: 'lightweight transactions',
+    beforeLevel: 'because their serial consistency level is',
+    rejectionReason: 'Use SERIAL or LOCAL_SERIAL.',
+  },
 }
 
 export default defineRule({
@@ -112,7 +125,8 @@ workloads:
           // A client may never make this kind of request.
           effect: fromClients.includes(workload) ? 'breaks-later' : 'refuses',
           message: joinSentences(
-            msg`Cassandra will reject ${operationTexts[kind].noun} of keyspace ${code(keyspace)} at ${level}.`,
+            msg`Cassandra will reject ${operationTexts[kind].noun} of keyspace ${code(keyspace)}`,
+            msg`${operationTexts[kind].beforeLevel} ${level}.`,
             rejection.reason,
           ),
           related: rejection.span

@@ -31,10 +31,13 @@ export default defineRule({
   title: 'default TTL beyond the maximum expiration date',
   description: joinParagraphs(
     joinSentences(
-      'Reports a `default_time_to_live` that is too long for a cluster whose latest expiration date is 2038-01-19.',
-      'For example, with a TTL of 10 years, writes start to fail in January 2028.',
+      'Reports a `default_time_to_live` that is so long that writes will fail.',
+      'Some clusters cannot store data that expires after 2038-01-19.',
     ),
-    `The rule reports a TTL only if writes start to fail before ${firstDistantYear}.`,
+    joinSentences(
+      `The rule applies only if the failures start before ${firstDistantYear}.`,
+      'For example, with a TTL of 10 years, they start in January 2028.',
+    ),
   ),
   rationale: joinParagraphs(
     joinSentences(

@@ -130,7 +130,7 @@ function bootstrapsAtStart(cluster: Cluster, node: Node): boolean {
 const describeConflict = (nodes: readonly Node[]): string =>
   joinSentences(
     msg`Nodes ${nodes} will bootstrap at the same time on their first start.`,
-    'All but one may exit ("Other bootstrapping/leaving/moving nodes detected").',
+    'A node exits if it sees another one bootstrapping ("Other bootstrapping/leaving/moving nodes detected").',
   )
 
 function* checkServices(cluster: Cluster, nodes: readonly Node[]): Generator<Violation> {
@@ -148,7 +148,7 @@ function* checkServices(cluster: Cluster, nodes: readonly Node[]): Generator<Vio
       effect: isMeantToBeOrdered && !restarts ? 'breaks-later' : 'informs',
       message: joinSentences(
         describeConflict(group),
-        restarts && 'Docker will restart them until they have joined.',
+        restarts && 'Docker will restart it until it has joined.',
         areReplicas
           ? 'Add one container at a time with `docker compose up --scale`.'
           : 'Add a health check, and make each node depend on the previous one with `condition: service_healthy`.',

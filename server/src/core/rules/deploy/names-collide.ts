@@ -16,21 +16,21 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'A node will not start if it finds only seeds of the other cluster.',
-      'This can happen because one Kubernetes Service lists the seeds of both clusters.',
+      'A node will not start if it finds only the seeds of another cluster.',
+      'This can happen when two clusters share one seed Service.',
     ),
     joinSentences(
-      'The Kubernetes operator builds the Service name from the cluster name, in lowercase and without spaces.',
-      'It also drops digits at the start of a word, so "Ring 8" becomes `ring`.',
+      'The Kubernetes operator names that Service after the cluster, in lowercase and without spaces.',
+      'It also drops digits at the start of a word, so "Ring 8" and "Ring 9" both become `ring`.',
     ),
   ),
   remedy: joinParagraphs(
+    'Put the clusters in separate namespaces.',
     joinSentences(
-      'Put the clusters in separate namespaces.',
-      'Alternatively, use cluster names with only lowercase letters and digits, such as `ring8` and `ring9`.',
-      'The first character must be a letter.',
+      'For a new cluster, you can instead choose a name that the Kubernetes operator keeps unchanged, such as `ring8`.',
+      'Use only lowercase letters and digits, and start with a letter.',
+      'An existing cluster cannot be renamed.',
     ),
-    'You cannot rename a cluster that already exists, because the Kubernetes operator rejects the change.',
   ),
   errorMessages: ['ClusterName mismatch from …', 'Unable to gossip with any peers'],
   sources: [
@@ -67,8 +67,9 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`The Kubernetes operator simplifies both this cluster name and "${otherName.value}" to "${sharedName}".`,
-          'The two clusters will therefore look up their seeds in the same Kubernetes Service.',
+          msg`Another cluster in this namespace is named "${otherName.value}".`,
+          msg`The Kubernetes operator converts both cluster names to "${sharedName}",`,
+          'so the clusters will share one seed Service.',
           'A node that finds only seeds of the other cluster will not start.',
           'Use another namespace, or a cluster name with only lowercase letters.',
         ),

@@ -188,7 +188,7 @@ function checkServiceName(pod: PodFacts, seed: ResolvedSeed, name: ClusterDnsNam
 function reportNamespace({ namespace }: PodFacts, name: ClusterDnsName): SeedNameProblem {
   const replacement = formatName({ ...name, namespace })
   return {
-    reason: msg`The pods in these files are in namespace ${code(namespace!)}.`,
+    reason: msg`The pods in these files are in namespace ${code(namespace!)}, but the seed names another namespace.`,
     remedy: msg`If the seed is one of these pods, use ${code(replacement)}.`,
     replacement,
     mayBeExternal: true,

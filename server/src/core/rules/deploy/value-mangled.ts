@@ -32,8 +32,8 @@ export default defineRule({
       'In a cluster, datacenter or rack name, use only letters, digits, spaces, dots, hyphens and underscores.',
     ),
     joinSentences(
-      'There is one exception, for CASSANDRA_CLUSTER_NAME in the official image.',
-      'You can keep `#` or a colon if you quote the name twice, as in `"\'Shop #2\'"`.',
+      'In the official image, CASSANDRA_CLUSTER_NAME can keep `#` or a colon.',
+      'Put the name in single quotes inside double quotes, as in `"\'Shop #2\'"`.',
       'You must still remove `&`, `/` and `\\`.',
     ),
   ),

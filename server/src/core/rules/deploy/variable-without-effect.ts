@@ -98,7 +98,8 @@ services:
           describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
           identityLabels.has(alternative ?? '') &&
             joinSentences(
-              msg`If the node already has data, set ${alternative} to the value that the node currently uses.`,
+              msg`If the node already has data, set ${alternative} to the ${identityLabels.get(alternative ?? '')}`,
+              'that the running node reports.',
               'With a different value, the node might not start.',
             ),
         ),

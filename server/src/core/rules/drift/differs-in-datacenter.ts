@@ -73,7 +73,7 @@ export default defineRule({
   description: joinParagraphs(
     joinSentences(
       'Reports a node with a different value than the rest of its datacenter.',
-      'At least two thirds of the nodes in that datacenter must share one value.',
+      "The rule applies only if at least two thirds of the datacenter's nodes agree.",
     ),
     joinSentences(
       'The rule compares performance settings in cassandra.yaml, heap size, garbage collector,',

@@ -39,12 +39,15 @@ export default defineRule({
     'A failed network switch, a power failure or maintenance may take down a whole rack.',
   ),
   remedy: joinParagraphs(
-    'Do not change the rack of a node that has data.',
     joinSentences(
       'Use as many racks as the replication factor, each with the same number of nodes.',
-      'Racks help only with NetworkTopologyStrategy, because SimpleStrategy ignores them.',
+      'Racks help only with NetworkTopologyStrategy.',
     ),
-    'If you cannot change the racks, use a consistency level that needs fewer replicas.',
+    joinSentences(
+      'Do not edit the rack of a node that has data.',
+      'To move nodes, decommission one at a time and add it again as a new node.',
+    ),
+    'Alternatively, use a consistency level that needs fewer replicas.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: ConsistencyLevel.blockFor'],

@@ -30,8 +30,8 @@ export default defineRule({
   remedy: joinParagraphs(
     'Raise max_hints_size_per_host to the amount of data that clients write during max_hint_window.',
     joinSentences(
-      'If you keep the limit, run a repair after every outage that reaches it.',
-      'Such an outage may be shorter than max_hint_window.',
+      'If you keep the limit, run a repair after any outage in which the hints reach that size.',
+      'This may happen before max_hint_window ends.',
     ),
   ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],

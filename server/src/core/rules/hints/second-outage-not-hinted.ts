@@ -79,10 +79,10 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `Datacenter ${datacenter} may miss writes if it goes down twice.`,
-        'Cassandra stops storing hints when undelivered hints are older than max_hint_window.',
-        `With a longestOutage of ${formatDuration(outage.value)},`,
-        `this happens ${gapStart} after ${datacenter} first goes down.`,
+        `Datacenter ${datacenter} may miss writes in a second outage.`,
+        `If the first outage lasts ${formatDuration(outage.value)} (longestOutage),`,
+        `some hints are still undelivered ${gapStart} after it began.`,
+        'They are then older than max_hint_window, and block new hints.',
         `Run a repair if ${datacenter} goes down again before all hints are delivered.`,
       ),
       entities: [cluster],

@@ -35,8 +35,8 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     joinSentences(
-      'Restore the value that the running node uses,',
-      'in cassandra.yaml or in a snitch file such as cassandra-rackdc.properties.',
+      'Change cassandra.yaml or the snitch file (such as cassandra-rackdc.properties)',
+      'back to the value that the running node uses.',
     ),
     joinSentences(
       'If you need another datacenter, rack or number of tokens, decommission the node.',

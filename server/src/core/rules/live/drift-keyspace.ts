@@ -24,10 +24,10 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'The running cluster may tolerate fewer failures than you expect from your CQL files.',
-      'If you rebuild it from these files, its keyspaces will change.',
+      'The running cluster may tolerate fewer failures than your CQL files suggest.',
+      'A new cluster created from these files would have different keyspaces.',
     ),
-    'One cause is an edited `CREATE KEYSPACE IF NOT EXISTS`, which never changes an existing keyspace.',
+    'Editing a `CREATE KEYSPACE IF NOT EXISTS` statement never changes an existing keyspace.',
   ),
   remedy: joinParagraphs(
     'If the running cluster is right, copy its replication into the CQL file.',
@@ -102,7 +102,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         effect: 'informs',
         message: joinSentences(
           `Keyspace ${code(keyspace)} exists in the running cluster, but no CQL file creates it.`,
-          'If you rebuild the cluster from these files, the keyspace will be missing.',
+          'A new cluster created from these files will not have this keyspace.',
         ),
         entities: [keyspace],
       }

@@ -17,8 +17,8 @@ export default defineRule({
   title: 'wrong datacenter for a down node in nodetool status',
   description: joinParagraphs(
     joinSentences(
-      'Reports a down node that saved `nodetool status` output shows in the wrong datacenter,',
-      'typically `UNKNOWN_DC` or `DC1`.',
+      'Reports a down node that appears in the wrong datacenter (typically `UNKNOWN_DC` or `DC1`)',
+      'in your saved `nodetool status` output.',
     ),
     'The rule checks only down nodes that have `?` in the Load column.',
   ),
@@ -66,8 +66,8 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
       yield {
         span: group[0]!.datacenter.span,
         message: joinSentences(
-          msg`[Node|Nodes] ${members} [is|are] down, and nodetool lists [it|them] in datacenter ${name}.`,
-          'That datacenter is probably wrong.',
+          msg`Nodetool lists the down [node|nodes] ${members} in datacenter ${name}, but [it is|they are]`,
+          'probably in another datacenter.',
           'The node where you ran nodetool may send requests to the wrong replicas.',
           'Start each down node.',
           'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties,',
