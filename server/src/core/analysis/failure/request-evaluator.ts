@@ -5,7 +5,7 @@
  * or, if those are inconclusive, from sampled rings (Monte Carlo).
  */
 
-import { memoize } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import type { ForwarderReach } from '../network/forwarded-writes.ts'
 import { noFailure } from '../network/reachability.ts'
 import {
@@ -77,8 +77,10 @@ const isNeverAvailable = (topology: ClusterTopology, groups: readonly Coordinato
 
 /** Creates an evaluator for one cluster. It caches the work that several keyspaces and client datacenters share. */
 export function createRequestEvaluator(cluster: SimulatedCluster, seed = 1): RequestEvaluator {
-  const evaluateCounts = createCountEvaluator(cluster, seed)
+  // Lazy, because `findCertainOutcome` is given an evaluator for every failure, and uses none if tokens are unknown.
+  const getCountEvaluator = lazy(() => createCountEvaluator(cluster, seed))
   const evaluate: RequestEvaluator = (groups, request) => {
+    const evaluateCounts = getCountEvaluator()
     const outcome = evaluateCounts(groups, request)
     const { emptyRead } = request
     if (!emptyRead || outcome.verdict === 'fails') return outcome
