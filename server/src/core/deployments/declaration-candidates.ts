@@ -11,6 +11,6 @@ const isNodeConfiguration = memoize(
  * Lists all files except the nodes' own cassandra.yaml files, which hold most of the text of a large workspace.
  * A reader can still open one that a declaration names.
  */
-export function listDeclarationCandidates(byPath: ReadonlyMap<string, SourceFile>): readonly SourceFile[] {
-  return [...byPath.values()].filter(file => !isNodeConfiguration(file))
-}
+export const listDeclarationCandidates = memoize((byPath: ReadonlyMap<string, SourceFile>): readonly SourceFile[] =>
+  [...byPath.values()].filter(file => !isNodeConfiguration(file)),
+)

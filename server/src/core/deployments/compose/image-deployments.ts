@@ -23,8 +23,10 @@ export function readDockerfileDeployments(
   sources: DeploymentSources,
   builtPaths: ReadonlySet<string>,
 ): readonly Deployment[] {
-  return [...sources.byPath.values()].flatMap(({ path, text }) => {
-    if (!isDockerfile(path) || !/cassandra|scylla|datastax/i.test(text)) return []
+  return [...sources.byPath.values()].flatMap(file => {
+    const { path } = file
+    // Test the path first, because reading the text of an interned file rebuilds it.
+    if (!isDockerfile(path) || !/cassandra|scylla|datastax/i.test(file.text)) return []
     const isBuilt = builtPaths.has(path)
     const cacheKey = { key: `image ${path}`, inputs: [isBuilt] }
     return cacheWithFileReads(sources, cacheKey, files => readImage(files, path, isBuilt)) ?? []
