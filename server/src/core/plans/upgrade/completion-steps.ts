@@ -156,7 +156,10 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
       'This cannot be undone, because the node now writes SSTables in the new format.',
       'If you set storage_compatibility_mode back to its previous value, the node will not start.',
     ),
-    outOfOrder: 'Nodes in UPGRADING mode stream SSTables in a format that the old Cassandra version cannot read.',
+    outOfOrder: joinSentences(
+      'If you skip mode UPGRADING, mode NONE enables features that some nodes do not support.',
+      'If you set UPGRADING too early, nodes stream SSTables that the old Cassandra version cannot read.',
+    ),
   })
   const none = createRollingStep({
     title: 'Set storage_compatibility_mode to NONE',

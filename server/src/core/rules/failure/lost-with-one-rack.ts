@@ -45,7 +45,7 @@ export default defineRule({
     ),
     joinSentences(
       'Do not edit the rack of a node that has data.',
-      'To move nodes, decommission one at a time and add it again as a new node.',
+      'To change the racks of a running cluster, add a new datacenter and move the data there.',
     ),
     'Alternatively, use a consistency level that needs fewer replicas.',
   ),
