@@ -69,7 +69,7 @@ test.each([
     ['2 columns · partition key: `id` · clustering key: `day`', 'kept for 10 d', 'expire after 1 d'],
   ],
   [`${schema}ALTER TABLE shop.orders WITH gc$0_grace_seconds = 3600`, ['must be repaired within this time']],
-  [`${schema}-- foretell: ignore seeds/too-$0few because`, ['**seeds/too-few** · warning', 'live seed to join']],
+  [`${schema}-- foretell: ignore seeds/too-$0few because`, ['**seeds/too-few** · warning', 'running seed to join']],
   [
     ringFixture('-100,$05000000000000000000'),
     [

@@ -74,7 +74,7 @@ test('an assertion about several failures does not hide single points of failure
   ])
   expect(listMessages(text, 'failure')).toEqual([
     expect.stringMatching(
-      /will fail if a single node in datacenter dc1 goes down\. .* At least part of the data .* clients in datacenter dc1/,
+      /will fail if a single node in datacenter dc1 goes down\. At least part of the data .* clients in datacenter dc1/,
     ),
   ])
 })
