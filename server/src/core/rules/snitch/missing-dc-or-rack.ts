@@ -29,7 +29,7 @@ export default defineRule({
     'The rule applies only if the snitch reads that file.',
   ),
   rationale: joinSentences(
-    'The node will not start without both `dc` and `rack`, in lowercase.',
+    'The node will not start if the key `dc` or `rack` is missing. The key names must be lowercase.',
     'GossipingPropertyFileSnitch (RackDCFileLocationProvider in Cassandra 6.0) requires both keys.',
   ),
   remedy: 'Set both `dc=…` and `rack=…` in cassandra-rackdc.properties.',

@@ -1,6 +1,6 @@
 /** Reports `prefer_local=true` where it moves the traffic within a datacenter out of the WireGuard tunnels. */
 
-import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -15,20 +15,15 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'prefer_local that bypasses the WireGuard tunnel',
+  title: 'traffic outside the WireGuard tunnel because of prefer_local',
   description: joinSentences(
     'Reports `prefer_local=true` in cassandra-rackdc.properties if it makes traffic bypass the WireGuard tunnel.',
     'This happens when the broadcast address of a node is a WireGuard address, but its listen_address is not.',
   ),
-  rationale: joinParagraphs(
-    joinSentences(
-      'Traffic within the datacenter bypasses the WireGuard tunnel.',
-      'It is then unencrypted, or it fails if the local network does not connect the hosts.',
-    ),
-    joinSentences(
-      'With `prefer_local=true`,',
-      'nodes of one datacenter connect to each other at their listen_address instead of their broadcast_address.',
-    ),
+  rationale: joinSentences(
+    'With `prefer_local=true`, nodes of one datacenter connect to each other at their listen_address.',
+    'If that address is outside the WireGuard tunnel, the traffic is unencrypted.',
+    'If the hosts have no local network between them, the connections fail.',
   ),
   remedy: joinSentences(
     'Set `prefer_local=false` in cassandra-rackdc.properties.',
@@ -80,8 +75,8 @@ prefer_local=false
       span: first.span,
       message: joinSentences(
         msg`Traffic from [node|nodes] ${locations.map(({ node }) => node)} will bypass the WireGuard tunnel.`,
-        msg`With prefer_local enabled, a node connects to the listen_address of other nodes in ${datacenter}.`,
-        msg`On ${nodesOutsideTunnel}, listen_address is not a WireGuard address.`,
+        "With `prefer_local=true`, nodes of one datacenter connect to each other's listen_address.",
+        msg`That address is outside the tunnel on [node|nodes] ${nodesOutsideTunnel}.`,
         'Set `prefer_local=false`.',
       ),
       related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),

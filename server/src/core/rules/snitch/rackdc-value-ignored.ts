@@ -20,7 +20,7 @@ export default defineRule({
   rationale: joinParagraphs(
     'Cassandra ignores these mistakes without a warning:',
     bulletList(
-      'Only the value `true` enables prefer_local. `yes`, `1`, and `true` with a space after it all mean `false`.',
+      'Only `true` enables prefer_local. Other values, such as `yes` or `1`, disable it. So does a trailing space.',
       'A key that the snitch does not know has no effect.',
     ),
   ),

@@ -28,9 +28,8 @@ export default defineRule({
   remedy: joinParagraphs(
     'To slow down cross-datacenter streams, set inter_dc_stream_throughput_outbound below stream_throughput_outbound.',
     joinSentences(
-      'If the current speed is fine, change nothing.',
-      'If you delete inter_dc_stream_throughput_outbound, Cassandra uses the default of about 24 MiB/s.',
-      'That can slow down rebuilds and repairs.',
+      'If the current speed is fine, keep the setting.',
+      'Do not delete it, because the default of about 24 MiB/s can slow down rebuilds and repairs.',
     ),
   ),
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],

@@ -19,8 +19,8 @@ export default defineRule({
     'A suppression is a `foretell: ignore` comment or a `suppress` entry in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'The findings that the suppression hid are reported again.',
-    'Its `until` date has passed, and the problem was expected to be fixed by then.',
+    'The `until` date of the suppression has passed, so its findings are reported again.',
+    'The problem should have been fixed by that date.',
   ),
   remedy: 'Fix the reported problems and delete the suppression, or set a later `until` date.',
   sources: ['Foretell: suppressions'],

@@ -15,7 +15,7 @@ export default defineRule({
   effects: ['tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'unused or ambiguous suppression',
+  title: 'suppression that hides no finding or has an ambiguous name',
   description: joinParagraphs(
     joinSentences(
       'Reports a suppression that hides no finding.',
@@ -23,7 +23,7 @@ export default defineRule({
     ),
     'Also reports a `suppress` entry with an ambiguous name, such as `entity: db1` when two clusters have a node db1.',
   ),
-  rationale: 'An unused suppression will silently hide any new finding of the same rule at the same location.',
+  rationale: 'The suppression hides no finding now. If the same rule finds a problem here later, you will not see it.',
   remedy: joinParagraphs(
     'If the suppression is unused, delete it.',
     joinSentences(

@@ -3,7 +3,7 @@
  *
  * The check runs where suppressions are applied (findings/suppressions.ts).
  */
-import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -13,17 +13,14 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'suppression of an unknown rule',
+  title: 'unknown rule id in an ignore comment or in foretell.yaml',
   description: joinParagraphs(
     'Reports an unknown rule id in a `foretell: ignore` comment, or under `suppress` or `rules` in foretell.yaml.',
     'Also reports an attempt to hide an error with a wildcard, such as `seeds/*`.',
   ),
-  rationale: joinParagraphs(
-    'The finding that you wanted to hide is still reported in both of these cases:',
-    bulletList(
-      'The rule id is unknown.',
-      'You use a wildcard such as `seeds/*` for an error. Wildcards never hide errors.',
-    ),
+  rationale: joinSentences(
+    'If the rule id is unknown, the finding that you wanted to hide is still reported.',
+    'A wildcard such as `seeds/*` never hides findings with severity `error`.',
   ),
   remedy: 'Copy the exact rule id from the finding that you want to hide.',
   sources: ['Foretell: suppressions'],

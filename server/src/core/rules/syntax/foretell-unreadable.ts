@@ -33,7 +33,7 @@ function describeUnreadableFile({ purpose, reason, span }: UnreadableFile): Pick
     effect: reason === fileNotFoundError ? 'breaks-later' : 'breaks-promise',
     message: joinSentences(
       msg`Cannot read the baseline ${getSpanText(span)}: ${reason}.`,
-      'Known findings will reappear.',
+      'The baseline file lists the findings that you accepted. Without it, they are reported again.',
       'Correct the path, restore the file, or create it with `foretell check --update-baseline`.',
     ),
   }
@@ -57,8 +57,8 @@ export default defineRule({
   ),
   rationale: joinSentences(
     'Foretell ignores the parts of foretell.yaml that it cannot understand.',
-    'An invalid assertion is not checked.',
-    'An invalid entry for hiding a finding does not hide it.',
+    'An invalid entry under `assertions` is not checked.',
+    'An invalid entry under `suppress` hides no findings.',
   ),
   remedy: joinSentences(
     'Correct the reported entry in foretell.yaml.',

@@ -51,8 +51,7 @@ seed_provider:
         span: value.span,
         message: joinSentences(
           `Cassandra will read ${code(value.text)} as ${number}.`,
-          'In YAML, a leading zero means octal, a colon means base 60, and `_` is ignored.',
-          'Write the intended number without them.',
+          'Write the intended number with no leading zero (octal in YAML), colon (base 60) or underscore.',
         ),
         entities: [settingEntity(parsed, key.text)],
         fixes: () => [

@@ -29,13 +29,13 @@ export default defineRule({
     'In a properties file, `#` and `!` start a comment only at the start of a line.',
   ),
   remedy: joinParagraphs(
-    'First look up the datacenter and rack names of the node in `nodetool status`:',
+    "First check the node's datacenter and rack names in `nodetool status`:",
     bulletList(
+      'If they do not show the comment, or the node is new: move the comment to its own line.',
       joinSentences(
-        'If a name includes the comment: keep the line, because the node will not start if that name changes.',
+        'If you see a name such as `dc1 # Berlin`: keep the line, or the node will not start.',
         'To correct the name, migrate to a new datacenter.',
       ),
-      'If the names do not include the comment, or the node is new: move the comment to its own line.',
     ),
   ),
   sources: ['Java: java.util.Properties.load'],
@@ -68,9 +68,9 @@ rack=r3
       yield {
         span: entry.valueSpan,
         message: joinSentences(
-          `The comment is part of the ${parsed.kind === 'rackdc' && setsLocation ? noun : label}:`,
-          `"${truncate(entry.value.trimEnd())}".`,
-          `In this file, ${code(trailing.marker)} starts a comment only at the start of a line.`,
+          `Cassandra reads the ${parsed.kind === 'rackdc' && setsLocation ? noun : label}`,
+          `as "${truncate(entry.value.trimEnd())}",`,
+          `because ${code(trailing.marker)} starts a comment only at the start of a line.`,
           setsLocation ? describeLocationFix(noun) : 'Move the comment to its own line.',
         ),
         entities: [settingEntity(parsed, entry.key)],
@@ -100,9 +100,8 @@ rack=r3
 
 function describeLocationFix(noun: string): string {
   return joinSentences(
-    `If the node has already joined the cluster with this ${noun}, keep the line,`,
-    `because the node will not start with a different ${noun}.`,
-    'Otherwise, move the comment to its own line.',
+    `If the node has not joined the cluster with this ${noun}, move the comment to its own line.`,
+    'If it has, keep the line, or the node will not start.',
   )
 }
 

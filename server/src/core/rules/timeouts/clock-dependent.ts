@@ -1,7 +1,7 @@
 /** Reports `cross_node_timeout: true`, which depends on synchronized clocks. */
 
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
-import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,15 +17,10 @@ export default defineRule({
   appliesTo: 'production',
   title: 'request timeouts that depend on synchronized clocks',
   description: 'Reports `cross_node_timeout: true` in Cassandra versions before 4.0.',
-  rationale: joinParagraphs(
-    joinSentences(
-      'Requests may time out if the clocks of two nodes differ.',
-      "With cross_node_timeout, a replica measures the age of a request from the sender's timestamp:",
-    ),
-    bulletList(
-      "If the sender's clock is behind by more than the timeout, the replica drops all requests from that sender.",
-      "If the sender's clock is ahead, the replica measures the age from the arrival of the request instead.",
-    ),
+  rationale: joinSentences(
+    "With cross_node_timeout, a replica calculates the age of a request from the sender's timestamp.",
+    "If the sender's clock is behind by more than the timeout, the replica drops all requests from that sender.",
+    "A sender's clock that is ahead does not cause dropped requests.",
   ),
   remedy: 'Run NTP or chrony on every node, and monitor the clock offset.',
   errorMessages: ['… messages were dropped in last … ms: … internal and … cross node'],

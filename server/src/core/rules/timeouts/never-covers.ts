@@ -29,21 +29,19 @@ export default defineRule({
     'Foretell reads the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),
   rationale: joinParagraphs(
-    joinSentences(
-      'After a timeout, the client does not know whether its update was applied.',
-      'A lightweight transaction at SERIAL needs several round trips:',
-    ),
+    'A lightweight transaction at SERIAL times out if its round trips take too long:',
     bulletList(
-      'Paxos v1 needs four. All of them must fit in write_request_timeout.',
-      'Paxos v2 needs three. Its prepare and propose phases must fit in cas_contention_timeout.',
+      'Paxos v1: all four round trips must finish within write_request_timeout.',
+      'Paxos v2: the first two of three round trips must finish within cas_contention_timeout.',
     ),
+    'After a timeout, the client does not know whether its update was applied.',
   ),
   remedy: joinParagraphs(
     joinSentences(
       'In cassandra.yaml, raise write_request_timeout (Paxos v1) or cas_contention_timeout (Paxos v2).',
-      'Use several times the minimum time that the finding shows.',
+      'Set it a few times higher than the minimum that Foretell reports.',
     ),
-    'If a single datacenter makes all updates, you can use LOCAL_SERIAL instead of SERIAL.',
+    'If all updates come from one datacenter, you can use LOCAL_SERIAL instead of SERIAL.',
   ),
   errorMessages: ['WriteTimeoutException', 'CAS operation timed out'],
   sources: [

@@ -37,8 +37,8 @@ export default defineRule({
   title: 'timeout that is too short for the cross-datacenter round trip',
   description: joinParagraphs(
     joinSentences(
-      'Reports a request or connection timeout that is at most twice the round-trip time to another datacenter.',
-      'Only requests that must wait for that datacenter are checked, such as writes at EACH_QUORUM.',
+      'Reports a request or connection timeout if a round trip to another datacenter takes half of that time or more.',
+      'Only requests that wait for a remote datacenter are checked, such as writes at EACH_QUORUM.',
     ),
     'Foretell reads the client requests (`workloads`) and round-trip times (`network.links`) from foretell.yaml.',
   ),

@@ -32,13 +32,10 @@ export default defineRule({
       'The safe order is one node in each rack, and then the remaining nodes.',
     ),
   ),
-  rationale: joinParagraphs(
-    'A node can fail to join if the ring does not have enough racks yet.',
-    joinSentences(
-      'For example, with `allocate_tokens_for_local_replication_factor: 3` and nodes only in racks r1 and r2, the next',
-      'node must join a third rack.',
-      'After that, nodes can join any of the three racks.',
-    ),
+  rationale: joinSentences(
+    'With `allocate_tokens_for_local_replication_factor: 3`, the ring needs exactly 1 rack, or 3 or more racks.',
+    'If only racks r1 and r2 have nodes, a new node in r1 or r2 fails to join.',
+    'Add a node in a third rack first.',
   ),
   remedy: 'First start one node in each new rack, one at a time. Then start the other nodes.',
   errorMessages: [

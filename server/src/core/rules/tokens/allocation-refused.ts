@@ -23,16 +23,15 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
-  title: 'token allocation for more replicas than there are racks',
+  title: 'too few racks for allocate_tokens_for_local_replication_factor',
   description: joinSentences(
     'Reports a datacenter with fewer racks than the value of allocate_tokens_for_local_replication_factor, such as 2',
     'racks for a value of 3.',
     'A datacenter with one rack is not affected.',
   ),
   rationale: joinSentences(
-    'New nodes cannot join the existing racks.',
-    'Token allocation needs either a single rack, or at least as many racks as',
-    'allocate_tokens_for_local_replication_factor.',
+    'A new node in an existing rack will fail to join.',
+    'With `allocate_tokens_for_local_replication_factor: 3`, the datacenter needs exactly 1 rack, or 3 or more racks.',
   ),
   remedy: joinParagraphs(
     'Add racks to the datacenter. With `allocate_tokens_for_local_replication_factor: 3`, you need three racks.',

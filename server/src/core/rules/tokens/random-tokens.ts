@@ -21,9 +21,9 @@ export default defineRule({
   versions: 'all',
   title: 'small number of random tokens per node',
   description: joinSentences(
-    'Reports nodes that pick 32 or fewer tokens at random, because they use neither initial_token nor token',
-    'allocation.',
-    'The rule skips a node if Foretell knows its actual tokens.',
+    'Reports nodes with 32 or fewer random tokens.',
+    'Tokens are random without initial_token or an `allocate_tokens_for_*` setting.',
+    'A node is skipped if Foretell can read its tokens from a file named in foretell.yaml.',
   ),
   rationale: joinSentences(
     'With 1 or 16 random tokens per node, one node may get several times as much data as another.',

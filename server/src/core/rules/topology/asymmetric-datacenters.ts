@@ -17,7 +17,7 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'advice',
   versions: 'all',
-  title: 'datacenters with the same replication factor but different rack or node counts',
+  title: 'datacenters with the same replication factor but different rack counts or very different sizes',
   description: joinParagraphs(
     'Reports two datacenters that have the same replication factor for a keyspace, but differ in one of these ways:',
     bulletList('One has more racks than the other.', 'One has more than twice as many nodes as the other.'),
@@ -27,8 +27,8 @@ export default defineRule({
     ),
   ),
   rationale: joinSentences(
-    'A datacenter with fewer racks or far fewer nodes is weaker than the other one.',
-    'After a failover, it must serve the clients of both, so it should tolerate the same failures.',
+    'The datacenter with fewer racks or far fewer nodes may tolerate fewer failures.',
+    'After a failover, this smaller datacenter must serve the clients of both datacenters.',
   ),
   remedy: joinParagraphs(
     'Give the datacenters that serve your applications the same number of racks and about the same number of nodes.',
@@ -74,8 +74,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span: other.span,
         message: joinSentences(
           msg`Datacenter ${first} has ${describeTopology(first)}, but ${other} has ${describeTopology(other)}.`,
-          'A rack failure or a failover will affect them differently, despite the same replication factor.',
-          'Give them the same number of racks and about the same number of nodes.',
+          'The one with fewer racks or nodes may not tolerate a rack failure or a failover.',
+          'Give both datacenters the same number of racks and about the same number of nodes.',
         ),
         related: [{ span: first.span, message: msg`datacenter ${first} has ${describeTopology(first)}` }],
         entities: [first, other],

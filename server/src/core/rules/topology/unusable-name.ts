@@ -82,7 +82,7 @@ function isFromRackdc(node: Node): boolean {
 function describeNameProblem(kind: 'datacenter' | 'rack', fact: Fact<string>): string | undefined {
   if (fact.kind !== 'known') return undefined
   if (fact.value === '') return 'The name is empty.'
-  if (/["']/.test(fact.value)) return `The quotes are part of the name. Without them, it is a different ${kind}.`
+  if (/["']/.test(fact.value)) return `Cassandra treats the names with and without quotes as different ${kind}s.`
   if (/[:,]/.test(fact.value)) return 'Topology files and tools treat a colon or comma as a separator.'
   if (/[^\x20-\x7e]/.test(fact.value))
     return 'Java reads properties files as ISO-8859-1, which can garble non-ASCII characters.'

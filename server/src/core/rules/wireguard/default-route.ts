@@ -25,10 +25,10 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
+      'With `AllowedIPs = 0.0.0.0/0`, all IPv4 traffic without a more specific route goes through the peer.',
       'If the peer goes down, the node may lose access to backups, package mirrors and monitoring.',
-      'With `0.0.0.0/0`, wg-quick sends all IPv4 traffic into the tunnel, unless a more specific route exists.',
     ),
-    "The pair `0.0.0.0/1` and `128.0.0.0/1` also routes WireGuard's own encrypted packets back into the tunnel.",
+    "Do not use `0.0.0.0/1, 128.0.0.0/1` instead. That creates a routing loop for WireGuard's own packets.",
   ),
   remedy: joinSentences(
     'List only the networks of the mesh in AllowedIPs.',

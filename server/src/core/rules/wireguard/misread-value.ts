@@ -20,7 +20,7 @@ export default defineRule({
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
   versions: 'all',
-  title: 'misleading WireGuard address, range or port',
+  title: 'address, range or port that WireGuard reads in an unexpected way',
   description: joinSentences(
     'Reports an address, address range or port that WireGuard accepts, but reads differently than you would expect.',
     'For example, wg reads `10.30.2.7/24` in AllowedIPs as the whole network 10.30.2.0/24.',
