@@ -34,7 +34,7 @@ describe('passed and failed assertions', () => {
 
   test('names the smallest counterexample', () => {
     expect(listMessages(`${twoDatacenters}${assertions('shop survives any 3 racks')}`)).toEqual([
-      'error[assertions/failed] Assertion "shop survives any 3 racks" failed. While racks dc1/r1 and dc1/r2 are down, reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail (2 replicas in dc1 must respond, but only 1 is up).',
+      'error[assertions/failed] Assertion "shop survives any 3 racks" failed. While racks dc1/r1 and dc1/r2 are down, reads of keyspace `shop` at LOCAL_QUORUM will fail for clients in dc1 (2 replicas in dc1 must respond, but only 1 is up).',
     ])
   })
 
@@ -44,7 +44,7 @@ describe('passed and failed assertions', () => {
     const messages = listMessages(`${twoDatacenters}${assertions('shop survives any 1 datacenter')}${workload}`)
     expect(messages).toEqual([
       expect.stringMatching(
-        /While datacenter dc1 is down, writes of keyspace `shop` at EACH_QUORUM from datacenter dc2 will fail/,
+        /While datacenter dc1 is down, writes of keyspace `shop` at EACH_QUORUM will fail for clients in dc2/,
       ),
     ])
   })
@@ -54,7 +54,7 @@ describe('passed and failed assertions', () => {
       `#- cluster: 2x3\n${schema("'dc1': 3")}${assertions('shop LOCAL_QUORUM from dc2 survives any 1 node')}`,
     )
     expect(messages).toEqual([
-      expect.stringMatching(/Even with all nodes up, .* from datacenter dc2 will fail \(no replica in dc2 is up/),
+      expect.stringMatching(/Even with all nodes up, .* will fail for clients in dc2 \(no replica in dc2 is up/),
     ])
   })
 
@@ -69,7 +69,7 @@ test('an assertion about several failures does not hide single points of failure
   const text = `#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${assertions('shop from dc2 survives any 2 nodes')}workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_ONE, clients: [dc1, dc2] }\n`
   expect(listMessages(text)).toEqual([
     expect.stringMatching(
-      /While 2 nodes that hold replicas of the same data are down, .* from datacenter dc2 will fail/,
+      /While 2 nodes that hold replicas of the same data are down, .* will fail for clients in dc2/,
     ),
   ])
   expect(listMessages(text, 'failure')).toEqual([
@@ -85,7 +85,7 @@ describe('"any datacenter" includes the clients\' own datacenter', () => {
 
   test('fails without a failover', () => {
     expect(listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1]')}`)).toEqual([
-      'error[assertions/failed] Assertion "shop survives any 1 datacenter" failed. While datacenter dc1 is down, reads of keyspace `shop` at LOCAL_QUORUM from datacenter dc1 will fail (no node is up in dc1, and its clients have no failover datacenter).',
+      'error[assertions/failed] Assertion "shop survives any 1 datacenter" failed. While datacenter dc1 is down, reads of keyspace `shop` at LOCAL_QUORUM will fail for clients in dc1 (no node is up in dc1, and its clients have no failover datacenter).',
     ])
   })
   test('passes with a failover to another datacenter', () => {
@@ -96,7 +96,7 @@ describe('"any datacenter" includes the clients\' own datacenter', () => {
       listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1, dc2], failover: [dc2]')}`),
     ).toEqual([
       expect.stringMatching(
-        /dc2 is down, .* from datacenter dc2 will fail \(no node is up in dc2, and its clients have no failover/,
+        /dc2 is down, .* will fail for clients in dc2 \(no node is up in dc2, and its clients have no failover/,
       ),
     ])
   })
@@ -127,7 +127,7 @@ describe('combined failures and outage durations', () => {
   test('evaluates the named operation, such as a logged batch', () => {
     const batches = `#- cluster: 2x2\n${schema("'dc1': 2, 'dc2': 2")}${assertions('shop batch ONE from dc1 survives any 1 node')}`
     expect(listMessages(batches)).toEqual([
-      expect.stringMatching(/logged batches of keyspace `shop` at ONE from datacenter dc1 will fail .*batchlog/),
+      expect.stringMatching(/logged batches of keyspace `shop` at ONE will fail for clients in dc1 .*batchlog/),
     ])
   })
 })
@@ -152,7 +152,7 @@ ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs
     )
     expect(messages).toHaveLength(2)
     expect(messages[0]).toMatch(
-      /tunnel gw1\/gw2 is down, .* at EACH_QUORUM from datacenter dc1 will fail .* none is reachable/,
+      /tunnel gw1\/gw2 is down, .* at EACH_QUORUM will fail for clients in dc1 .* none is reachable/,
     )
     expect(messages[1]).toMatch(/db1 in dc1 cannot reach node db4 in dc2/)
   })

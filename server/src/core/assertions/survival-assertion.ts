@@ -351,12 +351,12 @@ function createFailedResult(
   { size, outage, reason }: Counterexample,
 ): AssertionResult {
   const { operation, level, client } = request
-  const requests = `${requestOperationNouns[operation]} of keyspace ${code(keyspace)} at ${level} from datacenter ${client}`
+  const requests = `${requestOperationNouns[operation]} of keyspace ${code(keyspace)} at ${level}`
   const condition = size === 0 ? 'even with all nodes up' : `while ${outage}`
   return {
     kind: 'failed',
     size,
-    reason: `${condition}, ${requests} will fail (${reason})`,
+    reason: `${condition}, ${requests} will fail for clients in ${client} (${reason})`,
     keyspace,
     datacenters: [client],
   }

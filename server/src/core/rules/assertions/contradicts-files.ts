@@ -14,11 +14,11 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: "foretell.yaml that contradicts a node's own files",
+  title: "value in foretell.yaml that differs from a node's configuration files",
   description:
-    "Reports a datacenter, rack or address in foretell.yaml that differs from the value in the node's own files.",
+    "Reports a datacenter, rack or address in foretell.yaml that differs from the node's configuration files.",
   rationale: joinSentences(
-    "Foretell ignores the value in foretell.yaml, because the node's own files take precedence.",
+    "Foretell ignores the value in foretell.yaml, because the node's configuration files take precedence.",
     'The line in foretell.yaml is probably out of date, or meant for another node.',
   ),
   remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",

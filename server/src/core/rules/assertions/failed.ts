@@ -15,13 +15,13 @@ export default defineRule({
   versions: 'all',
   title: 'failed assertion in foretell.yaml',
   description: joinSentences(
-    'Reports an assertion in foretell.yaml that fails, such as `shop survives any 1 datacenter`.',
-    'An assertion describes the outages that the cluster must survive.',
-    'The finding shows the smallest of these outages that causes errors.',
+    'An assertion in foretell.yaml names outages that the cluster must survive,',
+    'such as `shop survives any 1 datacenter`.',
+    'The rule reports an assertion that is not true, with the fewest failures that break it.',
   ),
   rationale: joinSentences(
-    'According to an assertion in foretell.yaml, the cluster must survive certain outages.',
-    'At least one of them will cause errors.',
+    'foretell.yaml lists outages that the cluster must survive.',
+    'The cluster will not survive at least one of these outages.',
   ),
   remedy: joinSentences(
     'Change the replication factors, racks, consistency levels or tunnels until the assertion passes.',

@@ -28,8 +28,8 @@ export default defineRule({
       'tunnel or gateway in your files.',
     ),
     joinSentences(
-      'The finding is an error under `assertions`.',
-      'It is a warning in workloads, datacenter settings, network links and repair windows.',
+      'An unknown name in an assertion is an error.',
+      'In a workload, datacenter setting, network link or repair window, it is a warning.',
     ),
   ),
   rationale: joinSentences(

@@ -16,7 +16,7 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'assertion or workload that cannot be checked',
+  title: 'not enough information to check an entry in foretell.yaml',
   description: joinParagraphs(
     'Reports an entry in foretell.yaml that Foretell cannot check, because information is missing. For example:',
     bulletList(

@@ -16,7 +16,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'reference to the old address of a node',
+  title: 'old node address still used in the configuration',
   description:
     'Reports a node whose address changes, if a configuration file still has the old address. The rule checks seed ' +
     'lists, cassandra-topology.properties and WireGuard AllowedIPs.',

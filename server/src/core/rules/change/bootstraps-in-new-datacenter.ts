@@ -21,9 +21,8 @@ export default defineRule({
   title: 'unnecessary bootstrap in a new datacenter',
   description: joinParagraphs(
     'Reports nodes that will bootstrap in a new datacenter, although no keyspace has replicas there yet.',
-    'The rule reports nothing if one of your keyspaces uses SimpleStrategy, because the new nodes then need to ' +
-      'bootstrap. If authentication is enabled, the rule also checks keyspace `system_auth`, which uses ' +
-      'SimpleStrategy by default.',
+    'The rule reports nothing if a keyspace uses SimpleStrategy, because the new nodes then need to bootstrap. If ' +
+      'authentication is enabled, this includes `system_auth`, which uses SimpleStrategy by default.',
   ),
   rationale:
     'Adding the datacenter takes longer than necessary, because only one node can bootstrap at a time. With ' +
@@ -76,8 +75,8 @@ seed_provider:
         message: joinSentences(
           msg`[Node|Nodes] ${bootstrapping} will bootstrap with nothing to stream,`,
           msg`because no keyspace in your files has replicas in datacenter ${datacenter}.`,
-          'If the running cluster has a non-system keyspace with SimpleStrategy, keep the bootstrap.',
-          'Otherwise, set `auto_bootstrap: false` to save time.',
+          'To save time, set `auto_bootstrap: false`,',
+          'but only if all non-system keyspaces in the running cluster use NetworkTopologyStrategy.',
           msg`After the nodes have joined, add ${datacenter} to the keyspaces and run ${code('nodetool rebuild')}.`,
         ),
         entities: [datacenter],

@@ -30,12 +30,12 @@ export default defineRule({
     ),
   ),
   rationale: joinParagraphs(
-    'The application will fail, either immediately or at its next restart:',
+    'The client will fail, either immediately or at its next restart:',
     bulletList(
-      'If its local datacenter is removed, it fails immediately.',
-      'If the nodes require TLS or a password that it does not use, it fails immediately.',
-      'If no contact point remains, it fails at its next restart, which may be much later. A client needs its ' +
-        'contact points only at startup.',
+      'If its local datacenter is removed, the client fails immediately.',
+      'If the nodes now require TLS or a password, a client without that setting fails immediately.',
+      'If no contact point remains, the client fails at its next restart, which may be much later. Contact points ' +
+        'are used only at startup.',
     ),
   ),
   remedy: joinParagraphs(
@@ -106,8 +106,9 @@ function describeDisconnection(oldNodes: readonly Node[], client: Client): strin
   if (oldNodes.length === 0)
     return 'no longer has a contact point that is a node of this cluster. Check its new contact points.'
   return joinSentences(
-    'will not connect at its next start, because this edit removes or moves',
-    msg`its last contact [point|points], [node|nodes] ${oldNodes}. Give the client other contact points first.`,
+    'will have no working contact point, so it will not connect at its next start.',
+    msg`This edit removes or changes the [address|addresses] of [node|nodes] ${oldNodes}.`,
+    'Give the client other contact points first.',
   )
 }
 

@@ -31,13 +31,13 @@ export default defineRule({
   versions: 'all',
   title: 'storage_compatibility_mode that skips an upgrade step',
   description: joinParagraphs(
-    'Reports an edit that skips a step of a Cassandra upgrade, in a cluster of two or more nodes. There are two ' +
-      'cases:',
+    'An upgrade must go from a mode such as `CASSANDRA_4` to `UPGRADING`, and then to `NONE`. In a cluster of two ' +
+      'or more nodes, the rule reports:',
     bulletList(
-      'storage_compatibility_mode changes directly from a mode such as `CASSANDRA_4` to `NONE`.',
-      'A node starts the new Cassandra version already in mode `UPGRADING` or `NONE`.',
+      'A change of storage_compatibility_mode that skips `UPGRADING`.',
+      'A node that has `UPGRADING` or `NONE` at its first start on the new version.',
     ),
-    'If the setting is missing, Cassandra 6.0 uses `NONE`. So does Cassandra 5.0 under cass-operator or K8ssandra.',
+    'The default is `NONE` in Cassandra 6.0, and also in 5.0 with cass-operator or K8ssandra.',
   ),
   rationale: joinParagraphs(
     'The order of the modes is `CASSANDRA_4`, `UPGRADING`, `NONE`. A node that skips `UPGRADING` uses features that ' +
@@ -46,9 +46,9 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     numberedList(
-      'Upgrade all nodes with storage_compatibility_mode set for the old version, such as `CASSANDRA_4`.',
-      'When you no longer need a rollback, set it to `UPGRADING` on every node and do a rolling restart.',
-      'Set it to `NONE` and do another rolling restart.',
+      'Upgrade all nodes with the storage_compatibility_mode of the old version (`CASSANDRA_4` for 4.x).',
+      'When you no longer need a rollback, set the mode to `UPGRADING` on every node and do a rolling restart.',
+      'Set the mode to `NONE` and do another rolling restart.',
     ),
   ),
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
@@ -94,10 +94,11 @@ function checkModeChange({ before, after }: BeforeAfter<Node>): Violation | unde
   return {
     span: span ?? removedSpan ?? after.span,
     message: joinSentences(
-      `${describeNodeCapitalized(after)} will restart with storage_compatibility_mode NONE`,
-      `and use features that nodes in mode ${oldMode} do not support.`,
-      'Revert this edit before the restart, or you cannot roll back the Cassandra upgrade.',
-      'When you no longer need a rollback, set `UPGRADING` on every node and do a rolling restart. Then set `NONE`.',
+      `${describeNodeCapitalized(after)} will restart with storage_compatibility_mode NONE,`,
+      `which is incompatible with nodes in mode ${oldMode} and prevents a Cassandra downgrade.`,
+      'Undo this edit before the restart.',
+      'When you are sure that you will not downgrade, set `UPGRADING` on every node and do a rolling restart.',
+      'Then do the same with `NONE`.',
     ),
     fixes: () => [...createModeFixes(span, 'UPGRADING'), ...createSettingRevertFixes(before, after, settingName)],
   }

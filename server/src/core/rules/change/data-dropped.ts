@@ -19,8 +19,8 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a new statement that truncates a table, or drops a keyspace, table, materialized view or column. The ' +
       'rule ignores rollback scripts, and objects that are new in your change.',
-    'The finding is normally an error. It is a warning for a dropped view, in a cleanup script, and on a single ' +
-      'development node.',
+    'The finding is normally an error. It is a warning if the statement drops a view, the file is a cleanup script, ' +
+      'or the cluster is one development node.',
   ),
   rationale:
     'DROP and TRUNCATE delete the data on all replicas in all datacenters, and no statement undoes them. With ' +

@@ -21,7 +21,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace that gets empty replicas in a new datacenter',
+  title: 'datacenter added to a keyspace, with no data until a rebuild',
   description: joinParagraphs(
     'Reports a datacenter that is added to the replication of an existing keyspace.',
     'The finding is a warning if clients in other datacenters may miss data. For example, reads at ONE or QUORUM may ' +

@@ -28,8 +28,8 @@ export default defineRule({
     'Reports a change of internode encryption that breaks a rolling restart, such as `internode_encryption: none` ' +
     'directly to `all`. Restarted nodes cannot connect to nodes that still have the old settings.',
   rationale: joinParagraphs(
-    'A restarted node may fail to start. It connects with TLS, but the nodes that still have the old settings reject ' +
-      'TLS. To start, a node must reach at least one other node, unless it is a seed.',
+    'A node may stay down after you restart it. It connects with TLS, but the nodes with the old settings reject ' +
+      'TLS. A non-seed node cannot start unless it reaches another node.',
     'In Cassandra 5.0 and later, `optional: true` in server_encryption_options prevents this failure, because the ' +
       'node then retries without TLS. Earlier versions do not retry, even with `optional: true`.',
   ),

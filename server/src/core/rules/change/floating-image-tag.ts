@@ -84,8 +84,9 @@ services:
           ...location,
           effect: 'informs',
           message: joinSentences(
-            `Node ${after.name} may already run a newer Cassandra than ${version}, because its old image tag had no version.`,
-            'In that case, this edit is a downgrade, and the node may not start. Check with `nodetool version` first.',
+            `Node ${after.name} had an image tag without a version, and the new tag sets version ${version}.`,
+            'If the node already runs a newer version, this is a downgrade, and the node may not start.',
+            'Check with `nodetool version` first.',
           ),
         }
     }

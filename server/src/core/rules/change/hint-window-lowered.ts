@@ -20,8 +20,8 @@ export default defineRule({
   title: 'shortened hint window (max_hint_window)',
   description: 'Reports a node whose max_hint_window is lowered.',
   rationale:
-    'With a lower max_hint_window, shorter outages need a repair. A node that is down for longer than ' +
-    'max_hint_window misses writes that only a repair restores.',
+    'If a node is down for longer than max_hint_window, it misses writes and needs a repair. With a lower value, ' +
+    'this happens sooner.',
   remedy:
     'Keep the old max_hint_window, or repair each node that is down for longer than the new value. ' +
     '`nodetool setmaxhintwindow` changes the value without a restart.',

@@ -26,7 +26,7 @@ export default defineRule({
   rationale: joinParagraphs(
     'The edit will not change existing nodes. A node chooses its tokens when it joins, so initial_token and the ' +
       'allocate_tokens_for_… settings affect only new nodes.',
-    'In Cassandra 6.0, a node also keeps its original datacenter, rack and number of tokens.',
+    'In Cassandra 6.0, an existing node also ignores changes to its datacenter, rack and num_tokens.',
   ),
   remedy: joinParagraphs(
     'Decide which nodes need the new value:',

@@ -17,7 +17,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'authentication enabled in one step',
+  title: 'newly enabled authentication that may lock out clients',
   description: 'Reports a node whose authenticator changes from AllowAllAuthenticator to another class.',
   rationale:
     'After its restart, each node rejects clients that send no credentials. Logins also fail when the replicas of ' +
@@ -58,9 +58,10 @@ authenticator: AllowAllAuthenticator
         span: getSettingSpan(after, 'authenticator'),
         message: joinSentences(
           `${describeNodeCapitalized(after)} will reject clients without credentials after its restart.`,
-          'Before you roll out this edit, replicate keyspace `system_auth` to every datacenter and repair it.',
-          'Next, enable authentication on one node that no client uses, and create the roles there.',
-          'Then give all clients their credentials.',
+          'Prepare the cluster before you deploy this authenticator.',
+          'First, replicate `system_auth` to every datacenter and repair it.',
+          'Second, enable authentication on one node that no client uses, and create the roles there.',
+          'Third, give all clients their credentials.',
         ),
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],

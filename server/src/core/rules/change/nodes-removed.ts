@@ -21,8 +21,8 @@ export default defineRule({
   versions: 'all',
   title: 'node removed from the configuration files',
   description:
-    'Reports nodes that an edit removes from the configuration files. If you lower the size of a datacenter under ' +
-    'K8ssandra or cass-operator, the finding is only informational.',
+    'Reports nodes that were in your configuration files but are now missing. If you lower the node count (`size`) ' +
+    'in K8ssandra or cass-operator, the finding is only informational.',
   rationale:
     'If you only shut a node down, it stays in the ring and still counts as a replica until it is decommissioned. ' +
     'With several nodes down, too few replicas may remain for a quorum.',

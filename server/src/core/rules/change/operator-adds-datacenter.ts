@@ -31,8 +31,9 @@ export default defineRule({
       'K8ssandra stops with an error.',
   ),
   remedy: joinParagraphs(
-    `In the edit that adds the datacenter, add the annotation ${annotation} to the K8ssandraCluster. Give every ` +
-      `keyspace a replication factor in it, such as ${code('{"west": {"shop": 3, "audit": 0}}')}.`,
+    `Add the annotation ${annotation} to the K8ssandraCluster in the same edit as the datacenter. In the ` +
+      'annotation, set a replication factor for every keyspace. Example for datacenter west with keyspaces `shop` ' +
+      'and `audit`: `{"west": {"shop": 3, "audit": 0}}`.',
     'Until the rebuild is done, keep the clients in the old datacenters, with LOCAL_QUORUM or LOCAL_ONE.',
   ),
   errorMessages: ['the k8ssandra.io/dc-replication annotation must include all user keyspaces for each specified DC'],
@@ -114,8 +115,9 @@ function describeAddition(
 ): Required<Pick<Violation, 'effect' | 'message'>> {
   if (!requestedReplication) {
     const message = joinSentences(
-      `K8ssandra will start datacenter ${datacenter}, but replicate only the system keyspaces to it.`,
-      `To replicate and rebuild your own keyspaces too, add the annotation ${annotation} in this edit.`,
+      `K8ssandra will replicate only the system keyspaces to the new datacenter ${datacenter}.`,
+      `To include your own keyspaces, list them all in the annotation ${annotation}.`,
+      'Add the annotation and the datacenter together.',
     )
     return { effect: 'informs', message }
   }

@@ -90,7 +90,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
   const reported = new Set<string>()
   for (const change of listOperatorChanges(edit)) {
     const { kind, name } = change.datacenter.before
-    const resource = `${kind} ${name.value}`
+    const resource = `${kind} ${code(name.value)}`
     if (!change.outcome.startsWith('resource-') || reported.has(resource)) continue
     reported.add(resource)
     const isReplaced = change.outcome === 'resource-replaced'
@@ -99,12 +99,13 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       effect: isReplaced ? 'loses-data' : 'breaks-later',
       message: isReplaced
         ? joinSentences(
-            `Changing the ${change.key} creates a second resource, which will not get the data of ${resource}.`,
-            `When the old resource is deleted or pruned, ${describeDeletion(change)}.`,
+            `Changing ${code(`metadata.${change.key}`)} creates a second resource, without the data of ${resource}.`,
+            `When you or your deployment tool delete the old resource, ${describeDeletion(change)}.`,
             `Restore the ${change.key} ${code(change.before!)}.`,
           )
         : joinSentences(
-            `${resource} is no longer in your files. When it is deleted or pruned, ${describeDeletion(change)}.`,
+            `${resource} is no longer in your files.`,
+            `When you or your deployment tool delete it, ${describeDeletion(change)}.`,
             edit.after && kind === 'CassandraDatacenter' ? describeDatacenterRemoval(change) : 'Take a backup first.',
           ),
     }

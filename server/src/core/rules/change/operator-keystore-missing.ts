@@ -20,8 +20,9 @@ export default defineRule({
   versions: 'all',
   title: 'internode TLS keystore that K8ssandra does not mount',
   description:
-    'Reports a K8ssandraCluster edit that leaves the nodes without a keystore. This happens when ' +
-    'server_encryption_options has `optional: true`, `internode_encryption: none` and no path to your own keystore.',
+    'Reports a K8ssandraCluster edit that combines `optional: true` with `internode_encryption: none`. Cassandra ' +
+    'then needs a keystore, but K8ssandra does not mount one. The rule does not apply if you set your own keystore ' +
+    'path.',
   rationale: joinParagraphs(
     'The first node that restarts will stay down, and the rolling restart will stop there.',
     'The node needs a keystore to start, because `optional: true` makes it accept TLS connections. But when ' +
@@ -32,7 +33,7 @@ export default defineRule({
       'Mount the keystore and truststore yourself with `extraVolumes`.',
       'Set their paths and passwords in server_encryption_options.',
     ),
-    'Keep these mounts for as long as you combine `internode_encryption: none` with `optional: true`.',
+    'Keep these mounts while you have both `internode_encryption: none` and `optional: true`.',
   ),
   sources: ['k8ssandra-operator: ServerEncryptionEnabled', 'cassandra.yaml: server_encryption_options'],
   invalid: `
@@ -89,8 +90,9 @@ spec:
         span: edited?.side === 'before' ? edited.span : getSettingSpan(after, edited?.name ?? `${section}.optional`),
         message: joinSentences(
           `Node ${after.name} will not start, because it has no keystore.`,
-          '`optional: true` requires a keystore, but K8ssandra mounts no keystore when internode_encryption is `none`.',
-          'Mount the keystore and truststore yourself with `extraVolumes`, and set their paths and passwords',
+          'With `optional: true` in server_encryption_options, Cassandra needs one even if internode_encryption is',
+          '`none`. K8ssandra does not mount it in that case.',
+          'Mount the keystore and truststore with `extraVolumes`, and set their paths and passwords',
           'in server_encryption_options.',
         ),
         entities: [nodeSettingEntity(after, section)],

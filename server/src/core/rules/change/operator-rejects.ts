@@ -165,9 +165,9 @@ function describeRackRestore({ datacenter: { before } }: OperatorChange): string
     before.racks.length > 0
       ? msg`Restore [rack|racks] ${listRackNames(before)} in datacenter ${before.datacenter}.`
       : joinSentences(
-          `The new ${code('racks')} list renames the implicit rack ${code('default')}`,
-          `of datacenter ${before.datacenter}.`,
-          'Remove the list, or make `default` its first entry.',
+          `Datacenter ${before.datacenter} had no ${code('racks')} list,`,
+          'so its nodes are in a rack named `default`.',
+          'Remove the new list, or put `default` first in it.',
         )
   return joinSentences(restore, useNewDatacenter('If you need different racks'))
 }
