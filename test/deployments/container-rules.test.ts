@@ -13,7 +13,11 @@ const emptyDir = { volumes: [{ name: 'data', emptyDir: {} }] }
 describeRule('deploy/data-not-persistent', [
   ['claim at any other path', manifest({ container: mountData('/mnt/storage'), spec: claim }), 'warning: '],
   ['misspelled path', compose({ db1: { volumes: ['./db1:/var/lib/casandra'] } }), 'mounted at `/var/lib/casandra`'],
-  ['only the commit log', compose({ db1: { volumes: ['log:/var/lib/cassandra/commitlog'] } }), 'is on no volume'],
+  [
+    'only the commit log',
+    compose({ db1: { volumes: ['log:/var/lib/cassandra/commitlog'] } }),
+    'is not on a persistent volume',
+  ],
   ['volume for backups', compose({ db1: { volumes: ['copies:/backup/cassandra'] } })],
   ['emptyDir', manifest({ container: mountData('/var/lib/cassandra'), pod: emptyDir }), 'emptyDir'],
   [

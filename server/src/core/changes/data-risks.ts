@@ -44,7 +44,7 @@ function describeGroup(risks: readonly DataRisk[]): string {
   const datacenters = [...new Set(risks.flatMap(risk => risk.datacenter ?? risk.access?.datacenter ?? []))]
   const where = msg` in ${datacenters}`
   const from = access && isLocalLevel(access.level) && where
-  const assumption = access?.origin === 'assumed' && ' (assumed consistency level)'
+  const assumption = access?.origin === 'assumed' && ' (assumed by Foretell)'
   const level = msg`${access?.level}${assumption}${from}`
   switch (kind) {
     case 'data-lost':

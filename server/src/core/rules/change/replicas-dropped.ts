@@ -119,12 +119,12 @@ function describeDrop(pair: BeforeAfter<Keyspace>, oldRf: number, newRf: number)
   const risks = listReplicationRisks(pair).filter(({ kind }) => kind === 'writes-lost' || kind === 'stale-read')
   const { name, cluster } = pair.after
   return joinSentences(
+    getTolerance(newRf) < getTolerance(oldRf) &&
+      `A quorum will tolerate ${pluralize(getTolerance(newRf), 'replica')} down instead of ${getTolerance(oldRf)}.`,
     describeDataRisks(risks)[0] ?? 'Some writes may exist only on the replicas that are removed.',
     `Before this change, run ${code(`nodetool repair --full ${name}`)} on each node.`,
     cluster?.nodes.every(isOperatorManaged)
       ? 'After the change, free the disk space with a cleanup CassandraTask.'
       : `After the change, run ${code(`nodetool cleanup ${name}`)} to free disk space.`,
-    getTolerance(newRf) < getTolerance(oldRf) &&
-      `A quorum will tolerate ${pluralize(getTolerance(newRf), 'replica')} down instead of ${getTolerance(oldRf)}.`,
   )
 }

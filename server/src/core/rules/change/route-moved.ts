@@ -28,12 +28,12 @@ export default defineRule({
     'the range immediately, because a range belongs to only one peer. WireGuard then drops replies that still ' +
     'arrive through the old peer.',
   remedy: joinParagraphs(
-    'To move a range in the WireGuard file of host A:',
+    'To move a range from peer B to peer C in the WireGuard file of host A:',
     numberedList(
-      'Configure the new peer to forward traffic to the AllowedIPs range.',
-      "In the new peer's own file, make sure that AllowedIPs includes the addresses of host A.",
-      'On host A, move the range to the new peer.',
-      "Remove the old peer's route to the range, if nothing else uses that route.",
+      'On C, enable forwarding to the range.',
+      'On C, make sure that AllowedIPs includes the addresses of A.',
+      'On A, move the range from B to C.',
+      'On B, remove the route to the range if nothing else uses that route.',
     ),
   ),
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],

@@ -17,7 +17,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'production',
-  title: 'schema edit that never reaches a running cluster',
+  title: 'CQL file edit that has no effect on a running cluster',
   description: joinParagraphs(
     'Reports a schema edit that a running cluster will never apply:',
     bulletList(
@@ -34,7 +34,7 @@ export default defineRule({
       'many fail if its checksum changes.',
   ),
   remedy: joinSentences(
-    'Put the change in a new migration, as an ALTER statement.',
+    'Write the change as an ALTER statement in a new CQL migration file.',
     'To change a primary key, clustering order or column type, create a new table or column and copy the data.',
   ),
   sources: ['Cassandra: CreateTableStatement.ifNotExists'],
@@ -105,7 +105,7 @@ function describeSkippedChange(change: SchemaChange, hasOthers: boolean): string
   // A plain CREATE outside the migrations cannot be run again, so it is read as a record of the intended schema.
   if (!conditional && !isMigration) return undefined
   return joinSentences(
-    `This edit of ${describeSchemaObject(change)} will never reach a running cluster,`,
+    `This edit of ${describeSchemaObject(change)} will have no effect on a running cluster,`,
     conditional
       ? 'because `CREATE … IF NOT EXISTS` does nothing if the object exists.'
       : 'because the CREATE statement has already been run.',

@@ -22,13 +22,13 @@ export default defineRule({
   title: 'seed list with every seed replaced',
   description: joinParagraphs(
     'Reports an edit that replaces every seed in the seed list of a node.',
-    'For Cassandra 5.0 and earlier, also reports a new seed list in which no address belongs to a node in your ' +
-      'files. In a one-node cluster, that is an error, because the node will not start.',
+    'In Cassandra 5.0 and earlier, the rule also reports a new seed list if none of its addresses matches a node in ' +
+      'your files. In a one-node cluster, this second case is an error: the node will not start.',
   ),
   rationale: joinParagraphs(
     'A node may fail to start if its new seeds are down or have not joined the cluster yet. Up to Cassandra 5.0, a ' +
-      'node that is not a seed needs a response from another node at every start.',
-    'In Cassandra 6.0, a restarted node reads the ring from its own metadata log instead.',
+      'non-seed node starts only if it reaches a seed or a node that it already knows.',
+    'In Cassandra 6.0, a node that has already joined can restart without a seed.',
   ),
   remedy: joinParagraphs(
     numberedList(
@@ -109,8 +109,8 @@ const descriptions = {
     'After an outage, it cannot be the first node to start. Add a running node to the seed list.',
   ),
   'all-replaced': joinSentences(
-    'will have only new seeds. If they are down when it restarts,',
-    'it can find the cluster only through nodes that it already knows. Replace the seeds one at a time.',
+    'will keep none of its old seeds. If the new seeds are down during a restart,',
+    'the node can find the cluster only through nodes that it already knows. Replace the seeds one at a time.',
   ),
 }
 

@@ -70,14 +70,14 @@ spec:
       const name = pair.after.deployed?.container?.statefulSet?.name.value
       if (!field || name === undefined || reported.has(name)) continue
       reported.add(name)
-      const recreate = code(`kubectl delete statefulset ${name} --cascade=orphan`)
+      const recreate = `${code(`kubectl delete statefulset ${name} --cascade=orphan`)} (the pods keep running)`
       yield {
         span: field.span,
         message: joinSentences(
           `Kubernetes will reject this edit of StatefulSet ${name}, because ${code(field.key)} cannot be changed.`,
           field.key.endsWith('.requests.storage')
             ? `To grow the volumes, edit each PersistentVolumeClaim. Then run ${recreate} and apply this file.`
-            : `Restore the old value. If the StatefulSet must change, run ${recreate} and apply this file.`,
+            : `Either restore the old value, or run ${recreate} and apply the edited file.`,
           field.key.startsWith('volumeClaimTemplates') &&
             'Editing `volumeClaimTemplates` does not change existing volumes.',
         ),

@@ -21,7 +21,7 @@ export default defineRule({
     'During a rolling restart, nodes may not reach each other. Restarted nodes listen on the new port, but the ' +
       'others still connect to the old port:',
     bulletList(
-      'Cassandra 3.x: a node connects to every other node on its own storage_port.',
+      'Cassandra 3.x: a node assumes that all other nodes use the same storage_port as it does.',
       'Cassandra 4.0 and later: a node uses the old port until it learns the new port through gossip.',
     ),
   ),
@@ -63,10 +63,11 @@ storage_port: 7000
         span: getSettingSpan(after, 'storage_port'),
         message: joinSentences(
           `${describeNodeCapitalized(after)} will listen on port ${newPort} after its restart.`,
-          `In a rolling restart, other nodes will still use port ${oldPort},`,
+          `Other nodes will still use port ${oldPort},`,
           isCertainlyBefore(after.version, '4.0')
-            ? 'so the cluster will be split until the last node restarts. Instead, stop all nodes, then start them.'
-            : 'so they may not reach it. Instead, add the new port to the seed lists, stop all nodes, then start them.',
+            ? 'so the cluster will be split until the last node restarts. Do not use a rolling restart.'
+            : 'so they may not reach this node. Do not use a rolling restart. Add the new port to the seed lists.',
+          'Stop all nodes, then start them.',
         ),
         entities: [nodeSettingEntity(after, 'storage_port')],
         relatedEntities: [after],

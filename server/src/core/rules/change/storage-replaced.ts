@@ -26,8 +26,8 @@ export default defineRule({
       'The mount path of a volume changes.',
       'The Compose project or the StatefulSet is renamed.',
     ),
-    'The finding is an error if the node loses data files that were on a persistent volume. It is a warning in all ' +
-      'other cases, and always for a single development node.',
+    'The finding is an error if a node in a multi-node cluster loses data files that were on a persistent volume. ' +
+      'All other cases are warnings.',
   ),
   rationale: joinParagraphs(
     'The node will not find its files, because Docker and Kubernetes do not copy them to a new volume.',

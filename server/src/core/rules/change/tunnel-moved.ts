@@ -19,13 +19,12 @@ export default defineRule({
   versions: 'all',
   title: 'changed WireGuard listen port',
   description:
-    'Reports an edit that changes ListenPort on a WireGuard host, and also the matching Endpoint on one of its ' +
-    'peers. The edit is correct, but it interrupts the tunnel.',
+    'Reports an edit that changes both the ListenPort of a WireGuard host and the matching Endpoint on a peer. ' +
+    'The new values match, but applying them interrupts the tunnel.',
   rationale: joinParagraphs(
-    'After you reload WireGuard on one host, the tunnel is down until you reload it on the other host. During that ' +
-      'time, the peer sends packets to the wrong port.',
-    'To shorten the outage, first reload the host whose port changes. If that host has PersistentKeepalive set, its ' +
-      'next keepalive tells the peer the new port.',
+    'When you reload WireGuard on host A with a new port, its tunnel to host B goes down. B sends packets to the ' +
+      'old port until you reload B too.',
+    'To shorten the outage, reload A first. If A has PersistentKeepalive set, its next keepalive tells B the new port.',
   ),
   remedy: joinParagraphs(
     numberedList(
@@ -85,10 +84,10 @@ PersistentKeepalive = 25
           `Host ${name} will listen on port ${newPort} instead of ${oldPort}, which interrupts its tunnels.`,
           `First open the new port in the firewall, and reload WireGuard on ${name}.`,
           'Then update Endpoint on each peer, and reload WireGuard there.',
-          'Each tunnel is down between the two reloads,',
+          'Each tunnel stays down until you reload the peer.',
           keepalive > 0
-            ? `but for at most ${keepalive} s if ${name} sends keepalives through it.`
-            : `or until ${name} sends a packet through it.`,
+            ? `If ${name} sends keepalives to that peer, the tunnel recovers within ${keepalive} s.`
+            : `It recovers earlier if ${name} sends a packet to that peer.`,
         ),
         entities: [hostEntity(after)],
       }

@@ -78,8 +78,9 @@ datastax-java-driver {
         span: locateSetting(client, consistency, client.keyspace),
         effect: 'informs',
         message: joinSentences(
-          `${name} uses ${consistency.value}, but its lightweight transactions (if any) use the default SERIAL.`,
-          msg`In keyspace ${code(keyspace)}, they need a majority of all replicas across datacenters ${datacenters}.`,
+          `${name} uses ${consistency.value}, but its serial consistency is SERIAL (the default).`,
+          `Any lightweight transaction in keyspace ${code(keyspace)} therefore needs`,
+          msg`a majority of all replicas across datacenters ${datacenters}.`,
           'If each row is always updated from the same datacenter, set `serial-consistency` to LOCAL_SERIAL.',
         ),
       }

@@ -35,8 +35,8 @@ export default defineRule({
       'At LOCAL_ONE and LOCAL_QUORUM, it also needs `allow-for-local-consistency-levels`.',
     ),
     joinSentences(
-      'In an execution profile, these two options work only if the profile also changes',
-      'at least one setting under `basic.load-balancing-policy`.',
+      'The driver ignores both failover options in an execution profile,',
+      'unless that profile also changes a setting under `basic.load-balancing-policy`.',
     ),
   ),
   remedy: joinParagraphs(
@@ -148,7 +148,7 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
   const [local, second] = listLocalDatacenters(cluster, client, profile)
   if (policy === 'custom' || local === undefined || second !== undefined) return
   if (maxNodes.kind !== 'known' || allowsLocalLevels.kind !== 'known' || consistency.kind !== 'known') return
-  const outage = `Its requests will fail while datacenter ${local} is down.`
+  const outage = `Requests will fail while datacenter ${local} is down.`
   const basis = [maxNodes, allowsLocalLevels, consistency]
   const misplaced = [...client.options].find(
     ([option]) => /\bmax-?nodes-?per-?remote-?dc$/.test(option) && !option.endsWith(driverOptions.maxRemoteNodes),
@@ -177,11 +177,10 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
       effect: consistency.span ? 'breaks-later' : 'informs',
       basis,
       message: joinSentences(
-        `${name} will not fail over.`,
+        `${name} has datacenter failover enabled,`,
+        `but the driver will not fail over at ${consistency.value}${consistency.span ? '' : ' (the default)'}.`,
         outage,
-        `It uses ${consistency.value}${consistency.span ? '' : ' (the default)'},`,
-        'and the driver does not fail over at this consistency level unless you allow it.',
-        'Set `allow-for-local-consistency-levels = true` if the application can tolerate stale reads after a failover.',
+        'If stale reads after a failover are acceptable, set `allow-for-local-consistency-levels = true`.',
       ),
     }
 }

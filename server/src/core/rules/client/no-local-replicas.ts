@@ -19,8 +19,8 @@ export default defineRule({
   rationale: joinParagraphs(
     joinSentences(
       "Requests at LOCAL_ONE and LOCAL_QUORUM always fail, because they need replicas in the client's datacenter.",
-      'Enabling failover does not help.',
-      'The driver tries only twice, and both attempts go to local nodes.',
+      'Driver failover does not help.',
+      'The driver tries two local nodes, and gives up before it tries a remote node.',
     ),
     'At other consistency levels, every request waits for replicas in another datacenter.',
   ),

@@ -32,7 +32,7 @@ export default defineRule({
     ),
   ),
   remedy: joinParagraphs(
-    'To prevent stale reads after an outage:',
+    'When the local datacenter comes back, keep clients away until its nodes are up to date:',
     numberedList(
       joinSentences(
         'Start the nodes that were down with `-Dcassandra.start_native_transport=false`.',
@@ -43,7 +43,7 @@ export default defineRule({
       'Run `nodetool enablebinary` on these nodes to let clients connect.',
     ),
     joinSentences(
-      'Reads may still be stale during the failover itself.',
+      'Reads may still be stale while clients use the remote datacenter.',
       "To disable failover, remove `allow-for-local-consistency-levels` from the driver's configuration.",
     ),
   ),

@@ -26,7 +26,7 @@ export default defineRule({
   description: joinParagraphs(
     joinSentences(
       'Reports a client whose request timeout is below the minimum latency of a request to another datacenter.',
-      'The rule may also report a timeout below twice that latency, because the margin is too small.',
+      'If the client sets both its timeout and its consistency level, the rule requires at least twice that latency.',
     ),
     'Foretell computes the minimum latency from the round-trip times under `network.links` in foretell.yaml.',
   ),
@@ -98,7 +98,7 @@ spring:
     request:
       consistency: local_quorum
       timeout: 100ms
-#              ^^^^^ info[client/timeout-too-short]: lightweight transactions
+#              ^^^^^ info[client/timeout-too-short]: Lightweight transactions
 `,
   ],
   valid: `
@@ -149,9 +149,9 @@ function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubjec
     effect: selectEffect({ isDefault: !isConfigured, isTotal: isCertain }),
     basis: [timeout, level],
     message: joinSentences(
-      `${name} has a timeout of ${formatDuration(timeout.value)}, but`,
-      isPlain ? describeRequests(consistency.value) : `lightweight transactions at ${serialLevel}`,
-      `from datacenter ${clientDatacenter} take at least ${formatDuration(millis)} on the network alone.`,
+      `${name} has a timeout of ${formatDuration(timeout.value)}.`,
+      isPlain ? describeRequests(consistency.value) : `Lightweight transactions at ${serialLevel}`,
+      `from datacenter ${clientDatacenter} need at least ${formatDuration(millis)} of network time.`,
       describeEffect(isCertain, isPlain),
       `Raise the timeout to at least ${formatDuration(millis * 2)}.`,
     ),
@@ -162,6 +162,6 @@ const describeRequests = (level: ConsistencyLevel): string => `${level} ${isSeri
 
 /** A lightweight transaction whose condition is not met needs fewer round trips. */
 function describeEffect(isCertain: boolean, isPlain: boolean): string {
-  if (!isCertain) return 'A small delay will make them time out.'
+  if (!isCertain) return 'A small extra delay will make them time out.'
   return isPlain ? 'They will always time out.' : 'Every transaction whose IF condition is true will time out.'
 }

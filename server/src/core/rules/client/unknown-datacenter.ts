@@ -27,7 +27,8 @@ export default defineRule({
   rationale: joinParagraphs(
     joinSentences(
       'If `local-datacenter` matches no datacenter, the session opens, but every request fails.',
-      'With failover enabled, the driver instead treats all nodes as remote, and uses only a few of them.',
+      'If `dc-failover` is enabled in the driver, requests can still succeed.',
+      'However, the driver then treats all nodes as remote and uses only a few of them.',
     ),
     joinSentences(
       'A common mistake is to copy `datacenter1` from an example.',
@@ -117,9 +118,13 @@ function* checkLocalDatacenter({ cluster, client, profile, name }: ProfileSubjec
     effect: failsOver || !isComplete ? 'breaks-later' : 'never-works',
     basis: [localDatacenter],
     message: joinSentences(
-      `${name} has the local datacenter ${code(value)}, but no node${isComplete ? '' : ' in these files'} is in it.`,
+      `${name} uses the local datacenter ${code(value)},`,
+      `but no datacenter${isComplete ? '' : ' in these files'} has that name.`,
       sameLetters !== undefined &&
-        `The name must match exactly, ${value === value.trim() ? 'including its case' : 'without spaces around it'}.`,
+        joinSentences(
+          `The name must match ${code(sameLetters)} exactly,`,
+          value === value.trim() ? 'including its case.' : 'without spaces around it.',
+        ),
       failsOver
         ? 'The driver will treat all nodes as remote and use only a few of them.'
         : 'Every request will fail with "No node was available to execute the query".',

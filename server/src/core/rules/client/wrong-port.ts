@@ -33,8 +33,8 @@ export default defineRule({
       'Port 7000 is for traffic between nodes, and 7199 is for JMX.',
     ),
     joinSentences(
-      'A contact point without a port is ignored in application.conf.',
-      'In Spring Boot properties, it gets the port from `spring.cassandra.port`.',
+      'In application.conf, the driver ignores a contact point that has no port.',
+      'In Spring Boot properties, a contact point without a port uses `spring.cassandra.port`.',
     ),
   ),
   remedy: "Set each contact point to `host:port`, with the node's `rpc_address` and `native_transport_port`.",
@@ -60,7 +60,7 @@ spring:
 #- app/application.conf
 datastax-java-driver {
   basic.contact-points = ["10.20.1.11:9042", "10.20.1.12"]
-#                                             ^^^^^^^^^^ 💡 warning[client/wrong-port]: no port
+#                                             ^^^^^^^^^^ 💡 warning[client/wrong-port]: without a port
   basic.load-balancing-policy.local-datacenter = dc1
 }
 `,
@@ -130,7 +130,10 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
             msg`${name} contacts [node|nodes] ${nodes} on ${isDefault && 'the default '}port`,
             msg`${port.value}${purpose && `, which is for ${purpose}`}.`,
           )
-        : msg`${name} has no port for [node|nodes] ${nodes}, so the driver will ignore [this|these] contact point[|s].`,
+        : joinSentences(
+            msg`${name} lists [node|nodes] ${nodes} as [a contact point|contact points] without a port.`,
+            'The driver ignores contact points that are not `host:port`.',
+          ),
       isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
       `Use port ${first.expected} (native_transport_port).`,
     ),

@@ -79,7 +79,8 @@ workloads:
         message: joinSentences(
           msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${code(keyspace)}`,
           msg`may miss the latest ${use.level} writes.`,
-          'To avoid more stale reads, move clients back only after all hints are delivered.',
+          'The same can happen when clients return to their original datacenter.',
+          'Move them back only after all hints are delivered.',
           'If the outage was longer than the hint window, also run a repair first.',
         ),
         entities: [keyspace],

@@ -30,13 +30,10 @@ export default defineRule({
   versions: 'all',
   title: 'default TTL beyond the maximum expiration date',
   description: joinParagraphs(
+    `Reports a \`default_time_to_live\` that is so long that writes will start to fail before ${firstDistantYear}.`,
     joinSentences(
-      'Reports a `default_time_to_live` that is so long that writes will fail.',
-      'Some clusters cannot store data that expires after 2038-01-19.',
-    ),
-    joinSentences(
-      `The rule applies only if the failures start before ${firstDistantYear}.`,
-      'For example, with a TTL of 10 years, they start in January 2028.',
+      'In versions before 5.0, and in `CASSANDRA_4` compatibility mode, data cannot expire after 2038-01-19.',
+      'With a TTL of 10 years, writes therefore start to fail in January 2028.',
     ),
   ),
   rationale: joinParagraphs(

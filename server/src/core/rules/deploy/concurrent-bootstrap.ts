@@ -23,7 +23,7 @@ export default defineRule({
       'Reports two or more non-seed containers that start without waiting for each other.',
       'The rule applies only before Cassandra 6.0.',
     ),
-    'It skips a container that has an init container, or whose command may wait for another node.',
+    'The rule skips a container that has an init container, or whose start command seems to wait for another node.',
   ),
   rationale: joinParagraphs(
     joinSentences(

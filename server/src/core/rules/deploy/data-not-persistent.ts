@@ -44,9 +44,8 @@ export default defineRule({
     ),
     bulletList(
       joinSentences(
-        'If your data is already on a volume at /var/lib/cassandra/data, keep that mount.',
-        'Cassandra would not find the data at another path.',
-        'Add a second volume for the commit log.',
+        'If /var/lib/cassandra/data is already on a volume, mount the new volume at /var/lib/cassandra/commitlog.',
+        'Do not change the existing mount, or Cassandra will not find the data.',
       ),
       'Otherwise, mount the volume at /var/lib/cassandra (official image) or /bitnami/cassandra (Bitnami image).',
     ),
@@ -75,7 +74,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: db
-#       ^^ info[deploy/data-not-persistent]: no volume
+#       ^^ info[deploy/data-not-persistent]: not on a persistent volume
 spec:
   serviceName: db
   replicas: 2
@@ -137,7 +136,7 @@ function hasKnownStorage(node: Node, { volumes, mayHaveMoreVolumes }: ContainerF
   )
 }
 
-const copyFirst = 'If the node is running, copy its data out first, because the fix replaces the container.'
+const copyFirst = 'If the node is running, copy its data out first, because changing a mount replaces the container.'
 
 function checkData(
   node: Node,
@@ -172,7 +171,8 @@ function checkData(
     ...(commitLog ? {} : { appliesTo: 'production' }),
     message: joinSentences(
       loss,
-      msg`The directory ${code(data.directory)} is on ${data.volume ? describeStorage(data) : 'no volume'}.`,
+      msg`The directory ${code(data.directory)} is`,
+      data.volume ? `on ${describeStorage(data)}.` : 'not on a persistent volume.',
       copyFirst,
       isChartValue
         ? 'Then set `persistence.enabled` to `true`.'
