@@ -74,7 +74,7 @@ describe('simulate', () => {
         racks: { sets: [['dc1/r1']] },
       })
     expect((await findCutSets('scan')).nodes.size).toBe(0)
-    expect((await run(files, 'check --select live')).output).not.toContain('fail now')
+    expect((await run(files, 'check --select live')).output).not.toMatch(/are\s+failing|fail\s+now/)
   })
 
   test('ownership that does not add up shows that a joining node replaces a dead one', async () => {

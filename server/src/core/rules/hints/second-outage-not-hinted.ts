@@ -18,19 +18,22 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
-  title: 'no hints for a second outage',
+  title: 'no hints stored when the same node goes down again',
   description: joinParagraphs(
     joinSentences(
-      'Reports a datacenter that may miss writes if it goes down again soon after an outage.',
-      'The risk exists only until the hints from the first outage are delivered.',
+      'Reports a datacenter that may get no new hints if it goes down again before its earlier hints are delivered.',
+      'The cause is `hint_window_persistent_enabled: true`.',
     ),
     'Foretell estimates the delivery time from `longestOutage` and the write load in foretell.yaml.',
   ),
   rationale: joinParagraphs(
-    'A node that goes down a second time may miss writes until it is repaired. No error is logged.',
     joinSentences(
-      'With `hint_window_persistent_enabled: true`, a coordinator checks its oldest undelivered hint for the node.',
-      'If that hint is older than max_hint_window, the coordinator stores no new hints for the node.',
+      'If a node goes down again before it has all hints from its first outage, it may miss writes until a repair.',
+      'No error is logged.',
+    ),
+    joinSentences(
+      'With `hint_window_persistent_enabled: true`, a coordinator stores no new hints for a node',
+      'whose oldest undelivered hint is older than max_hint_window.',
     ),
   ),
   remedy: joinSentences(
@@ -79,10 +82,10 @@ longestOutage: 2h
     yield {
       span: outage.span,
       message: joinSentences(
-        `Datacenter ${datacenter} may miss writes in a second outage.`,
-        `If the first outage lasts ${formatDuration(outage.value)} (longestOutage),`,
-        `some hints are still undelivered ${gapStart} after it began.`,
-        'They are then older than max_hint_window, and block new hints.',
+        `Datacenter ${datacenter} may miss writes if it goes down twice.`,
+        'Cassandra stores no new hints while undelivered hints are older than max_hint_window.',
+        `This will happen ${gapStart} after the start of an outage of ${formatDuration(outage.value)}`,
+        '(`longestOutage` in foretell.yaml).',
         `Run a repair if ${datacenter} goes down again before all hints are delivered.`,
       ),
       entities: [cluster],

@@ -17,7 +17,7 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'hint delivery that takes longer than the outage',
   description: joinSentences(
-    'Reports a cluster that needs more time to deliver its hints than the datacenter outage lasted.',
+    'Reports a cluster where hint delivery after a datacenter outage would take longer than the outage itself.',
     'Foretell estimates this from `longestOutage` and the write load in foretell.yaml.',
   ),
   rationale: joinParagraphs(

@@ -56,7 +56,8 @@ cluster_name: Prod
           message: joinSentences(
             msg`Node ${node} has cluster_name "${group.value}", but the other nodes have "${majority.value}".`,
             msg`They will ignore its gossip, so ${node} will never join the cluster.`,
-            msg`If ${node} is new, give it the same name. If it has data, first find out which cluster it belongs to.`,
+            msg`If ${node} has never started, give it the same name.`,
+            'If it has data, first find out which cluster it belongs to.',
           ),
           related: reference.span ? [{ span: reference.span, message: `cluster_name "${majority.value}"` }] : [],
           entities: [nodeSettingEntity(node, 'cluster_name')],
@@ -65,7 +66,7 @@ cluster_name: Prod
             span && reference.span
               ? [
                   {
-                    title: `Set cluster_name to ${getSpanText(reference.span)} (only if ${node.name} is new)`,
+                    title: msg`Set cluster_name to ${getSpanText(reference.span)} (only if ${node} has never started)`,
                     safe: false,
                     edits: [{ span, newText: getSpanText(reference.span) }],
                   },

@@ -148,13 +148,13 @@ function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Vio
     span: limit.span,
     appliesTo: limit.value <= smallLimitBytes ? 'all' : 'production',
     message: joinSentences(
-      `No heap size is set for node ${node.name}, so Cassandra calculates one from the host memory,`,
-      `not from the container limit of ${formatBytes(limit.value)}.`,
-      `The heap will reach that limit on a host with ${formatBytes(limit.value / share)} or more,`,
-      'and the container will be killed.',
-      `Set MAX_HEAP_SIZE to at most ${formatBytes(limit.value / 2)}.`,
+      `Node ${node.name} has no heap size set.`,
+      `Cassandra sizes the heap from the host memory and ignores the ${formatBytes(limit.value)} container limit.`,
+      `The container will be killed on a host with ${formatBytes(limit.value / share)} or more,`,
+      `where the heap is at least ${formatBytes(limit.value)}.`,
+      `Set MAX_HEAP_SIZE to ${formatBytes(limit.value / 2)} or less.`,
       !isVersionCertainlySince(node.version, '5.0') &&
-        'Before Cassandra 5.0, also set HEAP_NEWSIZE to a quarter of MAX_HEAP_SIZE.',
+        'In versions before 5.0, also set HEAP_NEWSIZE to a quarter of MAX_HEAP_SIZE.',
     ),
     entities: [node],
   }

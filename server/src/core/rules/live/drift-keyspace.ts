@@ -14,7 +14,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'keyspace that differs from the running cluster',
+  title: 'keyspace that differs between your CQL files and the running cluster',
   description: joinParagraphs(
     joinSentences(
       'Reports a keyspace whose replication in your CQL files differs from output that you saved',

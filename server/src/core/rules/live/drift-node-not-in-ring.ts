@@ -25,7 +25,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'The fix depends on the node:',
     bulletList(
-      'If it was removed, delete its configuration files.',
+      'If it was removed, delete its configuration files from this project.',
       'If it is about to join, give it `state: new` in foretell.yaml.',
       'If it is running, compare `nodetool status` on this node and on the other nodes.',
     ),
@@ -71,7 +71,8 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         message: joinSentences(
           msg`Node ${node} is not a member of the running cluster, so it holds no replicas.`,
           isSeed && 'It is listed as a seed, so it would join without receiving its share of the data.',
-          'If it was removed, delete its files. If it is about to join, give it `state: new` in foretell.yaml.',
+          'If it was removed, delete its configuration files from this project.',
+          'If it is about to join, give it `state: new` in foretell.yaml.',
         ),
         entities: [node],
       }

@@ -205,9 +205,8 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
     yield report(
       'AllowedIPs',
       joinSentences(
-        `The next restart of interface ${iface.interfaceName} on ${iface.host.name}`,
-        `will change the AllowedIPs of ${describePeer(peer)}.`,
-        difference,
+        `This file and ${describeInterface(iface)} have different AllowedIPs for ${describePeer(peer)}.`,
+        `The next restart of ${iface.interfaceName} will ${difference}.`,
       ),
       running.allowedIps.span,
       running.allowedIps.value.join(', '),
@@ -249,10 +248,10 @@ function comparePrefixes({ section, prefixes }: MeshPeer, { allowedIps }: WireGu
   const declared = prefixes.flatMap(({ prefix, isOverridden }) => (isOverridden ? [] : formatIpPrefix(prefix)))
   const [missing, extra] = [subtract(declared, running), subtract(running, declared)]
   const parts = [
-    ...(extra.length > 0 ? [`It will remove ${formatPrefixes(extra)}, which this file does not give that peer.`] : []),
-    ...(missing.length > 0 ? [`It will add ${formatPrefixes(missing)}, which only this file gives that peer.`] : []),
+    ...(extra.length > 0 ? [`remove ${formatPrefixes(extra)}`] : []),
+    ...(missing.length > 0 ? [`add ${formatPrefixes(missing)}`] : []),
   ]
-  return parts.length > 0 ? parts.join(' ') : undefined
+  return parts.length > 0 ? parts.join(' and ') : undefined
 }
 
 const formatPrefixes = (prefixes: readonly string[]) => code(formatTruncatedList(prefixes, 4))

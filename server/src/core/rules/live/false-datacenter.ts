@@ -14,20 +14,19 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'wrong datacenter for a down node in nodetool status',
+  title: 'down node that nodetool status shows in the wrong datacenter',
   description: joinParagraphs(
     joinSentences(
       'Reports a down node that appears in the wrong datacenter (typically `UNKNOWN_DC` or `DC1`)',
       'in your saved `nodetool status` output.',
     ),
-    'The rule checks only down nodes that have `?` in the Load column.',
+    'The rule checks only down nodes for which nodetool has no gossip data (`?` in the Load column).',
   ),
   rationale: joinParagraphs(
     'The node where you ran nodetool sends requests to the wrong replicas until the down nodes are up again.',
     joinSentences(
-      'After a restart of the whole cluster, gossip has no datacenter for nodes that are still down.',
-      'GossipingPropertyFileSnitch then uses the default datacenter from an old cassandra-topology.properties,',
-      'if that file exists.',
+      'After a restart of the whole cluster, it does not know the datacenter of nodes that are still down.',
+      'If an old cassandra-topology.properties exists, GossipingPropertyFileSnitch uses its `default=` line instead.',
     ),
   ),
   remedy: joinParagraphs(
@@ -66,12 +65,11 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
       yield {
         span: group[0]!.datacenter.span,
         message: joinSentences(
-          msg`Nodetool lists the down [node|nodes] ${members} in datacenter ${name}, but [it is|they are]`,
-          'probably in another datacenter.',
+          msg`Nodetool shows the down [node|nodes] ${members} in datacenter ${name}, which is probably wrong.`,
           'The node where you ran nodetool may send requests to the wrong replicas.',
-          'Start each down node.',
+          'Start each down node, so that it announces its real datacenter.',
           'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties,',
-          'because the wrong name may come from that file.',
+          `because ${name} may come from that file.`,
         ),
         entities: [members[0]!],
         // The nodes are missing from their real datacenters, which are unknown.

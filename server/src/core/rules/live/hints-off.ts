@@ -19,8 +19,8 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'A replica that is down misses the writes that this node coordinates, even during a restart.',
-      'Without hints, only a repair restores those writes.',
+      'If another replica is down, even for a short restart, it misses the writes that this node coordinates.',
+      'Without hints, only a repair restores them.',
     ),
     'Operators often run `nodetool disablehandoff` during an incident and forget to undo it.',
   ),

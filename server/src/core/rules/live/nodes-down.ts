@@ -62,7 +62,7 @@ Datacenter: dc1
 --  Address    Load      Tokens  Owns (effective)  Host ID                               Rack
 UN  10.1.0.11  1.21 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000001  r1
 DN  10.1.0.12  1.19 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000002  r2
-#^ error[live/nodes-down]: fail now
+#^ error[live/nodes-down]: are failing
 DN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000003  r3
 `,
     `
@@ -118,13 +118,13 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
         down.length === 1 && isReplacement
           ? `Node ${first.name} is still replacing ${describeDeadNode(first)}, so it serves no reads.`
           : msg`[Node|Nodes] ${down} [is|are] down according to saved nodetool output.`,
-        failing.length > 0 && `For some or all data, ${describeRequests(failing)} fail now.`,
+        failing.length > 0 && `Right now, ${describeRequests(failing)} are failing for some or all data.`,
         uncertain.length > 0 && `Depending on the tokens, ${describeRequests(uncertain)} may fail now.`,
         critical.length > 0 &&
-          `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} would then be at risk.`,
+          `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} could then fail.`,
         !isKnown && 'Restarting another node may make data unavailable.',
         !isReplacement &&
-          `Start ${down.length === 1 ? 'the' : 'each'} down node, or replace it if it has been down for longer than gc_grace_seconds.`,
+          `If ${down.length === 1 ? first.name : 'a node'} has been down for longer than gc_grace_seconds, replace it. Otherwise, start it.`,
       ),
       entities: [first.declared!],
       relatedEntities: down.map(node => node.declared!),

@@ -65,8 +65,8 @@ Cluster Information:
         message: joinSentences(
           msg`[Node|Nodes] ${nodes} [has|have] a different schema version than ${majority.map(({ node }) => node)}.`,
           'Requests for recently changed tables may fail.',
-          !hasAllVersions && 'If an upgrade is in progress, different schema versions are normal.',
-          'Make no schema changes until `nodetool describecluster` shows a single version.',
+          'Do not change the schema until `nodetool describecluster` shows one version.',
+          !hasAllVersions && 'During an upgrade, the difference is expected, but you must still wait.',
         ),
         entities: [cluster],
         relatedEntities: nodes,

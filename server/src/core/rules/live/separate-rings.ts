@@ -15,7 +15,7 @@ export default defineRule({
       'Reports nodes that run as separate clusters, although your configuration files describe one cluster.',
       'The rule compares the node lists in nodetool output that you saved from different nodes.',
     ),
-    'Without configuration files, the rule finds a separate cluster only if it has a single node.',
+    'Without configuration files, the rule finds only one case: a single node that forms its own cluster.',
   ),
   rationale: joinSentences(
     'Clients of the separate node read and write data that the other nodes never see.',
@@ -67,9 +67,10 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
     yield {
       span: first.views[0]?.record.address?.span ?? first.span,
       message: joinSentences(
-        msg`[Node|Nodes] ${separated.map(({ address }) => address!)} [is|are] not in the same ring as ${members}.`,
-        'The rings are separate clusters with separate data.',
-        'If both have accepted writes, keep them apart and follow `foretell explain live/separate-rings`.',
+        msg`[Node|Nodes] ${separated.map(({ address }) => address!)} [is|are] in one cluster,`,
+        msg`and ${members} [is|are] in another, with separate data.`,
+        'If both clusters have accepted writes, do not join them;',
+        'run `foretell explain live/separate-rings` for the steps.',
         'If one is empty and should join the other, check the seeds and the network.',
       ),
       entities: [cluster],

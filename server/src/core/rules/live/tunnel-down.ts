@@ -25,8 +25,8 @@ export default defineRule({
     'An outage may take about 4 minutes to show in `wg show`, so the rule may miss a recent one.',
   ),
   rationale: joinSentences(
-    'The tunnel carries no traffic, because a WireGuard session expires 3 minutes after its handshake.',
-    'With a keepalive, a working tunnel always makes a new handshake before then.',
+    'The tunnel carries no traffic, because its last handshake is more than 3 minutes old and the session has expired.',
+    'A working tunnel with a keepalive renews its session in time.',
   ),
   remedy: 'Check that the peer is running, and that its endpoint and UDP port are reachable.',
   sources: ['wireguard-go: device/constants.go, RejectAfterTime', 'Measured with three hosts: one cut off, one idle'],

@@ -20,10 +20,10 @@ export default defineRule({
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinParagraphs(
     joinSentences(
-      'Reports an Endpoint that is probably unreachable:',
+      'Reports a peer whose Endpoint is probably unreachable:',
       'a private address in another datacenter, or the address of a container bridge.',
     ),
-    'The rule applies only if another WireGuard file has a public Endpoint for that peer.',
+    'The rule applies only if another host uses a public Endpoint for the same peer.',
   ),
   rationale: joinParagraphs(
     joinSentences(
@@ -85,8 +85,11 @@ PersistentKeepalive = 25
           message: joinSentences(
             isContainerBridge(endpoint.address!)
               ? msg`${address} is usually a container bridge, so host ${local} will reach itself, not host ${remote}.`
-              : msg`Host ${local} probably cannot reach ${address}, a private address in the datacenter of ${remote}.`,
-            msg`Set Endpoint to the public address of ${remote}.`,
+              : joinSentences(
+                  msg`Host ${local} probably cannot reach ${remote},`,
+                  msg`because its Endpoint for ${remote} (${address}) is a private address in another datacenter.`,
+                ),
+            msg`On ${local}, set Endpoint to the public address of ${remote}.`,
             msg`Host ${otherHost} already uses ${code(getSpanText(alternative.endpoint!.span))} for ${remote}.`,
           ),
           related: [

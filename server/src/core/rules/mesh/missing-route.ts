@@ -50,10 +50,10 @@ export default defineRule({
   versions: 'all',
   title: 'AllowedIPs entry without a route in systemd-networkd or netplan',
   description: joinParagraphs(
-    'Reports an AllowedIPs entry in a .netdev or netplan file if the host has no route for it into the tunnel.',
+    'Reports an AllowedIPs entry in a .netdev or netplan file if no route sends its traffic into the tunnel.',
     joinSentences(
-      'Wide ranges such as `10.0.0.0/8` usually get their routes from a routing daemon.',
-      'In such a range, the rule checks only the addresses of Cassandra nodes.',
+      'In a wide range such as `10.0.0.0/8`, the rule checks only Cassandra node addresses,',
+      'because a routing daemon usually adds the other routes.',
     ),
   ),
   rationale: joinParagraphs(
@@ -155,5 +155,5 @@ function createRouteFixes(iface: MeshInterface, prefixes: readonly IpPrefix[]): 
       ? (span.file.text.endsWith('\n') ? '' : '\n') +
         destinations.map(to => `\n[Route]\nDestination=${to}\nScope=link\n`).join('')
       : (needsKey ? `\n${indent}routes:` : '') + destinations.map(formatItem).join('')
-  return [{ title: 'Add the missing routes into the tunnel', safe: false, edits: [{ span, newText }] }]
+  return [{ title: 'Add the missing routes for the WireGuard interface', safe: false, edits: [{ span, newText }] }]
 }

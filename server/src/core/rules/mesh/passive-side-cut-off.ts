@@ -23,10 +23,10 @@ export default defineRule({
   description: 'Reports a tunnel where only one side has an Endpoint, and that side sends no keepalives.',
   rationale: joinParagraphs(
     joinSentences(
-      'After a restart, the host without an Endpoint line cannot use the tunnel until its peer sends a packet.',
-      "The host learns the peer's address only from incoming packets.",
+      "If host A has no Endpoint for host B, it learns B's address only when B sends a packet.",
+      'After A restarts, it cannot use the tunnel until B sends one.',
     ),
-    'If the peer sends keepalives, that packet arrives soon.',
+    'With PersistentKeepalive on B, the wait is short.',
   ),
   remedy: joinSentences(
     'Add `PersistentKeepalive = 25` to the [Peer] section that has the Endpoint line.',

@@ -94,9 +94,9 @@ PersistentKeepalive = 25
           yield {
             span: entry.span,
             message: joinSentences(
-              msg`AllowedIPs range ${formatIpPrefix(prefix)} contains no node of this mesh.`,
-              msg`Unknown machines in that range may be able to reach node ${formatInterfaceName(iface)}`,
-              'through this peer.',
+              msg`AllowedIPs includes ${formatIpPrefix(prefix)},`,
+              'but no node of this mesh has an address in that range.',
+              msg`Unknown machines in the range may be able to reach node ${formatInterfaceName(iface)}.`,
               'Remove the range if it is not needed.',
             ),
             entities: [ipPrefixEntity(iface.file, formatIpPrefix(prefix))],

@@ -20,8 +20,8 @@ export default defineRule({
     'Reports two problems with PersistentKeepalive:',
     bulletList(
       joinSentences(
-        'The interval is 30 seconds or more on a host that may be behind NAT.',
-        'Foretell suspects NAT if the peer has no Endpoint for that host.',
+        'Host A sets it to 30 seconds or more, and may be behind NAT.',
+        'Foretell suspects NAT if the WireGuard file of host B has no Endpoint for A.',
       ),
       'A tunnel between two Cassandra nodes has no keepalive.',
     ),
@@ -145,8 +145,8 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
     effect: 'tidies',
     message: joinSentences(
       msg`Node ${formatInterfaceName(iface)} sends no keepalives to this peer.`,
-      'After the node restarts, its tunnels without a keepalive may take 16 s to come up.',
-      'Set `PersistentKeepalive = 25` to reconnect immediately.',
+      'After the node restarts, this tunnel may stay down for 16 s.',
+      'Set `PersistentKeepalive = 25`, so that WireGuard connects as soon as it starts.',
     ),
     related: rest
       .slice(0, 20)

@@ -22,12 +22,12 @@ export default defineRule({
   title: 'WireGuard endpoint port that the peer does not listen on',
   description: joinParagraphs(
     joinSentences(
-      "Reports an Endpoint port that differs from the peer's ListenPort.",
-      'Also reports an Endpoint for a peer that has no fixed ListenPort.',
+      "Reports an Endpoint port that differs from the peer's ListenPort and is probably a mistake.",
+      'For example, one host uses port 51821 for a peer, but all other hosts use 51820.',
     ),
     joinSentences(
-      'With port forwarding, the two ports can differ on purpose, so the rule reports only likely mistakes.',
-      'For example, it reports a host that connects to port 51821 when all other hosts reach that peer on port 51820.',
+      'Also reports an Endpoint for a peer that has no fixed ListenPort.',
+      'The rule skips cases that look like port forwarding.',
     ),
   ),
   rationale: joinParagraphs(
