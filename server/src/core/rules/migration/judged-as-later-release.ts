@@ -21,7 +21,7 @@ export default defineRule({
     'Foretell may accept a setting that Cassandra 3.0 rejects. The rules are based on 3.11, which added some settings.',
   remedy: joinSentences(
     'Before you act on a finding about a setting, check the Cassandra 3.0 documentation.',
-    'For exact findings, upgrade to 3.11, which can read the data of 3.0.',
+    'This is no longer needed after you upgrade from 3.0 to 3.11.',
   ),
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
   invalid: `

@@ -86,9 +86,9 @@ storage_compatibility_mode: NONE
           ? joinSentences(
               `Node ${incompatible.name} is configured with \`storage_compatibility_mode: NONE\`,`,
               'so nodes older than 5.0 cannot read the data that it streams.',
-              `If ${incompatible.name} has not yet run with \`NONE\` or \`UPGRADING\`,`,
-              'change this setting to `CASSANDRA_4` until all nodes are upgraded.',
-              `Otherwise, ${incompatible.name} will not start with \`CASSANDRA_4\`, so upgrade the other nodes.`,
+              `Has ${incompatible.name} ever run with \`NONE\` or \`UPGRADING\`?`,
+              'If no, set the mode to `CASSANDRA_4` until all nodes are upgraded.',
+              `If yes, ${incompatible.name} will not start with \`CASSANDRA_4\`, so upgrade the other nodes.`,
             )
           : joinSentences(
               msg`[Node|Nodes] ${nodes} [runs|run] Cassandra ${minority},`,

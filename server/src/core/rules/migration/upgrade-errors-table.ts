@@ -107,8 +107,8 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
       yield {
         span: flag.span,
         message: joinSentences(
-          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java},`,
-          'so the upgraded node will reject this JVM option.',
+          'The upgraded node will not start with this JVM option.',
+          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java}.`,
           describeJavaOptionError(error, java),
         ),
         entities: [settingEntity(node, getJavaOptionName(flag.span))],

@@ -20,12 +20,12 @@ export default defineRule({
     'Reports a cassandra.yaml that seems to be written for a different Cassandra version than you specified.',
     joinSentences(
       'For example, foretell.yaml specifies 3.11, but cassandra.yaml has three or more setting names from 4.1.',
-      'The rule applies only if all names in the file are valid in one version, here 4.1.',
+      'The file is then reported only if all its setting names are valid in 4.1.',
     ),
   ),
   rationale: joinSentences(
-    'The Cassandra version that you specified will reject this cassandra.yaml.',
-    'Either that version is wrong, or the file belongs to another node.',
+    'The configured Cassandra version (usually set in foretell.yaml) will reject this cassandra.yaml.',
+    'Either the version number is wrong, or the file belongs to another node.',
   ),
   remedy: 'Set `cassandra` in foretell.yaml to the version that the node runs, or use the `--cassandra` flag.',
   errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],

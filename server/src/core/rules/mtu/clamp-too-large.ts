@@ -24,8 +24,8 @@ export default defineRule({
     ),
   ),
   rationale: joinSentences(
-    'Full-size TCP packets do not fit the network, because the `--set-mss` value is too high.',
-    'The value must leave room for padding: WireGuard rounds each packet up to a multiple of 16 bytes.',
+    'The largest TCP packets exceed the network MTU, because `--set-mss` is too high.',
+    'WireGuard adds its headers, and also pads each packet to a multiple of 16 bytes.',
   ),
   remedy: joinParagraphs(
     'Set the MTU of the WireGuard interface to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
@@ -109,10 +109,10 @@ function* checkClamps(
       yield {
         span,
         message: joinSentences(
-          msg`With \`--set-mss ${size}\`, encrypted TCP packets from host ${formatInterfaceName(iface)} will exceed`,
-          msg`the network MTU of ${String(underlayMtu)}.`,
+          msg`With \`--set-mss ${size}\`, TCP packets from host ${formatInterfaceName(iface)} will exceed`,
+          msg`the network MTU of ${String(underlayMtu)} after headers and padding are added.`,
           isConfigured
-            ? `Lower \`--set-mss\` to ${maxMss}. Alternatively, lower the MTU of the WireGuard interface to ${maxMtu}.`
+            ? `Lower \`--set-mss\` to ${maxMss}, or lower the MTU of the WireGuard interface to ${maxMtu}.`
             : 'Instead of using `--set-mss`, lower the MTU of the WireGuard interface to fit the path.',
         ),
         entities: [settingEntity(iface.file, 'MTU')],

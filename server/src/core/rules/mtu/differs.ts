@@ -26,9 +26,8 @@ export default defineRule({
   rationale: joinParagraphs(
     'The network may fragment or drop packets from the host with the larger MTU.',
     joinSentences(
-      'TCP packets fit the smaller MTU.',
-      'But on the host with the larger MTU, WireGuard pads them to a multiple of 16 bytes.',
-      'This can make them too large for the network.',
+      'This affects TCP too.',
+      'TCP limits its packets to the smaller MTU, but WireGuard on that host then adds up to 15 bytes of padding.',
     ),
   ),
   remedy: joinParagraphs(
@@ -111,8 +110,8 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
     message: joinSentences(
       msg`Host ${formatInterfaceName(iface)} has MTU ${String(localMtu)},`,
       msg`but host ${formatInterfaceName(remotes[0]!)} has MTU ${String(remoteMtu)}.`,
-      `With the larger MTU, WireGuard on ${largerHost} may pad a ${smaller}-byte packet.`,
-      `Padding and encryption bring it to ${pathMtu} bytes, which may exceed the MTU of the network.`,
+      `TCP packets from ${largerHost} may be too large for the network`,
+      `(${pathMtu} bytes after padding and encryption).`,
       msg`Set \`MTU = ${String(smaller)}\` on each host that has a larger MTU.`,
     ),
     related: remotes

@@ -17,8 +17,8 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280. The rule skips netplan tunnels.',
     joinSentences(
-      'If the WireGuard file sets no MTU, Foretell checks the MTU that wg-quick would choose.',
-      'This needs the network MTU in foretell.yaml.',
+      'If the WireGuard file sets no MTU, Foretell calculates the value that wg-quick would choose.',
+      'The calculation needs `network.underlayMtu` in foretell.yaml.',
     ),
   ),
   rationale: joinSentences(

@@ -14,7 +14,7 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: 'all',
-  title: 'node that does not listen on its WireGuard broadcast address',
+  title: 'node that does not listen on its broadcast_address in a WireGuard mesh',
   description: joinSentences(
     'Reports a node whose broadcast_address is its WireGuard address, but which listens only on a different',
     'listen_address.',

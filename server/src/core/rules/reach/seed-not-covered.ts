@@ -27,7 +27,7 @@ export default defineRule({
       'For example, db1 uses the tunnel address of db2 as a seed, but no [Peer] section on db1 has that address in',
       'AllowedIPs.',
     ),
-    'If Foretell also finds the Cassandra files of db2, the rule reach/missing-path reports the problem instead.',
+    'This rule is only for seeds that match no node in your files. For other seeds, see reach/missing-path.',
   ),
   rationale: joinSentences(
     'A node may fail to start if it cannot reach any seed.',

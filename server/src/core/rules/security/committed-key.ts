@@ -107,9 +107,9 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         message: joinSentences(
           msg`${presharedSpans.length} preshared [key is|keys are] in the repository,`,
           presharedSpans.length === 1
-            ? 'so anyone with a copy of the repository knows it. Generate a new key, and load it from a file'
-            : 'so anyone with a copy of the repository knows them. Generate new keys, and load them from files',
-          `${describeKeyFile(parsed, 'PresharedKey') ?? 'with PostUp'}.`,
+            ? 'so anyone with a copy knows it. Generate a new key in a file outside the repository. Load it'
+            : 'so anyone with a copy knows them. Generate new keys in files outside the repository. Load them',
+          `${describeKeyFile(parsed, 'PresharedKey') ?? 'with a PostUp hook'}.`,
           'Both ends of a tunnel need the same preshared key.',
         ),
         related: toRelatedLocations(presharedSpans.slice(1)),

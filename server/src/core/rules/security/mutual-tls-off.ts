@@ -69,8 +69,8 @@ server_encryption_options:
       yield {
         span: internode.span,
         message: joinSentences(
-          `Any host that uses TLS can connect to ${describeNode(node)} as a cluster node, without a certificate.`,
-          'Make sure that all nodes trust the certificates of the other nodes.',
+          `Any host that reaches ${describeNode(node)} can pretend to be a cluster node. No certificate is required.`,
+          "First make sure that all nodes trust each other's certificates.",
           'Then set `require_client_auth: true` in server_encryption_options.',
         ),
         entities: [nodeSettingEntity(node, 'server_encryption_options')],

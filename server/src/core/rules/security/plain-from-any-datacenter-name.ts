@@ -28,8 +28,8 @@ export default defineRule({
     joinSentences(
       'With `internode_encryption: dc` or `rack`,',
       'a node accepts unencrypted connections from its own datacenter or rack.',
-      'The node does not verify the IP address that a connecting host claims to have.',
-      'An attacker only has to claim the address of a node in that datacenter or rack.',
+      'A connecting host sends its own IP address in the handshake, and the node does not verify it.',
+      'An attacker only has to send the address of a node in that datacenter or rack.',
     ),
   ),
   remedy: joinParagraphs(

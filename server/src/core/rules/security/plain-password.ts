@@ -14,10 +14,7 @@ export default defineRule({
   title: 'password in plain text',
   description: joinParagraphs(
     'Reports a password that is written in a configuration file, such as keystore_password in cassandra.yaml.',
-    joinSentences(
-      'Keystores and truststores have the default password `cassandra`.',
-      'That password is reported only if the store is used for encryption.',
-    ),
+    'The default password `cassandra` is reported only if the keystore or truststore is used for encryption.',
   ),
   rationale: joinSentences(
     'Anyone who has both a keystore and its password can impersonate the node.',

@@ -27,8 +27,8 @@ export default defineRule({
     ),
   ),
   rationale: joinSentences(
-    'Anyone who has permission to create a function can run commands on the host (CVE-2021-44521).',
-    'Without separate threads, a user-defined function can escape the JavaScript sandbox.',
+    'Anyone who is allowed to create a function can run commands on the host (CVE-2021-44521).',
+    'With `user_defined_functions_threads_enabled: false`, a JavaScript function can escape the sandbox.',
   ),
   remedy: joinParagraphs(
     'Make both changes in cassandra.yaml:',
@@ -79,9 +79,7 @@ scripted_user_defined_functions_enabled: true
       ),
       entities: [nodeSettingEntity(node, 'user_defined_functions_threads_enabled')],
       relatedEntities: [node],
-      fixes: () => [
-        { title: 'Enable threads for user-defined functions', safe: false, edits: [{ span, newText: 'true' }] },
-      ],
+      fixes: () => [{ title: `Set ${threadsName} to true`, safe: false, edits: [{ span, newText: 'true' }] }],
     }
   },
 })

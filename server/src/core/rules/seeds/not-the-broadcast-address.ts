@@ -68,7 +68,7 @@ seed_provider:
         message: joinSentences(
           msg`Seed ${address} is the listen address of node ${target}, not its broadcast address ${replacement}.`,
           msg`Node ${target} will not recognize itself as a seed.`,
-          'If all nodes start together, it must wait for another seed.',
+          msg`If all nodes start together, ${target} will wait for another seed.`,
           msg`Change the seed entry to ${code(firstReplacement)}.`,
         ),
         related: entries.slice(1, 20).map(({ span }) => ({ span, message: 'same seed in another list' })),

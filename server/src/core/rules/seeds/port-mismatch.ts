@@ -23,18 +23,18 @@ export default defineRule({
   title: 'seed entry with the wrong port',
   description: joinSentences(
     'Reports a seed entry whose port differs from the storage_port of the seed node.',
-    'Before Cassandra 4.0, the rule reports every seed entry that has a port.',
+    'In Cassandra 3.x, the rule reports every seed entry that has a port.',
   ),
   rationale: joinParagraphs(
     'A node cannot contact a seed on the wrong port. If a seed entry has no port, the node uses its own storage_port.',
     joinSentences(
-      'Before Cassandra 4.0, a node skips every seed entry that has a port.',
+      'In Cassandra 3.x, a node skips every seed entry that has a port.',
       'It reads `address:port` as a host name, and fails to resolve it.',
     ),
   ),
   remedy: joinSentences(
     'Change the port in the seed entry to the storage_port of the seed node.',
-    'Before Cassandra 4.0, remove the port instead.',
+    'In Cassandra 3.x, a seed entry cannot have a port, so remove the port.',
   ),
   errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],

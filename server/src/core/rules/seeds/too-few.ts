@@ -89,7 +89,8 @@ rack=r2
           )
         : joinSentences(
             msg`Node ${seed} is the only seed of datacenter ${name}.`,
-            'If it is down, new nodes in this datacenter will depend on seeds in other datacenters.',
+            msg`If ${seed} is down, new nodes in ${name} will depend on seeds in other datacenters.`,
+            msg`Add a second seed from ${name}.`,
           ),
       entities: [datacenter],
       relatedEntities: [first],

@@ -28,12 +28,12 @@ export default defineRule({
   title: 'setting that Cassandra adjusts, ignores or warns about at startup',
   description: joinSentences(
     'Reports a value in cassandra.yaml that Cassandra adjusts, ignores or warns about at startup.',
-    'For example, it raises a request timeout below 10 ms to 10 ms.',
+    'For example, if a request timeout is less than 10 ms, Cassandra uses 10 ms.',
     'The node still starts.',
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'Cassandra may ignore your value, use a higher one, or run with a risky one.',
+      'Cassandra may ignore your value, increase it, or accept it although it is risky.',
       'For example, allow_extra_insecure_udfs lets user-defined functions stop the node.',
     ),
     'This is easy to miss, because Cassandra logs at most one line about it.',

@@ -46,7 +46,7 @@ endpoint_snitch: RackInferringSnitch
           msg`[Node|Nodes] ${nodes} [uses|use] ${minority.value},`,
           `but ${minorities.length === 1 ? 'the other' : 'other'} nodes use ${majority!.value}.`,
           'The nodes may disagree about which replicas hold the data. Use the same snitch on all nodes.',
-          'A node with data must keep its datacenter and rack names.',
+          'If a node has data, its new snitch must give it the same datacenter and rack names.',
         ),
         related: [
           ...(reference?.span ? [{ span: reference.span, message: msg`${majority!.value} is set here` }] : []),

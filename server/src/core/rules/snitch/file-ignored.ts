@@ -27,12 +27,12 @@ export default defineRule({
   title: 'dc and rack settings that the snitch ignores',
   description: joinParagraphs(
     joinSentences(
-      'Reports `dc` and `rack` in cassandra-rackdc.properties if your snitch does not read that file.',
-      'The same applies to container variables such as CASSANDRA_DC.',
+      'Reports `dc` and `rack` settings that your snitch ignores,',
+      'in cassandra-rackdc.properties or in container variables such as CASSANDRA_DC.',
     ),
     joinSentences(
-      'For Cassandra versions before 6.0, the rule also checks cassandra-topology.properties.',
-      'It reports a line that puts a node in the wrong datacenter or rack.',
+      'In versions before 6.0, the rule also reports a line in cassandra-topology.properties',
+      'that puts a node in the wrong datacenter or rack.',
     ),
   ),
   rationale: joinParagraphs(
@@ -41,16 +41,17 @@ export default defineRule({
       'For example, SimpleSnitch puts every node in datacenter1 and rack1, and it is the default in container images.',
     ),
     joinSentences(
-      'Before Cassandra 6.0, an outdated cassandra-topology.properties has a similar effect.',
-      'A restarted node takes the datacenter and rack of other nodes from that file until it receives their gossip.',
+      'In versions before 6.0, a restarted node looks up other nodes in cassandra-topology.properties',
+      'until it receives their gossip.',
+      'If that file is outdated, the node sees them in the wrong datacenter or rack.',
     ),
   ),
   remedy: joinParagraphs(
     'Switch to a snitch that reads your dc and rack settings:',
     numberedList(
       joinSentences(
-        'If the node has data, put its current datacenter and rack in cassandra-rackdc.properties.',
-        'The node will not start if they change.',
+        'If the node has data, copy its datacenter and rack from `nodetool status` into cassandra-rackdc.properties.',
+        'With any other datacenter or rack, the node will not start.',
       ),
       'Set endpoint_snitch to GossipingPropertyFileSnitch.',
     ),
