@@ -113,7 +113,7 @@ export const commandTable = {
         multiple: true,
       },
       ignore: { ...value('RULE,…', 'Skip these rules or rule groups'), multiple: true },
-      'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', severityThresholds),
+      'fail-on': choice('SEVERITY', 'Exit with status 1 if a finding has this severity or higher', severityThresholds),
       ...coverageOptions,
       fix: flag('Apply safe fixes, then report the remaining findings'),
       diff: flag('With --fix, print a patch instead of changing files'),
@@ -233,10 +233,10 @@ export const commandTable = {
         ...value(
           'HOST',
           'Host to add, as NAME=ADDRESS,RACK[,ENDPOINT]. ' +
-            'ADDRESS is the IP address that the cluster uses (with WireGuard, the tunnel address). ' +
-            'ENDPOINT is the address that WireGuard peers connect to, without a port. ' +
             'Example: db7=10.20.3.11,r1,198.51.100.71. ' +
-            'The add-site procedure has no RACK, so type two commas: gw1=10.20.9.1,,203.0.113.9',
+            'For add-site, leave RACK empty: gw1=10.20.9.1,,203.0.113.9. ' +
+            'ADDRESS is the IP address that the cluster uses (with WireGuard, the tunnel address). ' +
+            'ENDPOINT is the address that WireGuard peers connect to, without a port',
         ),
         multiple: true,
       },
@@ -280,7 +280,11 @@ export const commandTable = {
       base: { ...value('REF|DIR', 'Compare PATH with this branch, tag, commit or directory'), required: true },
       format: format('pretty', 'json', 'markdown', 'sarif', 'github'),
       'output-file': outputFile,
-      'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', severityThresholds),
+      'fail-on': choice(
+        'SEVERITY',
+        'Exit with status 1 if a new finding has this severity or higher',
+        severityThresholds,
+      ),
       ...coverageOptions,
       ...workspaceOptions,
       cluster: value('NAME', 'Has no effect, because diff always compares all clusters'),

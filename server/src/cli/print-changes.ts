@@ -70,7 +70,7 @@ function printFooter(
   const toleranceChanges = summarizeToleranceChanges(resilience)
   const lines = [
     ...procedures.flatMap(({ title, explanation }) =>
-      formatLabeledLines('Procedure', replaceControlCharacters(`${title}. ${explanation}`), column),
+      formatLabeledLines('Procedure', replaceControlCharacters(`"${title}": ${explanation}`), column),
     ),
     ...toleranceChanges
       .slice(0, maxToleranceLines)

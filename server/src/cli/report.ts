@@ -144,7 +144,7 @@ function renderChangesSection({ base, report, formatPath }: ReturnType<typeof co
     renderSubsection(
       'Procedures',
       report.procedures.map(({ title, explanation, isOutOfOrder }) =>
-        renderItem(isOutOfOrder ? 'warning' : '', `${title}. ${explanation}`),
+        renderItem(isOutOfOrder ? 'warning' : '', `"${title}": ${explanation}`),
       ),
     ),
     renderSubsection(

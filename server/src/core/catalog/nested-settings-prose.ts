@@ -24,8 +24,8 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
       'Selects which connections between nodes are encrypted. ' +
       'The values are `all`, `dc` (between datacenters), `rack` (between racks) and `none`. ' +
       'Use `all` if tunnels or links are shared with others. ' +
-      'On a running cluster, enable TLS in several steps. ' +
-      'If you enable it in one step, restarted nodes will not reach the other nodes.',
+      'On a running cluster, follow the steps from `foretell plan internode-encryption`. ' +
+      'If you enable TLS in one step, restarted nodes will not reach the other nodes.',
     enabled:
       'Controls whether clients may connect with TLS. ' +
       'For connections between nodes, it has no effect, so use internode_encryption.',

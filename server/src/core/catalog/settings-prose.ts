@@ -282,7 +282,7 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   batchlog_replay_throttle: [
     'Sets the maximum rate at which the whole cluster replays logged batches.',
-    'Each node divides this rate by the number of nodes and rounds down to whole KiB. A result of 0 means no limit.',
+    'Each node gets an equal share. If that share is less than 1 KiB/s, the node replays with no limit.',
   ],
   commitlog_sync: [
     'Controls when the commit log is synced to disk. A write is durable on this node only after the sync.',
@@ -492,9 +492,9 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   server_encryption_options: [
     'Configures TLS for connections between nodes.',
-    'Use `internode_encryption: all`, even inside a WireGuard tunnel that other systems may share.',
-    'On a running cluster, enable TLS in several steps.',
-    'If you enable it in one step, restarted nodes will not reach the other nodes.',
+    'Use `internode_encryption: all`, even with WireGuard, because other systems may share the tunnel.',
+    'On a running cluster, follow the steps from `foretell plan internode-encryption --to all`.',
+    'If you enable TLS in one step, restarted nodes will not reach the other nodes.',
     'In 4.0 and later, storage_port carries both encrypted and unencrypted connections.',
   ],
   client_encryption_options: [
@@ -669,8 +669,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   full_query_logging_options: ['Configures the full query log, which records every query so that it can be replayed.'],
   diagnostic_events_enabled: ['Controls whether the node publishes diagnostic events about its internal activity.'],
   ideal_consistency_level: [
-    'Selects a consistency level to monitor. Metrics show how often writes would have succeeded at this level.',
-    'For example, with EACH_QUORUM, the metrics count the writes that missed a quorum in any datacenter.',
+    'Selects a consistency level for monitoring only. Metrics count the writes that did not reach this level.',
+    'For example, with EACH_QUORUM, they count the writes that missed a quorum in at least one datacenter.',
   ],
   default_keyspace_rf: ['Sets the replication factor that a new keyspace gets if you do not specify one.'],
   minimum_replication_factor_fail_threshold: [
@@ -812,8 +812,8 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
     'Sets how long the snapshots of dropped or truncated tables are kept. By default, they are never deleted.',
   ],
   automatic_sstable_upgrade: [
-    'Controls whether a background task rewrites SSTables from older Cassandra versions in the current format.',
-    'The rewrite cannot be undone, so enable this setting only after every node runs the new version.',
+    'Controls whether a background task converts SSTables from older Cassandra versions to the current format.',
+    'This cannot be undone, so enable this setting only after every node runs the new version.',
   ],
   max_concurrent_automatic_sstable_upgrades: [
     'Sets the number of SSTables that automatic_sstable_upgrade rewrites at the same time.',
@@ -903,10 +903,10 @@ const settingDocs: { readonly [name: string]: readonly [description: string, ...
   ],
   group_by_enabled: ['Controls whether queries may use `GROUP BY`.'],
   hint_window_persistent_enabled: [
-    'Controls whether old, undelivered hints stop a node from storing new hints.',
-    'For example, node B is down, and node A still has a hint for node B from an earlier outage.',
-    'With `true`, node A stops storing hints for node B when that hint is older than max_hint_window.',
-    'With `false`, each outage of node B starts a new max_hint_window.',
+    'Controls when a coordinator stops storing hints for a node that is down.',
+    'With `false`, it stops when the current outage is longer than max_hint_window.',
+    'With `true`, it also stops when an undelivered hint for that node is older than max_hint_window.',
+    'That hint may be from an earlier outage.',
   ],
   internode_application_receive_queue_reserve_endpoint_capacity: [
     'Limits the reserve memory that this node uses for incoming messages from any single node.',

@@ -83,7 +83,7 @@ function renderProcedure({ title, explanation, steps }: ChangeReport['procedures
       `- [${checkboxMarks[step.state]}] ${escapeCell(step.title)}${step.state === 'missing' ? ' **(skipped)**' : ''}`,
   )
   // A <summary> is raw HTML, in which backticks do not form a code span.
-  const summary = escapeMarkdownText(`${title}. ${explanation}`.replaceAll('`', ''))
+  const summary = escapeMarkdownText(`"${title}": ${explanation}`.replaceAll('`', ''))
   return renderDetails(summary, `${rows.join('\n')}\n`)
 }
 

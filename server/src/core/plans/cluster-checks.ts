@@ -47,7 +47,7 @@ export const resumeRepairsAction: PlanStepAction = {
   kind: 'do',
   instruction: 'Resume the repairs that you paused.',
   verify: joinSentences(
-    'For each table, look up the start time of its previous repair.',
-    'The next repair must finish no later than gc_grace_seconds after that time.',
+    'For each table, find when its last repair started.',
+    'The next repair must finish by that start time plus gc_grace_seconds.',
   ),
 }

@@ -167,7 +167,10 @@ export function buildStreamingStartAction(
     ),
     undo:
       kind === 'bootstrap'
-        ? 'If the node is still joining, stop it. If it has already joined, decommission it.'
+        ? joinSentences(
+            `If ${node} is still joining, stop Cassandra on ${node}.`,
+            `If it has already joined, run ${code(nodetoolCommands.decommission)} on ${node}.`,
+          )
         : joinSentences(
             'A finished replacement cannot be undone.',
             'To cancel an unfinished replacement, stop the new node.',

@@ -25,8 +25,8 @@ export function checkKeyspacesKnown(which: string, firstCheck?: string): PlanPre
   return {
     description: joinSentences(
       firstCheck,
-      `For every keyspace ${which}, your schema files must show the same replication as the running cluster.`,
-      'If a keyspace is missing or different, correct the files and run `foretell plan` again.',
+      `Your CQL schema files must list every keyspace ${which}, with the same replication as the running cluster.`,
+      'If they do not, correct the files and run `foretell plan` again.',
     ),
     verifyWith: listKeyspacesCommand,
   }

@@ -143,10 +143,10 @@ export function buildTunnelCommands(
       // A second run must not replace a key that the peers already have.
       command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
       verify: joinSentences(
-        'The command must print the public key of the host.',
-        'Before you deploy the WireGuard files of this step, copy each public key into those files.',
+        'The command creates a private key if the host has none, and prints the public key.',
+        'Before you deploy the WireGuard files of this step, fill in each public key.',
         example !== undefined &&
-          `For example, the key of host ${example} replaces ${code(formatHostPlaceholder(example, 'PUBLIC_KEY'))}.`,
+          `For example, replace ${code(formatHostPlaceholder(example, 'PUBLIC_KEY'))} with the key of host ${example}.`,
         iface.file.interface.privateKey.kind !== 'absent' &&
           `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),

@@ -158,7 +158,7 @@ function explainMatch(
     )
   if (isOutOfOrder)
     return joinSentences(
-      `This edit combines ${doneSteps} of ${total}.`,
+      `This edit is unsafe because it combines ${doneSteps} of ${total}.`,
       `Finish ${describeStep(done[0]!)} before you start ${describeStep(done.at(-1)!)}.`,
       done[0]!.step.outOfOrder,
     )

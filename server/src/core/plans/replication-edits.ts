@@ -119,7 +119,7 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
         `If clients have used the new replicas in datacenter ${raised},`,
         'first move those clients away and run a full repair of the keyspace.',
         name === authKeyspaceName &&
-          `Cassandra 4.1 and later reject the ALTER KEYSPACE below until all nodes of ${raised} have left the ring.`,
+          `Next, in Cassandra 4.1 and later, all nodes of ${raised} must leave the ring, or ALTER KEYSPACE will fail.`,
         `To remove the new replicas, run ${statement}`,
       )
 }

@@ -133,7 +133,7 @@ const createStartStep = ({ datacenter, hosts, nodeNames, reference }: NewDatacen
     },
     checkKeyspacesKnown(
       'that holds your data',
-      'Keyspaces that hold your data must not use SimpleStrategy, because the empty new nodes would become replicas.',
+      'Application keyspaces must not use SimpleStrategy, because the empty new nodes would become replicas.',
     ),
     { description: `Every client driver has its local datacenter set, so that none starts using ${datacenter}.` },
     ...(hosts.length > 0 ? listTokenPreconditions(cluster, reference) : []),

@@ -144,8 +144,8 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   if (isBalanced)
     return {
       description: joinSentences(
-        `Datacenter ${datacenter} passes the rack balance check.`,
-        `After node ${added} joins, rack ${rack} will have at most 1 node more or fewer than any other rack.`,
+        `The racks of datacenter ${datacenter} will be balanced.`,
+        `After node ${added} joins, rack ${rack} and any other rack will differ in size by at most 1 node.`,
       ),
       isMet: true,
     }

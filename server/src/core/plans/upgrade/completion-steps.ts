@@ -158,7 +158,7 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
     ),
     outOfOrder: joinSentences(
       'If you skip mode UPGRADING, mode NONE enables features that some nodes do not support.',
-      'If you set UPGRADING too early, nodes stream SSTables that the old Cassandra version cannot read.',
+      'If you set UPGRADING before all nodes are upgraded, the old nodes cannot read streamed SSTables.',
     ),
   })
   const none = createRollingStep({

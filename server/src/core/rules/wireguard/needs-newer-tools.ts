@@ -27,11 +27,8 @@ export default defineRule({
     'That version rejects `AllowedIPs = +10.20.1.12/32`, for example, and does not configure the interface.',
   ),
   remedy: joinParagraphs(
-    'Rewrite the line for older wireguard-tools. The finding tells you how.',
-    joinSentences(
-      'If wireguard-tools on all your hosts supports the line, keep it.',
-      'Set `wireguardTools` in foretell.yaml to the oldest version on those hosts.',
-    ),
+    'If all your hosts support the line, set `wireguardTools` in foretell.yaml to the oldest installed version.',
+    'Otherwise, rewrite the line as the finding describes.',
   ),
   errorMessages: ['Unable to parse IP address: …', 'unexpected EOF while looking for matching …'],
   sources: [
@@ -114,7 +111,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           span: setting.keySpan,
           effect: 'breaks-later',
           message: joinSentences(
-            'A PreUp command cannot set the private key if wireguard-tools is older than 1.0.20260223.',
+            'In wireguard-tools versions before 1.0.20260223, PreUp runs too early to set the private key.',
             'Move the command to PostUp.',
           ),
           entities: [settingEntity(parsed, 'PreUp')],

@@ -58,9 +58,9 @@ PersistentKeepalive = 25
     yield {
       span: setting.lineSpan,
       message: joinSentences(
-        'If resolvconf is not installed on this host, wg-quick will fail at the DNS setting and remove the interface.',
+        'The DNS line needs resolvconf on this host. Without resolvconf, wg-quick will not bring the interface up.',
         'If the node needs this DNS server (for seed names, for example), install resolvconf.',
-        'Otherwise, delete the line.',
+        'Otherwise, delete the DNS line.',
       ),
       entities: [settingEntity(parsed, 'DNS')],
       fixes: () => [{ title: 'Delete the DNS line', safe: false, edits: [deleteLines(setting.lineSpan)] }],

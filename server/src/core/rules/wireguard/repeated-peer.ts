@@ -19,10 +19,10 @@ export default defineRule({
   rationale: joinParagraphs(
     'One section loses its AllowedIPs, because two [Peer] sections with the same PublicKey count as one peer.',
     joinSentences(
-      'With wg, the later section replaces the AllowedIPs and Endpoint of the earlier one.',
-      'The earlier AllowedIPs are lost even if the later section has none.',
+      'wg uses only the AllowedIPs of the last section, even if that section has no AllowedIPs.',
+      'The last Endpoint also wins.',
     ),
-    'With systemd-networkd and netplan, the earlier section wins.',
+    'With systemd-networkd and netplan, the first section wins.',
   ),
   remedy: 'Merge the two [Peer] sections.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
@@ -74,8 +74,9 @@ PersistentKeepalive = 25
       yield {
         span: peer.header,
         message: joinSentences(
-          msg`The [Peer] section on line ${String(getLineNumber(earlier.header))} has the same public key,`,
-          msg`${formatPublicKey(key)}. This section replaces the AllowedIPs and Endpoint of the ${order} one.`,
+          msg`This [Peer] section has the same public key (${formatPublicKey(key)})`,
+          msg`as the one on line ${String(getLineNumber(earlier.header))},`,
+          'so it replaces the AllowedIPs and Endpoint of that section.',
           'Merge the two sections.',
         ),
         related: [{ span: earlier.header, message: `the ${order} [Peer] section with this key` }],
