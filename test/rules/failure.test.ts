@@ -41,7 +41,7 @@ describe('failure of one rack', () => {
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
     expect(messages).toEqual([
-      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail if one of the racks r1 and r2 in datacenter dc1 goes down. At least part of the data will be unavailable to clients in datacenter dc1. One rack in dc1 holds at least 3 of 5 replicas. Without that rack, only 2 replicas in dc1 would be up, but the requests need 3. Use as many racks as the replication factor, but do not change the rack of a node that has data.',
+      'warning[failure/lost-with-one-rack] Reads and writes of keyspace `shop` at LOCAL_QUORUM will fail if one of the racks r1 and r2 in datacenter dc1 goes down. At least part of the data will be unavailable to clients in datacenter dc1. One rack in dc1 holds at least 3 of 5 replicas. The requests need 3 replicas in dc1, but only 2 would be up. Use as many racks as the replication factor. If nodes have data, do not change their racks; move to a new datacenter.',
     ])
   })
 
@@ -65,7 +65,7 @@ describe('failure of one rack', () => {
     )
     expect(messages).toEqual([
       expect.stringMatching(
-        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 goes down\. .* holds 2 of 4 replicas for \d+ % of the data\. Without that rack, only 2 replicas in dc1 would be up, but the requests need 3/,
+        /^warning\[failure\/lost-with-one-rack\] .*rack r[12] in datacenter dc1 goes down\. .* holds 2 of 4 replicas for \d+ % of the data\. The requests need 3 replicas in dc1, but only 2 would be up/,
       ),
     ])
   })
@@ -95,7 +95,9 @@ describe('failure of one rack', () => {
 describe('failure of one node', () => {
   test('treats every SimpleStrategy replica as local in a single datacenter', () => {
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(2)}`)).toEqual([
-      expect.stringMatching(/^info\[failure\/lost-with-one-node\] .*With RF 2, only 1 replica in dc1 would be up/),
+      expect.stringMatching(
+        /^info\[failure\/lost-with-one-node\] .*With RF 2, the requests need 2 replicas in dc1, but only 1 would be up/,
+      ),
     ])
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(3)}`)).toEqual([])
   })

@@ -40,7 +40,7 @@ describe('fixes of seed addresses', () => {
 
 describe('failure of one node or rack', () => {
   test.each([
-    ['1x3', 'All of the data'],
+    ['1x3', 'The whole keyspace'],
     ['1x6', 'At least part of the data'],
   ])('RF 3 at ALL in a %s cluster: %s', (shape, expected) => {
     const fixture = `#- cluster: ${shape}\n${topologySchema("'dc1': 3")}${workload('ALL')}`
@@ -52,7 +52,7 @@ describe('failure of one node or rack', () => {
     const keyspace = schema("'class': 'SimpleStrategy', 'replication_factor': 3")
     const fixture = `#- cluster: 1x3\n${tokens.join('')}${rack('dc1/db3', 'r2')}${keyspace}${workload('QUORUM')}`
     const [message] = listMessages('failure/lost-with-one-rack', fixture)
-    expect(message).toContain('All of the data will be unavailable')
+    expect(message).toContain('The whole keyspace will be unavailable')
     expect(message).toContain('SimpleStrategy ignores racks. Use NetworkTopologyStrategy')
   })
 })

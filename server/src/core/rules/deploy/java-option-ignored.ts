@@ -17,12 +17,10 @@ export default defineRule({
       'CassandraDatacenter: the options under `jvm11-server-options`.',
     ),
   ),
-  rationale: joinParagraphs(
-    'The pods silently keep the default JVM options, including the G1 garbage collector.',
-    joinSentences(
-      'The Kubernetes operator writes Java 11 options, such as `gc`, to jvm11-server.options.',
-      'The current Cassandra 5.0 images run Java 17, so they read jvm17-server.options instead.',
-    ),
+  rationale: joinSentences(
+    'The Kubernetes operator writes your Java 11 settings, such as `gc`, to jvm11-server.options.',
+    'The current Cassandra 5.0 images run Java 17 and do not read this file.',
+    'The pods silently use the defaults instead, including the G1 garbage collector.',
   ),
   remedy: joinParagraphs(
     'Pass the options as JVM flags:',

@@ -11,8 +11,8 @@ export default defineRule({
   versions: 'all',
   title: 'two clusters that share a seed service',
   description: joinSentences(
-    'Reports two clusters in one Kubernetes namespace whose seed services get the same name.',
-    'For example, the clusters "Ring 8" and "Ring 9" both get `ring-seed-service`.',
+    'Reports two clusters in one Kubernetes namespace that get the same seed Service name.',
+    'For example, "Ring 8" and "Ring 9" lose their numbers, so both get `ring-seed-service`.',
   ),
   rationale: joinParagraphs(
     joinSentences(
@@ -20,15 +20,15 @@ export default defineRule({
       'This can happen when two clusters share one seed Service.',
     ),
     joinSentences(
-      'The Kubernetes operator names that Service after the cluster, in lowercase and without spaces.',
-      'It also drops digits at the start of a word, so "Ring 8" and "Ring 9" both become `ring`.',
+      'cass-operator builds the Service name from the cluster name, in lowercase.',
+      'It removes spaces, and any number that stands alone or begins a word, so "Ring 8" becomes `ring`.',
     ),
   ),
   remedy: joinParagraphs(
     'Put the clusters in separate namespaces.',
     joinSentences(
-      'For a new cluster, you can instead choose a name that the Kubernetes operator keeps unchanged, such as `ring8`.',
-      'Use only lowercase letters and digits, and start with a letter.',
+      'For a new cluster, you can instead choose a cluster name such as `ring8`.',
+      'It must start with a letter and contain only lowercase letters and digits.',
       'An existing cluster cannot be renamed.',
     ),
   ),
@@ -67,11 +67,10 @@ spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 
       yield {
         span,
         message: joinSentences(
-          msg`Another cluster in this namespace is named "${otherName.value}".`,
-          msg`The Kubernetes operator converts both cluster names to "${sharedName}",`,
-          'so the clusters will share one seed Service.',
+          msg`This cluster and cluster "${otherName.value}" will share one seed Service,`,
+          msg`because cass-operator simplifies both names to "${sharedName}".`,
           'A node that finds only seeds of the other cluster will not start.',
-          'Use another namespace, or a cluster name with only lowercase letters.',
+          'Use another namespace. For a new cluster, you can instead choose a name with only lowercase letters.',
         ),
         related: [{ span: otherName.span, message: 'name of the other cluster' }],
       }

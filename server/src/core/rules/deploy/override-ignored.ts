@@ -1,5 +1,5 @@
 /** Reports a datacenter's override that k8ssandra-operator treats as unset. */
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
@@ -42,7 +42,7 @@ spec:
         config:
           cassandraYaml:
             hinted_handoff_enabled: false
-#                                   ^^^^^ error[deploy/override-ignored]: will keep the cluster-level value true
+#                                   ^^^^^ error[deploy/override-ignored]: will stay \`true\` in this datacenter
 `,
   valid: `
 #- cluster.yaml
@@ -64,9 +64,9 @@ spec:
       yield {
         span,
         message: joinSentences(
-          msg`In this datacenter, ${setting} will keep the cluster-level value ${clusterValue.value}.`,
-          'The Kubernetes operator ignores an override that is `false`, `0` or an empty string.',
-          msg`Remove the cluster-level value, and set ${setting} in each datacenter instead.`,
+          msg`${setting} will stay ${code(clusterValue.value)} in this datacenter.`,
+          'The Kubernetes operator ignores a datacenter value of `false`, `0` or an empty string.',
+          'Remove the setting at cluster level, and set it in each datacenter.',
         ),
         related: [{ span: clusterValue.span, message: 'cluster-level value' }],
         cause: setting,

@@ -10,20 +10,15 @@ export default defineRule({
   effects: ['exposes'],
   certainty: 'proven',
   versions: 'all',
-  title: 'Cassandra user or password that the Bitnami image will not create',
+  title: 'configured Cassandra login that the Bitnami image will not set up',
   description: joinSentences(
     'Reports a cluster of Bitnami containers that sets CASSANDRA_USER or CASSANDRA_PASSWORD,',
     'but has no container with CASSANDRA_PASSWORD_SEEDER=yes.',
   ),
-  rationale: joinParagraphs(
-    joinSentences(
-      'Each container exits on its first start, because it cannot log in with your password.',
-      'After a restart, Cassandra runs, but the user `cassandra` still has its default password.',
-    ),
-    joinSentences(
-      'The image sets up your user and password only if a container has CASSANDRA_PASSWORD_SEEDER=yes',
-      'on its first start.',
-    ),
+  rationale: joinSentences(
+    'Your login is created only if one container has CASSANDRA_PASSWORD_SEEDER=yes on its first start.',
+    'Otherwise, the startup script cannot log in to Cassandra, and each container exits.',
+    'After a restart, Cassandra runs, but the user `cassandra` still has its default password.',
   ),
   remedy: joinParagraphs(
     joinSentences(

@@ -9,17 +9,20 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'config section that the Kubernetes operator rejects for this Cassandra version',
+  title: 'CassandraDatacenter config section that is invalid for the Cassandra version',
   description: joinSentences(
-    'Reports a section under `config` that does not match the Cassandra version or `serverType`',
-    'of the Kubernetes operator resource.',
-    'An example is `jvm-options` with Cassandra 4.1.',
+    'Reports a `config` section in a CassandraDatacenter that is invalid for its Cassandra version or `serverType`.',
+    'For example, `jvm-options` is invalid for Cassandra 4.1.',
   ),
   rationale: joinSentences(
     'The Kubernetes operator rejects a resource that uses the wrong `config` section.',
     'JVM options belong in `jvm-options` up to Cassandra 3.11, and in `jvm-server-options` from 4.0.',
   ),
-  remedy: 'Move the options to the section for your Cassandra version. If there is no such section, remove them.',
+  remedy: joinSentences(
+    'In the CassandraDatacenter, move the options to a supported `config` section,',
+    'such as `jvm-server-options` in Cassandra 4.0 and later.',
+    'If there is none, remove the options.',
+  ),
   sources: [
     'Measured: the cass-operator webhook (ValidateSingleDatacenter) rejects jvm-options with serverVersion 4.0.0',
     'k8ssandra/cass-operator: CassandraDatacenter',

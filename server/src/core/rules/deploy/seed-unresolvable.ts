@@ -25,13 +25,10 @@ export default defineRule({
   rationale: 'Cassandra will not start if none of its seeds resolves. If only some resolve, it skips the others.',
   remedy: joinParagraphs(
     joinSentences(
-      'In Kubernetes, use the DNS names of the first StatefulSet pods, such as `db-0.db.shop.svc.cluster.local`.',
-      'Only StatefulSet pods have stable names.',
+      'In Kubernetes, use the first pods of the StatefulSet as seeds. Only StatefulSet pods have stable names.',
+      'Write each as POD.SERVICE.NAMESPACE.svc.DOMAIN, such as `db-0.db.shop.svc.cluster.local`.',
     ),
-    joinSentences(
-      'The form is POD.SERVICE.NAMESPACE.svc.DOMAIN.',
-      "SERVICE is the headless Service in the StatefulSet's `serviceName`, and its selector must match the pods.",
-    ),
+    "SERVICE is the StatefulSet's `serviceName`. This Service must be headless and must select the Cassandra pods.",
     'In Compose, use the names of services on the same network. These names do not resolve with `network_mode: host`.',
   ),
   errorMessages: ["Seed provider couldn't lookup host …", 'The seed provider lists no seeds.'],

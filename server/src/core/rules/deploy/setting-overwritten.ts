@@ -21,8 +21,8 @@ export default defineRule({
   remedy: joinParagraphs(
     'Remove the setting from your CassandraDatacenter or K8ssandraCluster.',
     joinSentences(
-      'To name a new cluster, use the field `clusterName` instead of cluster_name.',
-      'To add seeds, use the field `additionalSeeds` instead of seed_provider.',
+      'Instead of seed_provider, use the resource field `additionalSeeds`.',
+      'Instead of cluster_name, use the resource field `clusterName` (new clusters only).',
     ),
   ),
   sources: [

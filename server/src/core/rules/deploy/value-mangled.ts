@@ -9,16 +9,16 @@ export default defineRule({
   effects: ['never-works', 'refuses'],
   certainty: 'proven',
   versions: 'all',
-  title: 'environment variable that the entrypoint corrupts',
+  title: "environment variable value broken by the container's startup script",
   description: joinSentences(
-    "Reports an environment variable that the image's entrypoint script cannot copy correctly into a",
+    "Reports an environment variable that the container's startup script cannot copy correctly into a",
     'configuration file.',
     'Either the value changes, or the file becomes invalid.',
   ),
   rationale: joinParagraphs(
     joinSentences(
       'A special character may change the value or stop the container,',
-      'because the entrypoint script passes variables to `sed` without escaping them.',
+      'because the startup script passes variables to `sed` without escaping them.',
       'Examples for the cluster name:',
     ),
     bulletList(
@@ -32,9 +32,9 @@ export default defineRule({
       'In a cluster, datacenter or rack name, use only letters, digits, spaces, dots, hyphens and underscores.',
     ),
     joinSentences(
-      'In the official image, CASSANDRA_CLUSTER_NAME can keep `#` or a colon.',
-      'Put the name in single quotes inside double quotes, as in `"\'Shop #2\'"`.',
-      'You must still remove `&`, `/` and `\\`.',
+      'Exception: in the official image, CASSANDRA_CLUSTER_NAME may contain `#` or `:` if you quote it twice,',
+      'as in `"\'Shop #2\'"`.',
+      'Quotes do not help with `&`, `/` or `\\`.',
     ),
   ),
   sources: [
@@ -71,16 +71,12 @@ services:
 `,
   *check(node) {
     for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled')) {
-      const cause = msg`The entrypoint script copies ${variable} into a configuration file without escaping it`
+      const cause = msg`The container's startup script cannot handle a character in ${variable}`
       yield actualValue === undefined
         ? {
             span,
             effect: 'refuses',
-            message: joinSentences(
-              msg`Node ${node} will not start.`,
-              `${cause}, so the script will fail or the file will be invalid.`,
-              describeFix(variable),
-            ),
+            message: joinSentences(msg`Node ${node} will not start.`, `${cause}.`, describeFix(variable)),
           }
         : {
             span,

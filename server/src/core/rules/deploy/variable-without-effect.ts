@@ -25,8 +25,8 @@ export default defineRule({
   rationale: joinParagraphs(
     joinSentences(
       'Cassandra runs without your value.',
-      'The images use different variable names, such as CASSANDRA_DC (official) and CASSANDRA_DATACENTER (Bitnami).',
-      'They also treat mounted files differently:',
+      'Variable names differ by Docker image: CASSANDRA_DC (official) or CASSANDRA_DATACENTER (Bitnami), for example.',
+      'At startup, each image writes its variables into the configuration files, with these exceptions:',
     ),
     bulletList(
       'The Bitnami image does not edit a mounted cassandra.yaml or cassandra-rackdc.properties.',
@@ -98,9 +98,9 @@ services:
           describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
           identityLabels.has(alternative ?? '') &&
             joinSentences(
-              msg`If the node already has data, set ${alternative} to the ${identityLabels.get(alternative ?? '')}`,
-              'that the running node reports.',
-              'With a different value, the node might not start.',
+              'After this fix, the value takes effect.',
+              msg`If the node already has data, use the ${identityLabels.get(alternative ?? '')}`,
+              'that it currently reports, or it might not start.',
             ),
         ),
         cause: variable,

@@ -43,7 +43,7 @@ export default defineRule({
   remedy: joinParagraphs(
     joinSentences(
       'Set `PersistentKeepalive = 25` in the `[Peer]` sections at both ends of each tunnel.',
-      'After a restart, keepalive helps only if the section also has an `Endpoint`.',
+      'Each section also needs an `Endpoint`, or keepalive will not help after WireGuard restarts.',
     ),
     'Alternatively, set phi_convict_threshold in cassandra.yaml to 10 or more.',
   ),
@@ -95,9 +95,9 @@ AllowedIPs = 10.20.1.11/32
     yield {
       span: findFactSpan(phi) ?? first.span,
       message: joinSentences(
-        msg`[Node|Nodes] ${lowPhiNodes} may mark healthy nodes down when WireGuard restarts.`,
-        `A tunnel without keepalive needs up to ${maxStallSeconds} s to reconnect,`,
-        `but Cassandra waits only ${formatDecimal(value * Math.LN10)} s`,
+        `After a WireGuard restart, a tunnel without keepalive may be down for ${maxStallSeconds} s.`,
+        msg`[Node|Nodes] ${lowPhiNodes} will mark a healthy but unreachable node down`,
+        `after only ${formatDecimal(value * Math.LN10)} s`,
         `(phi_convict_threshold is ${formatDecimal(value)}).`,
         'Set `PersistentKeepalive = 25` on the WireGuard peers, or raise phi_convict_threshold to 10.',
       ),

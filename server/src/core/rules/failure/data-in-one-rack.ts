@@ -12,8 +12,8 @@ import { supersededByFailedAssertion, supersededByLocationName } from '../shared
 import { formatShare } from '../workload-messages.ts'
 
 const strategyAdvice = joinSentences(
-  'Use NetworkTopologyStrategy.',
-  'After that change, reads may miss data until a full repair has finished.',
+  'Use NetworkTopologyStrategy, then run a full repair.',
+  'Reads may miss data until the repair has finished.',
 )
 
 export default defineRule({
@@ -141,8 +141,8 @@ function* checkSimpleStrategy(
     yield createViolation(
       keyspace,
       joinSentences(
-        msg`In keyspace ${code(keyspace)}, ${portion} of the rows have all their replicas in one rack,`,
-        msg`such as ${rackLabel}. If their rack is destroyed, these rows will be lost.`,
+        msg`In keyspace ${code(keyspace)}, ${portion} of the rows are each stored in a single rack.`,
+        msg`For example, if ${rackLabel} is destroyed, the rows stored only there will be lost.`,
         strategyAdvice,
       ),
       'breaks-later',

@@ -8,18 +8,18 @@ import { describeReplicaShortage } from '../../simulation/shortage-messages.ts'
 import type { WorkloadUseTolerance } from '../../simulation/workload-tolerance.ts'
 import { formatDatacenters, formatShare } from '../workload-messages.ts'
 
-/** Describes the shortage that a failure would cause: `only 1 replica in dc1 would be up, but the requests need 2`. */
+/** Describes the shortage after a failure: `the requests need 2 replicas in dc1, but only 1 would be up`. */
 export function predictReplicaShortage(shortage: ReplicaShortage, state: 'up' | 'reachable' = 'up'): string {
   const { needed, remaining, datacenter, joining } = shortage
   if (joining) return describeReplicaShortage(shortage)
-  const replicas = remaining === 0 ? 'no replica' : msg`only ${remaining} [replica|replicas]`
+  const available = remaining === 0 ? 'none' : `only ${remaining}`
   const location = datacenter === null ? '' : ` in ${datacenter}`
-  return `${replicas}${location} would be ${state}, but the requests need ${needed}`
+  return msg`the requests need ${needed} [replica|replicas]${location}, but ${available} would be ${state}`
 }
 
 /**
  * Explains in one sentence why requests fail when replicas are unreachable, for example
- * `For 40 % of the data, no replica in dc2 would be reachable, but the requests need 2.`
+ * `For 40 % of the data, the requests need 2 replicas in dc2, but none would be reachable.`
  */
 export function describeUnreachableReplicas({ short, share }: SinglePointOfFailure): string {
   const portion = share === undefined || share > 0.9995 ? '' : `for ${formatShare(share)} of the data, `
@@ -33,7 +33,7 @@ export function describeAffectedData(keyspace: Keyspace, failures: readonly Sing
   const affectsAll = failures.every(
     failure => isEveryNodeReplica(keyspace, failure) || (failure.kind === 'rack' && (failure.share ?? 0) > 0.9995),
   )
-  return affectsAll ? 'All of the data' : 'At least part of the data'
+  return affectsAll ? 'The whole keyspace' : 'At least part of the data'
 }
 
 function isEveryNodeReplica({ cluster, replication }: Keyspace, { datacenter, placed }: SinglePointOfFailure): boolean {

@@ -24,7 +24,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'requests that fail with one datacenter down',
+  title: 'requests that fail when one datacenter is down',
   description: joinParagraphs(
     joinSentences(
       'Reports client requests that fail when a remote datacenter is down or unreachable.',

@@ -86,7 +86,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'requests that fail with one gateway down',
+  title: 'requests that fail when one WireGuard gateway is down',
   description: joinParagraphs(
     joinSentences(
       'Reports client requests that fail when a single WireGuard gateway is down.',

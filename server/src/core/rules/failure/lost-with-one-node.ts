@@ -29,7 +29,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'consistency level that fails with one node down',
+  title: 'consistency level that fails when one node is down',
   description: joinParagraphs(
     'Reports client requests that fail for some or all of the data when a single node is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',

@@ -29,7 +29,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   appliesTo: 'multi-node',
-  title: 'requests that fail with one rack down',
+  title: 'requests that fail when one rack is down',
   description: joinParagraphs(
     'Reports client requests that may fail for some or all of the data when a single rack is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
@@ -127,7 +127,10 @@ workloads:
 
 function describeRemedy({ replication }: Keyspace): string {
   if (replication.kind !== 'simple')
-    return 'Use as many racks as the replication factor, but do not change the rack of a node that has data.'
+    return joinSentences(
+      'Use as many racks as the replication factor.',
+      'If nodes have data, do not change their racks; move to a new datacenter.',
+    )
   return joinSentences(
     'SimpleStrategy ignores racks. Use NetworkTopologyStrategy, with as many racks as the replication factor.',
     'After that change, reads may miss data until a full repair has finished.',
@@ -144,7 +147,7 @@ function describeRacks({ datacenter, units, certainty }: SinglePointOfFailure): 
 function describeReplicasInRack(failure: SinglePointOfFailure): string {
   const { datacenter, units, certainty, failedReplicas, placed, short, share } = failure
   const replicas = `${failedReplicas} of ${placed} replicas`
-  const shortage = `Without that rack, ${predictReplicaShortage(short)}.`
+  const shortage = `${capitalize(predictReplicaShortage(short))}.`
   const portion = share !== undefined && share < 0.9995 && ` for ${formatShare(share)} of the data`
   if (certainty === 'exact') return msg`Rack ${units[0]} in ${datacenter} holds ${replicas}${portion}. ${shortage}`
   const rack = `${units.length === 1 ? `rack ${units[0]}` : 'one rack'} in ${datacenter}`

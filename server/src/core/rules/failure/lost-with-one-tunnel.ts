@@ -1,7 +1,6 @@
 /** Reports a workload that fails while a single tunnel between gateways is down. */
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { capitalize } from '../../format/text-format.ts'
 import { evaluateWorkloadUses } from '../../simulation/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared-supersessions.ts'
@@ -48,7 +47,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'requests that fail with one tunnel down',
+  title: 'requests that fail when one WireGuard tunnel is down',
   description: joinParagraphs(
     'Reports client requests that fail when a single WireGuard tunnel between two gateways is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
@@ -131,11 +130,11 @@ workloads:
         ...locateWorkloadUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
         message: joinSentences(
-          `${capitalize(describeWorkloadUse(keyspace, use))}${formatClientClause(uses)} will fail`,
-          `if ${describeTunnels(tunnels)} goes down.`,
+          `If ${describeTunnels(tunnels)} goes down,`,
+          `${describeWorkloadUse(keyspace, use)}${formatClientClause(uses)} will fail.`,
           splitsDatacenter && `${tunnel} connects two parts of datacenter ${firstFailure.datacenter}.`,
           describeUnreachableReplicas(firstFailure),
-          gateways.length > 0 && `The requests will also fail if ${describeGateways(gateways)} goes down.`,
+          gateways.length > 0 && `The same happens if ${describeGateways(gateways)} goes down.`,
           workload.levelsAssumed ? describeAssumedLevel(workload) : 'Add direct tunnels between all nodes.',
           describeAssumedDatacenter(uses),
         ),

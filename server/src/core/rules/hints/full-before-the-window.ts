@@ -24,8 +24,8 @@ export default defineRule({
     'Foretell estimates the size of the hints from the write load under `workloads` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'A node that is down misses writes until it is repaired, although clients see them succeed.',
-    'A coordinator silently drops new hints for the node when its stored hints reach max_hints_size_per_host.',
+    'When the hints for a down node reach max_hints_size_per_host, the coordinator silently drops new hints.',
+    'Clients see the writes succeed, but that node lacks them until you run a repair.',
   ),
   remedy: joinParagraphs(
     'Raise max_hints_size_per_host to the amount of data that clients write during max_hint_window.',

@@ -26,9 +26,9 @@ export default defineRule({
   rationale: joinParagraphs(
     'Hints expire early, so only a repair restores the writes that a node missed during an outage.',
     joinSentences(
-      'A hint expires after the gc_grace_seconds of its table, even within max_hint_window.',
-      'With 0, hints are never delivered.',
-      'A hint for several tables uses the lowest of their values.',
+      "A hint expires after its table's gc_grace_seconds, even if max_hint_window is longer.",
+      'If gc_grace_seconds is 0, hints are never delivered.',
+      'A hint for several tables uses the lowest gc_grace_seconds.',
     ),
   ),
   remedy: joinParagraphs(

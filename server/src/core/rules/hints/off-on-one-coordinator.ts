@@ -1,6 +1,6 @@
 /** Reports a datacenter for which some coordinators store hints and others do not. */
 
-import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import { defineRule } from '../rule.ts'
@@ -13,15 +13,13 @@ export default defineRule({
   versions: 'all',
   title: 'only some nodes store hints for a datacenter',
   description: joinSentences(
-    'Reports a datacenter that some nodes list in hinted_handoff_disabled_datacenters and other nodes do not.',
-    'Foretell compares only the nodes outside that datacenter.',
+    'Reports a datacenter that is in hinted_handoff_disabled_datacenters on some nodes but not on others.',
+    'Nodes inside that datacenter are not compared.',
   ),
-  rationale: joinParagraphs(
-    joinSentences(
-      'After an outage, the datacenter is missing some writes until it is repaired.',
-      'These writes went through the coordinators that store no hints for it.',
-    ),
-    'The gap is hard to notice, because the other coordinators deliver their hints.',
+  rationale: joinSentences(
+    'Some coordinators store no hints for the datacenter.',
+    'After an outage, the datacenter lacks their writes until you run a repair.',
+    'This is hard to notice, because the other coordinators deliver their hints.',
   ),
   remedy: 'List the same datacenters in hinted_handoff_disabled_datacenters on every node.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: hinted_handoff_disabled_datacenters'],
