@@ -57,9 +57,9 @@ describe('a plan for dead nodes', () => {
   test('claims no failure tolerance while the node is down', () => {
     const text = planText(twoDatacenters, 'replace-node', '--node a1')
     expect(text).toContain('Do not stop or restart another node until node a1 has been replaced (step 2).')
-    expect(text).not.toContain('as resilient as before')
-    expect(getStep(text, 'from the seed lists')).not.toContain('tolerate')
-    expect(getStep(text, 'Start an empty node')).toMatch(/tolerate .*1 node down/)
+    expect(text).not.toContain('tolerates the same failures')
+    expect(getStep(text, 'from the seed lists')).not.toMatch(/tolerate|succeed in each/)
+    expect(getStep(text, 'Start an empty node')).toMatch(/(?:tolerate|succeed in each) .*1 node down/)
     expect(text).toContain('Every node except a1 is up (UN).')
   })
 
@@ -86,7 +86,7 @@ describe('a plan for dead nodes', () => {
       const step = getStartStep(version, '--node a2')
       expect(step).toContain('If the new node fails with "Unable to contact any seeds" although the seeds are up')
       expect(step).toContain(
-        `On every other node (never on the new node), add 10.20.1.2 to the seeds in cassandra.yaml. (2) ${reload}`,
+        `On every other node (never on the new node), add the address of the dead node (10.20.1.2) to the seeds in cassandra.yaml. (2) ${reload}`,
       )
     })
 
@@ -157,7 +157,7 @@ describe('switch-clients', () => {
     const text = plan(3600)
     expect(getStep(text, 'Do the maintenance')).toContain('Down for more than 1 h: Do not restart')
     expect(text).not.toContain('Down for longer:')
-    expect(getStep(text, 'Move the clients back')).toMatch(/do not start any node.*is up \(UN\)/s)
+    expect(getStep(text, 'Move the clients back')).toMatch(/keep its nodes stopped.*is up \(UN\)/s)
   })
 
   test('does not wipe the only replicas of a keyspace', () => {

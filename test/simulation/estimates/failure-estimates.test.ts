@@ -46,7 +46,7 @@ describe('hints for a datacenter that is down', () => {
     const { times, failure } = simulateOutage({ workload: writes }, twoHours)
     expect(times).toEqual([
       'By the end of the outage, about 2.3 GB of hints are stored on each node in dc1.',
-      'Once datacenter dc2 is back, hint delivery takes at least 2 h, because hints are sent at only 1/5 of hinted_handoff_throttle in a cluster of 6 nodes.',
+      'After datacenter dc2 is back, hint delivery takes at least 2 h, because Cassandra divides hinted_handoff_throttle by the number of other nodes (5).',
       expect.stringContaining('run `nodetool sethintedhandoffthrottlekb 5120` on each node in dc1'),
     ])
     expect(failure.numbers.map(({ what, unit, relation }) => [what, unit, relation])).toEqual([
@@ -60,7 +60,7 @@ describe('hints for a datacenter that is down', () => {
   test('are estimated per hour when the duration is unknown', () => {
     const { times } = simulateOutage({ workload: writes }, { lose: ['dc:dc2'] })
     expect(times).toEqual([
-      'For each hour that datacenter dc2 is down, hint delivery takes at least 61 min, because hints are sent at only 1/5 of hinted_handoff_throttle in a cluster of 6 nodes.',
+      'For each hour that datacenter dc2 is down, hint delivery takes at least 61 min, because Cassandra divides hinted_handoff_throttle by the number of other nodes (5).',
     ])
   })
 
@@ -116,10 +116,10 @@ test('a second outage gets no hints while old hints are pending', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
   const { times } = simulateOutage({ workload }, twoHours)
   expect(times).toContain(
-    'A second outage may get no hints, because old undelivered hints block new ones (hint_window_persistent_enabled). This risk lasts from about 3 h until at least 12 h after the first outage began. Run a repair if datacenter dc2 goes down again before all hints are delivered.',
+    'If datacenter dc2 goes down again before all hints are delivered, run a repair. A node gets no new hints while its undelivered hints are older than the hint window (hint_window_persistent_enabled). Counted from the start of the first outage, this risk lasts from about 3 h to at least 12 h.',
   )
   const nonPersistent = withDc1Settings('hint_window_persistent_enabled: false')
-  expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('second outage')
+  expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('no new hints')
 })
 
 test('the remaining replicas serve more reads', () => {

@@ -25,8 +25,9 @@ export function checkKeyspacesKnown(which: string, firstCheck?: string): PlanPre
   return {
     description: joinSentences(
       firstCheck,
-      `Your CQL schema files must list every keyspace ${which}, with the same replication as the running cluster.`,
-      'If they do not, correct the files and run `foretell plan` again.',
+      'Your CQL schema files must show the same replication as the running cluster.',
+      `Check every keyspace ${which}.`,
+      'If one is missing or different, correct the files and run `foretell plan` again.',
     ),
     verifyWith: listKeyspacesCommand,
   }
@@ -59,8 +60,9 @@ export function checkRemainingNodes(
     const maxRf = Math.max(0, ...cluster.keyspaces.map(keyspace => getRfIn(keyspace, name)))
     const isMet = remaining >= maxRf
     const description = joinSentences(
-      msg`Datacenter ${name} will have ${remaining} [node|nodes] left.`,
-      `That is ${isMet ? 'enough' : 'too few'} for its highest replication factor (RF ${maxRf}).`,
+      isMet
+        ? msg`Datacenter ${name} will keep ${remaining} [node|nodes], enough for the highest RF there (${maxRf}).`
+        : msg`Datacenter ${name} would have only ${remaining} [node|nodes], but a keyspace has RF ${maxRf} there.`,
       !isMet && remedy,
     )
     return maxRf === 0 ? [] : [{ description, isMet }]

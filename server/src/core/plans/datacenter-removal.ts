@@ -51,7 +51,7 @@ const keepsAuthReplica = ({ start: { cluster }, datacenter }: DatacenterRemoval)
   getRfIn(findKeyspace(cluster, authKeyspaceName), datacenter) > 0
 
 export const checkAllKeyspacesKnown = ({ datacenter }: DatacenterRemoval): PlanPrecondition =>
-  checkKeyspacesKnown(`that names datacenter ${datacenter} (including system keyspaces)`)
+  checkKeyspacesKnown(`that replicates to datacenter ${datacenter}, including system keyspaces`)
 
 export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
   const { datacenter, successor, nodes, isDead } = removal

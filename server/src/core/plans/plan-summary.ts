@@ -119,13 +119,13 @@ function buildSuccessLine(plan: Plan): PlanSummaryLine {
 function describeSuccess(plan: Plan): string {
   const { steps } = plan
   const tolerance = joinResults(steps.at(-1)!.result.tolerance)
-  if (findRecoveryStep(plan)) return `When this plan is finished, no node of the cluster is down. ${tolerance}`
+  if (findRecoveryStep(plan)) return `After this plan, all nodes are up. ${tolerance}`
   const prefix = steps.length === 1 ? 'After this step' : `After each of the ${steps.length} steps`
   return steps.every(({ result }) => result.isUnchanged)
-    ? `${prefix}, the cluster is as resilient as before the plan. ${tolerance}`
+    ? `${prefix}, the cluster tolerates the same failures as today. ${tolerance}`
     : joinSentences(
-        `${prefix}, the requests that succeeded before the plan will still succeed.`,
-        'Requests that tolerated 1 node down before the plan will still tolerate 1 node down.',
+        `${prefix}, requests that work today will still work.`,
+        'Requests that tolerate 1 node failure today will still tolerate it.',
       )
 }
 

@@ -94,7 +94,7 @@ export function buildAlterAction(
 }
 
 const repairAfterUndo =
-  'Then repair the keyspace. Until the repair has finished, reads from the restored replicas can miss data.'
+  'Then run a full repair of the keyspace. Until it finishes, reads from the restored replicas can miss data.'
 
 function describeKeyspaceUndo(before: Keyspace, factors: RfByDatacenter): string {
   const replication = getRingReplication(before)

@@ -47,10 +47,10 @@ export function groupNodesByDatacenter(
 export function describeRestartCheck(batches: readonly (readonly string[])[]): string {
   const isBatched = batches.some(batch => batch.length > 1)
   return joinSentences(
-    batches.length > 1 && `Do these checks before you restart the next ${isBatched ? 'batch' : 'node'}.`,
+    batches.length > 1 && `Before you restart the next ${isBatched ? 'batch' : 'node'}, check node health.`,
     `On ${isBatched ? 'each' : 'the'} restarted node,`,
     '`nodetool statusbinary` must print "running".',
-    'On another node, `nodetool status` must show every node as UN.',
+    'On a node that you did not just restart, `nodetool status` must show every node as UN.',
   )
 }
 
@@ -87,8 +87,8 @@ export function buildConfigRestartActions(
       undo:
         undo ??
         joinSentences(
-          'Undo any later steps first. Then restore the files that this step changed.',
-          'To load the restored files, do another rolling restart of the same nodes.',
+          'If you did any steps after this one, undo them.',
+          'Then restore the files that this step changed, and do a rolling restart of the same nodes.',
         ),
     },
   ]

@@ -95,7 +95,7 @@ function describeTolerance(row: ResilienceRow, units: readonly FailureUnitKind[]
     .map(({ unit, amount }) => describeUnitsDown(unit, amount))
   if (phrases.length === 0) return 'tolerate no failures'
   if (phrases.length === 1) return `tolerate ${phrases[0]}`
-  return `tolerate any one of these outages: ${phrases.slice(0, -1).join(', ')}, or ${phrases.at(-1)}`
+  return `succeed in each of these cases (not combined): ${phrases.slice(0, -1).join(', ')}, or ${phrases.at(-1)}`
 }
 
 function describeUnitsDown(unit: FailureUnitKind, amount: string): string {

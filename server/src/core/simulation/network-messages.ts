@@ -17,9 +17,10 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
       return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':
       return joinSentences(
-        'Foretell could not read some WireGuard private keys, so it cannot verify the matching public keys.',
-        msg`In the files of [host|hosts] ${names}, it identified some peers only by address, endpoint or comment.`,
-        'The results assume that the public keys of those peers are correct.',
+        'Foretell could not read the private keys of some WireGuard peers,',
+        'so it assumes that their public keys are correct.',
+        'It matched these peers by address, endpoint or comment instead.',
+        msg`They appear in the files of [host|hosts] ${names}.`,
       )
     case 'refused-files':
       return msg`${names} [has|have] no tunnel, because the WireGuard file is rejected.`

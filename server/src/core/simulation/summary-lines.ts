@@ -194,7 +194,7 @@ function describeLogins({ clients, results }: RequestGroup, context: SimulationS
           `${effect} in this scenario.`
       : `${capitalize(effect)}. They read system_auth at ${level}${describeReason(result, context)}`,
     hasSingleReplica && needsLocalReplica && result.healthyVerdict === 'partial'
-      ? 'Some logins fail even with all nodes up, because the only replica of their role is in another datacenter.'
+      ? 'Some logins fail even with all nodes up, because a login needs a local replica and some roles have none.'
       : describeHealthyResult(result),
   )
 }

@@ -184,7 +184,7 @@ function planLowering(params: PlanParameters): Omit<PlanOutline, 'title'> {
         guarantee: 'any one node',
         preconditions: () => [
           stableRingPrecondition,
-          { description: 'The repair has just finished, and no node has been down since it started.' },
+          { description: 'The repair has just finished, and no node has been down since the repair started.' },
         ],
         edit: state => editReplication(params, state),
         actions: () => [buildAlterAction(name, getNewFactors(params), keyspace)],

@@ -89,8 +89,8 @@ const createSwitchClientsStep = (to: 'on' | 'off', nodes: readonly Node[]): Plan
       ),
       verify: nodes.every(({ version }) => isVersionCertainlySince(version, '4.0'))
         ? joinSentences(
-            `On every node, \`nodetool clientstats --all\` must show`,
-            `${to === 'on'} in the SSL column for every connection.`,
+            'Run `nodetool clientstats --all` on every node.',
+            `The SSL column must show ${to === 'on'} for every connection.`,
           )
         : 'Check the configuration of each client. Before 4.0, nodetool cannot list the client connections.',
       undo: joinSentences(

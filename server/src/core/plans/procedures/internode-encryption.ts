@@ -79,9 +79,9 @@ export const internodeEncryptionProcedure: Procedure = {
     return ok({
       title: mode === 'none' ? 'Disable TLS between nodes' : `Enable TLS between nodes (${mode})`,
       rationale: joinSentences(
-        'Restarted nodes must stay connected to the nodes that have not restarted yet.',
-        'So all nodes first accept incoming connections with and without TLS.',
-        'Only then do the nodes change the TLS setting for their outgoing connections.',
+        'The change is made in stages, so that nodes stay connected during the rolling restarts.',
+        'First, all nodes accept incoming connections with and without TLS.',
+        'After that, they change the TLS setting for outgoing connections.',
       ),
       steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, nodes),
     })
@@ -148,7 +148,7 @@ function createEnableSteps(mode: InternodeEncryption, nodes: readonly Node[]): r
 const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanStep =>
   createOptionsStep(
     {
-      title: 'Add a keystore and truststore to every node, and keep connecting without TLS',
+      title: 'Add a keystore and truststore to every node (no outgoing TLS yet)',
       isCombinable: fallsBack,
       preconditions: [
         {

@@ -55,7 +55,7 @@ const createRemoveStep = (node: Node): PlanStep => ({
     {
       description: joinSentences(
         `Every node except ${node.name} is up (UN).`,
-        `A node that is down will not receive the ranges that it takes over.`,
+        `A node that is down will not receive its share of the data of ${node.name}.`,
       ),
       verifyWith: nodetoolCommands.status,
     },

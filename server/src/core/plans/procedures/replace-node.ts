@@ -189,11 +189,12 @@ function describeHibernateRecovery({ version }: Cluster, address: string | undef
   return joinSentences(
     `If the new node ${address === undefined ? 'has the address of the dead node and ' : ''}fails with`,
     '"Unable to contact any seeds" although the seeds are up, a retry alone will not help. Follow these steps.',
-    `(1) On every other node (never on the new node), add ${address ?? 'ADDRESS'} to the seeds in cassandra.yaml.`,
+    '(1) On every other node (never on the new node),',
+    `add the address of the dead node (${address ?? 'ADDRESS'}) to the seeds in cassandra.yaml.`,
     reloadCommand === undefined
       ? '(2) Restart those nodes one at a time. Requests can fail during each restart, because two nodes are down.'
       : `(2) Run ${code(reloadCommand)} on those nodes.`,
-    '(3) Empty the directories of the new node.',
+    '(3) On the new node, empty the directories for data, commit log, hints and saved caches.',
     '(4) Start the new node with the same JVM option.',
     '(5) When the new node is UN, restore the seed lists.',
   )

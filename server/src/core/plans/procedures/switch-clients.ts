@@ -122,9 +122,10 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
   preconditions: state => [
     {
       description: joinSentences(
-        `Datacenter ${from} was down for less than gc_grace_seconds.`,
-        'If it was down for longer, deleted data can come back, so do not move the clients and do not start any node.',
-        'First follow the instructions that start with "Down for more than" in the previous step.',
+        `Check that datacenter ${from} was down for less than gc_grace_seconds.`,
+        'If it was down for longer, deleted data can come back.',
+        `In that case, keep its nodes stopped and the clients in ${to},`,
+        'and follow "Down for more than …" in the previous step.',
       ),
     },
     { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },

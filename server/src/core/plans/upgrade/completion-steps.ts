@@ -117,7 +117,7 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
           '`nodetool cms reconfigure --status` must print "No active reconfiguration",',
           'and `nodetool cms describe` must list the new members.',
         ),
-        undo: 'Run the command again with other replication factors.',
+        undo: 'Run `nodetool cms reconfigure` with the previous replication factors.',
       },
     ],
     outOfOrder: joinSentences(
@@ -195,8 +195,8 @@ function createCleanupStep({ name }: Cluster, rewritesSstables: boolean, snapsho
   const diskSpace: PlanPrecondition = {
     description: joinSentences(
       'Each node has enough free disk space for a second copy of its data,',
-      'because the snapshot keeps the old SSTables on disk.',
-      'If a node has less space, first copy its snapshot elsewhere and delete the snapshot from the node.',
+      'because the snapshot keeps the old SSTables.',
+      'If a node does not have enough space, move its snapshot to another machine before you rewrite the SSTables.',
     ),
     verifyWith: 'df -h',
   }

@@ -129,36 +129,36 @@ function buildUpgradeAction(
       : joinSentences(
           'Copy the new configuration files to the stopped node.',
           settings.size > 0 && `Check that its cassandra.yaml has ${formatList([...settings], 4)}.`,
-          `Install Cassandra ${version} only after that, because a Debian package starts Cassandra immediately.`,
+          `Install Cassandra ${version} last, because a Debian package starts Cassandra immediately.`,
         ),
     verify: joinSentences(
       describeRestartCheck(batches),
       joinSentences(
-        `On each restarted node, ${code('nodetool version')} must print`,
+        `On each node that you just upgraded, ${code('nodetool version')} must print`,
         `${upgrade.target.patch === undefined ? `a ${version} version` : version}.`,
       ),
     ),
-    undo: `Roll back each upgraded node as follows. ${describeRollback(upgrade)}`,
+    undo: `Roll back each upgraded node. ${describeRollback(upgrade)}`,
   }
 }
 
 function describeRollback({ from, target, canRollBackInPlace }: UpgradeRequirements): string {
   const snapshot = code(getSnapshotName(target))
   const reinstall = joinSentences(
-    'Drain and stop the node,',
-    `and reinstall Cassandra ${formatCassandraVersion(from)} with the old configuration files.`,
+    '(1) Drain and stop the node.',
+    `(2) Reinstall Cassandra ${formatCassandraVersion(from)} with the old configuration files.`,
   )
   if (canRollBackInPlace)
     return joinSentences(
-      `${reinstall} Leave the data directories as they are, and start the node.`,
-      `Restore snapshot ${snapshot} only if the node fails to start.`,
-      'If you restore the snapshot, repair that node after all nodes run the old version again.',
+      `${reinstall} Do not change the data directories. (3) Start the node.`,
+      `(4) Only if it fails to start, restore snapshot ${snapshot}.`,
+      'In that case, repair the node after all nodes run the old version again.',
     )
   return joinSentences(
     reinstall,
-    'Move its SSTables, commit log, hints and saved caches elsewhere, but keep the snapshots folders.',
-    `Copy the files of snapshot ${snapshot} back into every table folder, including those of the system keyspaces.`,
-    'Start the node. It lacks the writes made after the snapshot.',
-    'After all nodes run the old version again, run `nodetool repair -full` on this node.',
+    '(3) Move its SSTables, commit log, hints and saved caches elsewhere, but keep the snapshots folders.',
+    `(4) Copy the files of snapshot ${snapshot} back into every table folder, including those of system keyspaces.`,
+    '(5) Start the node. It lacks the writes made after the snapshot.',
+    '(6) After all nodes run the old version again, run `nodetool repair -full` on this node.',
   )
 }

@@ -105,7 +105,7 @@ function describeHintForecast(cluster: Cluster, forecast: HintForecast, names: r
   const lines = [describeStoredHints(forecast, 'By the end of the outage,')]
   if (backlog.rate === undefined) return lines
   const time = formatEstimate({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
-  lines.push(`Once ${recovered}, hint delivery takes ${time}, because ${describeHintDeliveryLimit(forecast)}.`)
+  lines.push(`After ${recovered}, hint delivery takes ${time}, because ${describeHintDeliveryLimit(forecast)}.`)
   const gap = findSignificantHintGap(backlog)
   if (gap) lines.push(describeHintGap(gap, names))
   const tuning = suggestHintTuning(forecast)
@@ -117,9 +117,10 @@ function describeHintGap({ from, until }: HintBlackout, names: readonly string[]
   const first = formatEstimate({ value: from, unit: 's', relation: 'about' })
   const last = formatEstimate({ value: until, unit: 's', relation: 'atLeast' })
   return joinSentences(
-    'A second outage may get no hints, because old undelivered hints block new ones (hint_window_persistent_enabled).',
-    `This risk lasts from ${first} until ${last} after the first outage began.`,
-    msg`Run a repair if ${names} [goes|go] down again before all hints are delivered.`,
+    msg`If ${names} [goes|go] down again before all hints are delivered, run a repair.`,
+    'A node gets no new hints while its undelivered hints are older than the hint window',
+    '(hint_window_persistent_enabled).',
+    `Counted from the start of the first outage, this risk lasts from ${first} to ${last}.`,
   )
 }
 

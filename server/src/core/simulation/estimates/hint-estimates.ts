@@ -9,7 +9,7 @@ export function describeHintDeliveryLimit({ outage, backlog }: HintForecast): st
   const otherNodeCount = outage.endpoints - 1
   if (backlog.limitedBy === 'round trip') return 'only one page of hints is sent per round trip'
   return otherNodeCount > 1
-    ? `hints are sent at only 1/${otherNodeCount} of hinted_handoff_throttle in a cluster of ${outage.endpoints} nodes`
+    ? `Cassandra divides hinted_handoff_throttle by the number of other nodes (${otherNodeCount})`
     : 'hinted_handoff_throttle limits the rate'
 }
 
