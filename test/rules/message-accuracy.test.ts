@@ -153,3 +153,16 @@ describe('the heap that cassandra-env.sh calculates', () => {
     expect(findings.filter(({ message }) => message.includes('in_flight'))).toHaveLength(count)
   })
 })
+
+test('detection/hasty-phi gives the lowest threshold if the nodes differ', () => {
+  const [finding] = getFindings(
+    'detection/hasty-phi',
+    `#- cluster: 2x1
+#- dc1/*/cassandra.yaml (patch)
+phi_convict_threshold: 7
+#- dc2/*/cassandra.yaml (patch)
+phi_convict_threshold: 5
+`,
+  )
+  expect(finding?.message).toContain('is as low as 5 on all nodes, so a node is marked down after 11.5 s')
+})

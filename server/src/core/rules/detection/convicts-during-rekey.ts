@@ -91,14 +91,15 @@ AllowedIPs = 10.20.1.11/32
     const peer = peersWithoutKeepalive[0]
     if (!peer) return
     const phi = getNumberSetting(first, 'phi_convict_threshold')
-    const value = knownValue(phi)!
+    const values = new Set(lowPhiNodes.map(node => knownValue(getNumberSetting(node, 'phi_convict_threshold'))!))
+    const value = Math.min(...values)
     yield {
       span: findFactSpan(phi) ?? first.span,
       message: joinSentences(
         `After a WireGuard restart, a tunnel without keepalive may be down for ${maxStallSeconds} s.`,
         msg`[Node|Nodes] ${lowPhiNodes} will mark a healthy but unreachable node down`,
         `after only ${formatDecimal(value * Math.LN10)} s`,
-        `(phi_convict_threshold is ${formatDecimal(value)}).`,
+        `(phi_convict_threshold is ${values.size > 1 ? 'as low as ' : ''}${formatDecimal(value)}).`,
         'Set `PersistentKeepalive = 25` on the WireGuard peers, or raise phi_convict_threshold to 10.',
       ),
       related: [{ span: peer.section.header, message: `no keepalive on host ${peer.iface.host.name}` }],

@@ -82,12 +82,13 @@ phi_convict_threshold: 12
       const sharedSpans = listSpansByFile(nodes, node => findFactSpan(getPhi(node)))
       const [first, ...rest] = sharedSpans
       if (!first) continue
-      const phi = knownValue(getPhi(first.nodes[0]!))!
+      const values = new Set(nodes.map(node => knownValue(getPhi(node))!))
+      const phi = Math.min(...values)
       yield {
         span: first.span,
         effect,
         message: joinSentences(
-          `phi_convict_threshold is ${formatDecimal(phi)} on`,
+          `phi_convict_threshold is ${values.size > 1 ? 'as low as ' : ''}${formatDecimal(phi)} on`,
           nodes.length === cluster.nodes.length ? 'all nodes,' : msg`[node|nodes] ${nodes},`,
           `so a node is marked down after ${formatDecimal(phi * secondsPerPhi)} s without a heartbeat.`,
           'Between datacenters, heartbeats may be this late even when all nodes are healthy.',
