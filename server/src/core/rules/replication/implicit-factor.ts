@@ -33,8 +33,8 @@ export default defineRule({
       'option instead of listing its datacenters.',
     ),
     joinSentences(
-      'From Cassandra 4.1, the rule also reports a keyspace that is created without any replication factor.',
-      'Such a keyspace gets RF 1 from default_keyspace_rf in cassandra.yaml.',
+      'From Cassandra 4.1, the rule also reports a keyspace that is created without any replication factor,',
+      'if it gets RF 1 from default_keyspace_rf in cassandra.yaml.',
     ),
   ),
   rationale: joinParagraphs(

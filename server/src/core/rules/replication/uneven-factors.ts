@@ -22,7 +22,7 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'Clients lose protection when they fail over to a datacenter with fewer replicas.',
+      'Clients can lose protection when they fail over to a datacenter with fewer replicas.',
       'That datacenter tolerates fewer node failures at LOCAL_ONE, and often at LOCAL_QUORUM too:',
     ),
     bulletList(

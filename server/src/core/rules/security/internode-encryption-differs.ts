@@ -115,7 +115,7 @@ server_encryption_options:
 const effectAndRemedy = joinSentences(
   'The nodes will mark each other as down.',
   'Use the same internode_encryption on all nodes.',
-  'On a running cluster (4.0 or later): (1) Give every node a keystore.',
+  'On a running cluster (4.0 or later), do a rolling restart after each step: (1) Give every node a keystore.',
   '(2) Set internode_encryption and `optional: true` in server_encryption_options.',
   '(3) When all nodes match, remove `optional`.',
 )

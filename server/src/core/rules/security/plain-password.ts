@@ -22,7 +22,7 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     'Insert the password at deployment time, from a vault or a variable. Change any password that has been exposed.',
-    'From Cassandra 6.0, you can instead put the password in a separate file, and use a `…_password_file` setting.',
+    'From Cassandra 6.0, you can also put the password in a separate file, and use a `…_password_file` setting.',
   ),
   sources: [
     'cassandra.yaml: server_encryption_options, client_encryption_options',

@@ -34,7 +34,7 @@ export default defineRule({
     bulletList(
       'A new node cannot join.',
       joinSentences(
-        'If all nodes of the datacenter restart, for example after a power failure, none of them will start.',
+        'If all nodes of the datacenter restart together, for example after a power failure, none of them will start.',
         'Up to Cassandra 5.0, a starting node needs an answer from a seed or a running node.',
       ),
     ),
@@ -88,7 +88,7 @@ seed_provider:
         msg`The nodes of datacenter ${name} list only seeds in [datacenter|datacenters] ${[...seedDatacenters]}.`,
         msg`If ${name} is cut off from those seeds, no new node can join it.`,
         isSeriesBefore(cluster.version.series, '6.0') &&
-          'If all its nodes restart during that time, they will not start.',
+          'If all its nodes restart together during that time, they will not start.',
         msg`Add two nodes of ${name} to every seed list.`,
       ),
       related: nodes

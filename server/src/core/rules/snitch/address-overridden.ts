@@ -15,9 +15,8 @@ export default defineRule({
   title: 'broadcast address that the snitch overrides',
   description: 'Reports Ec2MultiRegionSnitch on a node that sets broadcast_address or has a WireGuard interface.',
   rationale: joinSentences(
-    'Other nodes connect to the public EC2 address of the node.',
-    'This traffic bypasses any WireGuard tunnel.',
-    'Ec2MultiRegionSnitch always broadcasts the public address, and ignores broadcast_address.',
+    'Traffic to the node bypasses any WireGuard tunnel.',
+    'Ec2MultiRegionSnitch always broadcasts the public EC2 address, and ignores broadcast_address.',
   ),
   remedy: joinParagraphs(
     'In a WireGuard mesh, use GossipingPropertyFileSnitch instead:',
