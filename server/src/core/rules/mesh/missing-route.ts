@@ -67,8 +67,8 @@ export default defineRule({
   remedy: joinParagraphs(
     'Add the missing route:',
     bulletList(
-      'netplan: add the AllowedIPs range to the `routes` list of the tunnel.',
-      'systemd-networkd: add a [Route] section for the range to the .network file.',
+      'netplan: add each reported destination to the `routes` list of the tunnel.',
+      'systemd-networkd: add a [Route] section for each reported destination to the .network file.',
     ),
     joinSentences(
       'With systemd 250 or later, you can instead set `RouteTable=main` in the .netdev file to route all AllowedIPs.',

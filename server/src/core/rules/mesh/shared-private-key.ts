@@ -23,7 +23,7 @@ export default defineRule({
   ),
   remedy: numberedList(
     'Generate a new private key for one of the two hosts.',
-    'On all peers of that host, set PublicKey to its new public key.',
+    'On all of its peers, set PublicKey in the [Peer] section for that host to its new public key.',
   ),
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
   supersededBy: supersededByUnmatchedPeer,

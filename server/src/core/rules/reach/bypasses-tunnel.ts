@@ -38,7 +38,7 @@ export default defineRule({
       'Set broadcast_address to the tunnel address of the node.',
       joinSentences(
         'If listen_address is a different address, also set `listen_on_broadcast_address: true`.',
-        'Otherwise, the node will refuse connections at the tunnel address.',
+        'Without that setting, the node will refuse connections at the tunnel address.',
       ),
     ),
   ),

@@ -136,7 +136,7 @@ function describeMisread({ value, interpretation, equivalent, intended, isCosmet
     msg`WireGuard interprets ${code(value)} as ${interpretation}.`,
     suggestion === undefined
       ? 'Replace it with the value that you intended.'
-      : msg`Replace it with ${code(suggestion)}, unless you intended a different value.`,
+      : msg`If you meant ${code(suggestion)}, write that. Otherwise, write the intended value in full.`,
   )
 }
 

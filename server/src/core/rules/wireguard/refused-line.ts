@@ -30,10 +30,10 @@ export default defineRule({
     'wg stops at the first line that it does not recognize.',
   ),
   remedy: joinParagraphs(
-    'Correct or delete the line:',
+    'Correct the line:',
     bulletList(
       'Use only the settings from the wg and wg-quick manual pages, each in its correct section.',
-      'Give every setting a value.',
+      'Give every setting a value, or delete its line.',
       'Start comments with `#`.',
     ),
   ),
