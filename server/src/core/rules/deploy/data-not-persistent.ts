@@ -44,7 +44,8 @@ export default defineRule({
     ),
     bulletList(
       joinSentences(
-        'If /var/lib/cassandra/data is already on a volume, mount the new volume at /var/lib/cassandra/commitlog.',
+        'If your data is already on a volume at /var/lib/cassandra/data,',
+        'mount the new volume at /var/lib/cassandra/commitlog.',
         'Do not change the existing mount, or Cassandra will not find the data.',
       ),
       'Otherwise, mount the volume at /var/lib/cassandra (official image) or /bitnami/cassandra (Bitnami image).',

@@ -62,7 +62,7 @@ services:
     yield {
       span: variables[0]!.span,
       message: joinSentences(
-        msg`${variables.map(({ value }) => value)} [has|have] no effect without CASSANDRA_PASSWORD_SEEDER.`,
+        msg`${variables.map(({ value }) => value)} [has|have] no effect without CASSANDRA_PASSWORD_SEEDER=yes.`,
         'The first start will fail ("Could not access CQL server"),',
         'and user `cassandra` will keep its default password.',
         'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start.',

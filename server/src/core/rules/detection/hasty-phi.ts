@@ -34,7 +34,7 @@ export default defineRule({
     joinSentences(
       'phi_convict_threshold sets how long a node may be silent before other nodes mark it down.',
       'The default of 8 means about 18 seconds.',
-      'Between datacenters, such pauses happen even without a node failure.',
+      'Between datacenters, such pauses can happen even without a node failure.',
     ),
   ),
   remedy: 'Set phi_convict_threshold to 10 or 12 in cassandra.yaml on all nodes.',

@@ -69,7 +69,7 @@ DN  10.20.1.12  ?       16      100.0%            ...      rack2
           'The node where you ran nodetool may send requests to the wrong replicas.',
           'Start each down node, so that it announces its real datacenter.',
           'If all nodes use GossipingPropertyFileSnitch, also delete any old cassandra-topology.properties,',
-          `because ${name} may come from that file.`,
+          'because that file can assign a wrong datacenter.',
         ),
         entities: [members[0]!],
         // The nodes are missing from their real datacenters, which are unknown.
