@@ -118,7 +118,7 @@ function describeAddition(
   const message = joinSentences(
     msg`This edit adds ${newRf} [replica|replicas] of keyspace ${keyspace} in datacenter ${datacenter}.`,
     newRf === 1 ? 'It will be empty at first.' : 'They will be empty at first.',
-    level !== undefined && `Your clients read at consistency level ${level}, so they may miss existing data.`,
+    level !== undefined && `Clients that read at consistency level ${level} may miss existing data.`,
     level !== undefined && 'Switch all clients to LOCAL_QUORUM before you alter the keyspace.',
     `${rebuild} before you send clients to ${datacenter}.`,
   )

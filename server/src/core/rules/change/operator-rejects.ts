@@ -145,7 +145,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       message: joinSentences(
         `The Kubernetes operator ${isBypassed ? 'does not support' : 'will reject'} this edit, because ${reason}.`,
         remedy,
-        isBypassed && `Your annotation ${code(bypassAnnotation)} hides the error, but does not make the edit work.`,
+        isBypassed && `Your annotation ${code(bypassAnnotation)} only skips the check.`,
       ),
     }
   }

@@ -77,7 +77,7 @@ spec:
           `Kubernetes will reject this edit of StatefulSet ${name}, because ${code(field.key)} cannot be changed.`,
           field.key.endsWith('.requests.storage')
             ? `To grow the volumes, edit each PersistentVolumeClaim. Then run ${recreate} and apply this file.`
-            : `Either restore the old value, or run ${recreate} and apply the edited file.`,
+            : `Restore the old value. If the StatefulSet must change, run ${recreate} and apply the edited file.`,
           field.key.startsWith('volumeClaimTemplates') &&
             'Editing `volumeClaimTemplates` does not change existing volumes.',
         ),

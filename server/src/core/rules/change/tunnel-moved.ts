@@ -84,7 +84,7 @@ PersistentKeepalive = 25
           `Host ${name} will listen on port ${newPort} instead of ${oldPort}, which interrupts its tunnels.`,
           `First open the new port in the firewall, and reload WireGuard on ${name}.`,
           'Then update Endpoint on each peer, and reload WireGuard there.',
-          'Each tunnel stays down until you reload the peer.',
+          'Each tunnel may stay down until you reload the peer.',
           keepalive > 0
             ? `If ${name} sends keepalives to that peer, the tunnel recovers within ${keepalive} s.`
             : `It recovers earlier if ${name} sends a packet to that peer.`,
