@@ -83,9 +83,9 @@ longestOutage: 2h
       span: outage.span,
       message: joinSentences(
         `Datacenter ${datacenter} may miss writes if it goes down twice.`,
-        'Cassandra stores no new hints while undelivered hints are older than max_hint_window.',
-        `This will happen ${gapStart} after the start of an outage of ${formatDuration(outage.value)}`,
-        '(`longestOutage` in foretell.yaml).',
+        'Cassandra stores no new hints for a node while its undelivered hints are older than max_hint_window.',
+        `Foretell estimates that this will happen ${gapStart} after the start of an outage`,
+        `of ${formatDuration(outage.value)} (\`longestOutage\` in foretell.yaml).`,
         `Run a repair if ${datacenter} goes down again before all hints are delivered.`,
       ),
       entities: [cluster],

@@ -34,7 +34,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'The fix depends on the cause:',
     bulletList(
-      'Missing `-`: add it at the very start of the line.',
+      'Line does not start with `-`: remove any indentation, and add the `-` if it is missing.',
       'Option set twice: remove one of the lines.',
       'Option in jvm.options: move it to jvm-server.options (Cassandra 4.0 and later).',
       '`-Dcassandra.settings.*` property: also add `-Dcassandra.config.allow_system_properties=true`.',

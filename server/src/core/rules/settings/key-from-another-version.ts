@@ -35,7 +35,7 @@ export default defineRule({
     'Remove the setting if your Cassandra version does not have it.',
     joinSentences(
       'If your version has another name for the setting, use that name.',
-      'If that name ends in a unit, such as `_in_ms`, write only the number: `10000`, not `10s`.',
+      'If that name ends in a unit, such as `_in_ms`, convert the value to a number in that unit: `10000`, not `10s`.',
     ),
   ),
   errorMessages: ['Invalid yaml. Please remove properties […] from your cassandra.yaml'],

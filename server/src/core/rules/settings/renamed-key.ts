@@ -26,7 +26,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Replace the old name with the new name.',
-    'If the old name included a unit, move the unit to the value, as in `commitlog_sync_period: 10000ms`.',
+    'If the new name drops the unit, move the unit to the value, as in `commitlog_sync_period: 10000ms`.',
   ),
   errorMessages: ['… parameters have been deprecated. They have new names and/or value format'],
   sources: ['Cassandra: Replaces annotations of Config, CASSANDRA-15234', 'Apache Cassandra NEWS 4.1'],

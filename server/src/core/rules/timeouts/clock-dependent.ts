@@ -20,7 +20,7 @@ export default defineRule({
   rationale: joinSentences(
     "With cross_node_timeout, a replica calculates the age of a request from the sender's timestamp.",
     "If the sender's clock is behind by more than the timeout, the replica drops all requests from that sender.",
-    "A sender's clock that is ahead does not cause dropped requests.",
+    "If the sender's clock is ahead, the replica ignores the timestamp.",
   ),
   remedy: 'Run NTP or chrony on every node, and monitor the clock offset.',
   errorMessages: ['… messages were dropped in last … ms: … internal and … cross node'],

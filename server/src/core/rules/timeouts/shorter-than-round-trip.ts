@@ -48,7 +48,7 @@ export default defineRule({
       'Each request waits for a round trip and for the work of those replicas.',
     ),
     bulletList(
-      'If the round trip takes half of the timeout or more, a short delay on the link or on a node causes timeouts.',
+      'If the round trip takes half of the timeout or more, a short delay on the link or on a node can cause timeouts.',
       'If the round trip takes the whole timeout, every request times out.',
     ),
   ),
