@@ -14,7 +14,7 @@ export default defineRule({
   versions: listSeriesBefore('4.0'),
   title: 'Cassandra 3.0 checked with the rules for 3.11',
   description: joinParagraphs(
-    'Reports a cluster that runs Cassandra 3.0, or a container image of an older version such as 2.2.',
+    'Reports a cluster that runs Cassandra 3.0, or a container image of another version before 3.11, such as 2.2.',
     'Foretell checks these versions with the rules for 3.11, so some findings about settings may be wrong.',
   ),
   rationale:

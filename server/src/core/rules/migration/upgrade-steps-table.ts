@@ -168,7 +168,7 @@ export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): re
   // The warning about rollback belongs to the first step that cannot be undone, if the upgrade has such a step.
   const hasIrreversibleStep = initializesCms || compatibilityMode !== undefined
   const from = formatCassandraVersion(upgrade.from)
-  const rollbackWarning = `The next action is irreversible: a later rollback to ${from} loses data.`
+  const rollbackWarning = `This step is irreversible: a later rollback to ${from} loses data.`
   const steps = [
     describeJavaRequirement(upgrade),
     'Pause repairs, schema changes and topology changes, and run `nodetool snapshot` on every node.',

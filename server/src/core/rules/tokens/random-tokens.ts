@@ -23,7 +23,7 @@ export default defineRule({
   description: joinSentences(
     'Reports nodes with 32 or fewer random tokens.',
     'Tokens are random without initial_token or an `allocate_tokens_for_*` setting.',
-    'A node is skipped if Foretell can read its tokens from a file named in foretell.yaml.',
+    'A node is skipped if Foretell can read its tokens from nodetool output or a file named in foretell.yaml.',
   ),
   rationale: joinSentences(
     'With 1 or 16 random tokens per node, one node may get several times as much data as another.',
