@@ -86,7 +86,7 @@ export function listSnapshotNotices(state: SnapshotState): readonly string[] {
       'The saved output does not list every node, so no result is certain. Save the whole output of `nodetool status`.',
     assumedUp.length > 0 &&
       joinSentences(
-        msg`The saved nodetool output does not show the state of [node|nodes] ${assumedUp},`,
+        msg`The saved output does not show the state of [node|nodes] ${assumedUp},`,
         `so ${assumedUp.length === 1 ? 'it is' : 'they are'} assumed to be up.`,
         assumedUp.some(({ observed }) => !observed?.views.some(({ output }) => output.kind === 'status')) &&
           'Add the output of `nodetool status`.',

@@ -16,7 +16,7 @@ export default defineRule({
     '`spring.cassandra.config`.',
   ),
   rationale: joinSentences(
-    'The driver settings in application.conf have no effect.',
+    'The driver settings in application.conf have no effect, unless the application builds its own session.',
     'Spring Boot configures the driver from its own properties.',
     'It reads application.conf only if `spring.cassandra.config` names that file.',
   ),

@@ -30,7 +30,7 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      "Requests will fail when the client's local datacenter is down.",
+      "Without a working failover, requests fail when the client's local datacenter is down.",
       'The driver fails over only if `max-nodes-per-remote-dc` is above 0.',
       'At LOCAL_ONE and LOCAL_QUORUM, it also needs `allow-for-local-consistency-levels`.',
     ),

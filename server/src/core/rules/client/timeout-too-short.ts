@@ -32,7 +32,7 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'Requests time out, because the driver stops waiting after `basic.request.timeout`.',
+      'Requests may time out, because the driver stops waiting after `basic.request.timeout`.',
       'Cassandra may still apply a write that timed out.',
     ),
     'Waiting for replicas in another datacenter takes time:',

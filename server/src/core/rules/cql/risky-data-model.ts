@@ -32,7 +32,7 @@ export default defineRule({
     bulletList(
       'Materialized views and SASI indexes are experimental, and not recommended for production.',
       'A query on a secondary index may contact every node, unless it includes the partition key.',
-      'A retried append to a list adds duplicates. Overwriting a list writes a tombstone.',
+      'A retried append to a list may add duplicates. Overwriting a list writes a tombstone.',
       'A boolean partition key puts all rows into two partitions, even if you add nodes.',
     ),
   ),

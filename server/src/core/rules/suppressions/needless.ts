@@ -23,7 +23,7 @@ export default defineRule({
     ),
     'Also reports a `suppress` entry with an ambiguous name, such as `entity: db1` when two clusters have a node db1.',
   ),
-  rationale: 'The suppression hides no finding now. If the same rule finds a problem here later, you will not see it.',
+  rationale: 'An unused suppression hides nothing now. If its rule finds a problem here later, you will not see it.',
   remedy: joinParagraphs(
     'If the suppression is unused, delete it.',
     joinSentences(
