@@ -119,7 +119,7 @@ function describeFactorsUndo(name: string, factors: RfByDatacenter, before: RfBy
         `If clients have used the new replicas in datacenter ${raised},`,
         'first move those clients away and run a full repair of the keyspace.',
         name === authKeyspaceName &&
-          `Next, in Cassandra 4.1 and later, all nodes of ${raised} must leave the ring, or ALTER KEYSPACE will fail.`,
+          `In Cassandra 4.1 and later, you must keep the new replicas as long as ${raised} has nodes in the ring.`,
         `To remove the new replicas, run ${statement}`,
       )
 }

@@ -144,7 +144,7 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
   if (isBalanced)
     return {
       description: joinSentences(
-        `The racks of datacenter ${datacenter} will be balanced.`,
+        `The racks of datacenter ${datacenter} will be balanced enough.`,
         `After node ${added} joins, rack ${rack} and any other rack will differ in size by at most 1 node.`,
       ),
       isMet: true,

@@ -127,7 +127,7 @@ const switchSnitchStep = createRollingStep({
   ],
   outOfOrder: joinSentences(
     'A node that keeps the old snitch continues to report its old datacenter and rack names.',
-    'If someone edits the names later, the old and new snitch will report different names.',
+    'If someone edits the names later, the old and new snitch may report different names.',
   ),
   write: (drafts, state: PlanClusterState) =>
     draftSettingEdit(drafts, state.cluster.nodes, ['endpoint_snitch'], targetSnitch),

@@ -67,7 +67,7 @@ export const changeStrategyProcedure: Procedure = {
           : joinSentences(
               'NetworkTopologyStrategy chooses replicas by datacenter and rack, so other nodes can become replicas.',
               'The new replicas lack the existing data until you run a repair.',
-              'Every datacenter gets replicas, because each one may now hold the only replica of some data.',
+              'Every datacenter gets replicas, because each one may currently hold the only replica of some data.',
             ),
       steps: [...listStrategySteps(cluster, factors), ...(moved.length > 0 ? [createCleanupStep(moved)] : [])],
     })

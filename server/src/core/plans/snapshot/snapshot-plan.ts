@@ -86,7 +86,7 @@ function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): r
       'The plan assumes defaults for the settings that the saved nodetool output does not show,',
       'such as authentication and encryption.',
       'The real seed lists are unknown too. Check that they list only nodes that will stay in the cluster.',
-      'Skip the edits to the seed lists if you are removing, replacing or moving a node that is not a seed.',
+      'Skip the edits to the seed lists if you are removing, replacing or moving a node that is in no seed list.',
       !version.stated &&
         `The plan assumes Cassandra ${version.series}. Add the output of \`nodetool version\` to be sure.`,
     ),

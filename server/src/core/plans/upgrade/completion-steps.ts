@@ -117,7 +117,7 @@ function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep
           '`nodetool cms reconfigure --status` must print "No active reconfiguration",',
           'and `nodetool cms describe` must list the new members.',
         ),
-        undo: 'Run `nodetool cms reconfigure` with the previous replication factors.',
+        undo: 'Run `nodetool cms reconfigure` again with other replication factors.',
       },
     ],
     outOfOrder: joinSentences(
