@@ -166,3 +166,16 @@ phi_convict_threshold: 5
   )
   expect(finding?.message).toContain('is as low as 5 on all nodes, so a node is marked down after 11.5 s')
 })
+
+test('change/immutable-setting does not write a datacenter name into the snitch setting', () => {
+  const findings = getFindings(
+    'change/immutable-setting',
+    `#- cluster: 1x3
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: SimpleSnitch
+`,
+  )
+  expect(findings).not.toEqual([])
+  expect(findings.flatMap(finding => finding.fixes())).toEqual([])
+})

@@ -1,4 +1,5 @@
 /** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
+
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSpan } from '../../changes/edited-span.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
@@ -8,6 +9,7 @@ import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEnt
 import type { Node } from '../../model/node/node.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
+import { getSpanText } from '../../source/span.ts'
 import { appendLines } from '../line-edits.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { createRevertFixes, describeNodeCapitalized } from './change-messages.ts'
@@ -145,9 +147,14 @@ function describeConflict(node: Node, { fact, saved, configured, span, reaction 
   }
 }
 
-function createFixes(node: Node, { fact, saved, span, previousSpan }: SavedStateConflict): readonly Fix[] {
-  if (span)
-    return createRevertFixes(fact === 'datacenter' || fact === 'rack' ? `the ${fact}` : fact, span, previousSpan)
+function createFixes(node: Node, { fact, saved, configured, span, previousSpan }: SavedStateConflict): readonly Fix[] {
+  if (fact === 'datacenter' || fact === 'rack') {
+    // A snitch can derive the name, so the two spans may belong to different settings.
+    const areNames =
+      span && previousSpan && getSpanText(span).includes(configured) && getSpanText(previousSpan).includes(saved)
+    return areNames ? createRevertFixes(`the ${fact}`, span, previousSpan) : []
+  }
+  if (span) return createRevertFixes(fact, span, previousSpan)
   if (fact !== 'num_tokens' || !node.yaml?.root) return []
   const line = `num_tokens: ${saved}`
   return [{ title: `Set num_tokens to ${saved}`, safe: false, edits: [appendLines(node.yaml.root.span, line)] }]
