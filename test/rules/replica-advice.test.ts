@@ -12,14 +12,16 @@ workloads:
 
 const listMessages = (rule: string, text: string) => getFindings(rule, text).map(({ message }) => message)
 
+const warning = 'Until the repair has finished, reads can miss existing data.'
+
 test.each([
   ['ALL', '1x3', "'dc1': 3", 'ALL needs every replica, so no replication factor helps. Use QUORUM instead.'],
   ['ALL', '1x3', "'dc1': 2", 'which needs RF 3. Raise the replication factor to 3, then run a full repair.'],
-  ['THREE', '1x4', "'dc1': 3", 'Raise the replication factor to 4, then run a full repair. Alternatively, use QUORUM.'],
+  ['THREE', '1x4', "'dc1': 3", `to 4, then run a full repair. ${warning} Alternatively, use QUORUM.`],
   ['THREE', '1x3', "'dc1': 3", 'Add nodes until the cluster has at least 4, then raise the replication factor to 4'],
-  ['TWO', '1x3', "'dc1': 2", 'to 3, then run a full repair. Alternatively, use ONE if stale reads are acceptable.'],
+  ['TWO', '1x3', "'dc1': 2", `to 3, then run a full repair. ${warning} Alternatively, use ONE if stale reads`],
   ['QUORUM', '2x3', "'dc1': 1, 'dc2': 1", 'Raise the total replication factor to 3'],
-  ['LOCAL_QUORUM', '1x3', "'dc1': 2", 'in dc1 to 3, then run a full repair. Alternatively, use LOCAL_ONE'],
+  ['LOCAL_QUORUM', '1x3', "'dc1': 2", `in dc1 to 3, then run a full repair. ${warning} Alternatively, use LOCAL_ONE`],
   [
     'LOCAL_QUORUM',
     '1x2',
@@ -40,7 +42,7 @@ test.each([
   ['LOCAL_QUORUM', "'dc1': 1, 'dc2': 1"],
 ])('no weaker level is suggested for %s with %s', (level, factors) => {
   expect(listMessages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
-    expect.stringMatching(/in dc1 to 3, then run a full repair\.$/),
+    expect.stringMatching(/in dc1 to 3, then run a full repair\. Until .* existing data\.$/),
   ])
 })
 

@@ -44,13 +44,13 @@ export const scenarioOptions = {
     'Use this replication instead of the one in the schema. Examples: "dc1:3,dc2:2", ' +
       '"3" (RF 3 in every datacenter) or "SimpleStrategy:3"',
   ),
-  keyspace: value('NAME', 'Show only this keyspace'),
-  level: value('LEVEL', 'Show only this consistency level'),
+  keyspace: value('NAME', 'Analyze only this keyspace'),
+  level: value('LEVEL', 'Analyze only this consistency level'),
   operation: {
-    ...value('OPERATION', 'Show only this operation'),
+    ...value('OPERATION', 'Analyze only this operation'),
     suggestions: ['read', 'write', 'lwt', 'counter', 'batch', 'scan'],
   },
-  'client-dc': value('DC', 'Show only the clients in this datacenter'),
+  'client-dc': value('DC', 'Analyze only the clients in this datacenter'),
   'all-up': flag('Start with all nodes up, even if saved nodetool output shows some as down'),
   'no-auth': flag('Assume that authentication is disabled, unless the input shows that it is enabled'),
   verbose: flag('Show all consistency levels, keyspaces and clients'),

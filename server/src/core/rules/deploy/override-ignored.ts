@@ -42,7 +42,7 @@ spec:
         config:
           cassandraYaml:
             hinted_handoff_enabled: false
-#                                   ^^^^^ error[deploy/override-ignored]: will stay \`true\` in this datacenter
+#                                   ^^^^^ error[deploy/override-ignored]: in this datacenter
 `,
   valid: `
 #- cluster.yaml

@@ -130,7 +130,7 @@ function describeMisread({ value, interpretation, equivalent, intended, isCosmet
   if (isCosmetic && suggestion !== undefined)
     return joinSentences(
       msg`${code(value)} has no prefix length, so WireGuard interprets it as ${interpretation}.`,
-      msg`If you meant that, write ${code(suggestion)}. Otherwise, add the network's prefix length.`,
+      msg`If you meant that, write ${code(suggestion)}. Otherwise, write the intended value in full.`,
     )
   return joinSentences(
     msg`WireGuard interprets ${code(value)} as ${interpretation}.`,

@@ -94,7 +94,7 @@ function describeHourlyCost({ backlog, ...rest }: HintForecast, names: readonly 
   return msg`For each hour that ${names} [is|are] down, hint delivery takes ${time}, because ${limit}.`
 }
 
-function describeStoredHints({ datacenter, coordinatorCount, backlog }: HintForecast, prefix: string): string {
+function describeStoredHints({ datacenter, coordinatorCount }: HintForecast, prefix: string): string {
   const location = coordinatorCount === 1 ? `one node in ${datacenter}` : `each node in ${datacenter}`
   return `${prefix} ${formatEstimate({ value: backlog.bytes, unit: 'B', relation: 'about' })} of hints are stored on ${location}.`
 }
@@ -126,7 +126,7 @@ function describeHintGap({ from, until }: HintBlackout, names: readonly string[]
 
 function describeTuning(
   cluster: Cluster,
-  { datacenter, coordinatorCount, backlog }: HintForecast,
+  { datacenter, coordinatorCount }: HintForecast,
   { setting, value, deliverySeconds, arrivingPerSecond }: HintTuning,
   recovered: string,
 ): string {
@@ -137,13 +137,12 @@ function describeTuning(
     setting === 'throttle'
       ? `run \`nodetool sethintedhandoffthrottlekb ${value}\``
       : `set \`${node ? getNodeSettingName(node, 'max_hints_delivery_threads') : 'max_hints_delivery_threads'}: ${value}\``
-  const oldTime = formatEstimateAmount(backlog.deliverySeconds, 's', 'atLeast')
   const newTime = formatEstimateAmount(deliverySeconds, 's', 'atLeast')
   const location = coordinatorCount === 1 ? `on the node in ${datacenter}` : `on each node in ${datacenter}`
   const arriving = formatEstimate({ value: arrivingPerSecond, unit: 'B/s', relation: 'about' })
   return joinSentences(
     `To speed up hint delivery, ${action} ${location} before ${recovered}.`,
-    `This cuts the minimum delivery time from ${oldTime} to ${newTime}.`,
+    `Delivery then takes at least ${newTime}.`,
     `Each returning node then receives ${arriving}.`,
   )
 }
