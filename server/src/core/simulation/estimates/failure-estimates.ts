@@ -94,7 +94,7 @@ function describeHourlyCost({ backlog, ...rest }: HintForecast, names: readonly 
   return msg`For each hour that ${names} [is|are] down, hint delivery takes ${time}, because ${limit}.`
 }
 
-function describeStoredHints({ datacenter, coordinatorCount }: HintForecast, prefix: string): string {
+function describeStoredHints({ datacenter, coordinatorCount, backlog }: HintForecast, prefix: string): string {
   const location = coordinatorCount === 1 ? `one node in ${datacenter}` : `each node in ${datacenter}`
   return `${prefix} ${formatEstimate({ value: backlog.bytes, unit: 'B', relation: 'about' })} of hints are stored on ${location}.`
 }
