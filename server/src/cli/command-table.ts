@@ -369,7 +369,7 @@ export const commandTable = {
     description: 'Prints a foretell.yaml for the clusters and keyspaces in your files.',
     maxPositionals: 1,
     options: {
-      write: flag('Save the output as foretell.yaml in PATH, unless that file exists'),
+      write: flag('Save the output as foretell.yaml in the given folder. An existing file is never overwritten'),
       cassandra: workspaceOptions.cassandra,
     },
     examples: [],

@@ -12,7 +12,7 @@ export default defineRule({
   effects: ['loses-data'],
   certainty: 'proven',
   versions: 'all',
-  title: 'replication change that drops every existing replica of a keyspace',
+  title: 'replication change that keeps no existing replica of a keyspace',
   description:
     'Reports an edit that removes every datacenter with existing data from the replication of a keyspace. An example ' +
     "is replacing `'dc1': 3` with `'dc2': 3`.",

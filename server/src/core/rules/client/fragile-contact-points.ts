@@ -17,7 +17,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
-  title: 'contact points that depend on one node or datacenter',
+  title: 'client that contacts only one node or datacenter at startup',
   description: joinParagraphs(
     'Reports a client that cannot start when one node or one datacenter is down. There are three cases:',
     bulletList(

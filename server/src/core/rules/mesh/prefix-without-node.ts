@@ -20,9 +20,8 @@ export default defineRule({
   versions: 'all',
   title: 'AllowedIPs range that contains no node',
   description: joinSentences(
-    'Reports an AllowedIPs range that contains no known machine.',
-    'The rule checks only the WireGuard files of Cassandra nodes.',
-    'Foretell knows your Cassandra nodes and every machine whose WireGuard file it reads, such as a gateway.',
+    'Reports an AllowedIPs range on a Cassandra node if the range contains no machine from your files.',
+    'Cassandra nodes and other WireGuard hosts, such as gateways, count as machines.',
   ),
   rationale: joinSentences(
     'Unknown machines in the AllowedIPs range can reach the node, if the peer forwards their traffic.',

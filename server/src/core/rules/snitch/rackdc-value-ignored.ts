@@ -20,7 +20,7 @@ export default defineRule({
   rationale: joinParagraphs(
     'Cassandra ignores these mistakes without a warning:',
     bulletList(
-      'Only `true` enables prefer_local. Other values, such as `yes` or `1`, disable it. So does a trailing space.',
+      'Only `true` enables prefer_local. It stays disabled with `yes`, `1`, or a space after `true`.',
       'A key that the snitch does not know has no effect.',
     ),
   ),

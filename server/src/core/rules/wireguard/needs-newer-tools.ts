@@ -79,7 +79,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           message: joinSentences(
             msg`Versions of wireguard-tools before ${error.acceptedFrom} reject \`${error.value}\`,`,
             'so the interface will not be configured.',
-            'List only the address ranges that the peer should have, without `+` or `-`.',
+            'Remove the `+` and `-` prefixes, and list the final address ranges in AllowedIPs.',
           ),
           entities: [settingEntity(parsed, 'AllowedIPs')],
         }
