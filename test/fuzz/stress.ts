@@ -5,12 +5,14 @@
  * After each round, the diagnostics must match a fresh analysis of the same files. The original files are then restored
  * and the heap is measured: any growth is memory that the server has not released.
  */
+
 import { parseArgs } from 'node:util'
 import { writeHeapSnapshot } from 'node:v8'
 import { CancellationTokenSource } from 'vscode-languageserver/node'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
+import { getUnderlinedSpan } from '../../server/src/lsp/to-lsp.ts'
 import { type LspSession, startLspSession } from '../lsp/lsp-session.ts'
 import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import { loadSeedInputs, mutateInput } from './inputs.ts'
@@ -133,7 +135,7 @@ function compareDiagnostics({ session, openDocuments }: StressContext): readonly
     .snapshot()
     .findings.flatMap(expandOccurrences)
     .map(({ span, rule, message }) => {
-      const { line: row, column } = offsetToPosition(span.file, span.start)
+      const { line: row, column } = offsetToPosition(span.file, getUnderlinedSpan(span).start)
       return formatDiagnostic(span.file.path, { line: row, character: column }, rule, message)
     })
   const published = [...session.published].flatMap(([path, diagnostics]) =>
