@@ -1,5 +1,5 @@
 /** Reports a Bitnami cluster that asks for a user or password, although no container is told to create it. */
-import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -62,7 +62,7 @@ services:
     yield {
       span: variables[0]!.span,
       message: joinSentences(
-        msg`${variables.map(({ value }) => value)} [has|have] no effect without CASSANDRA_PASSWORD_SEEDER=yes.`,
+        msg`${variables.map(({ value }) => value)} [has|have] no effect unless CASSANDRA_PASSWORD_SEEDER is ${code('yes')}.`,
         'The first start will fail ("Could not access CQL server"),',
         'and user `cassandra` will keep its default password.',
         'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start.',

@@ -56,7 +56,7 @@ MTU = 1420
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 AllowedIPs = +10.20.1.12/32
-#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: without
+#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: prefixes
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
