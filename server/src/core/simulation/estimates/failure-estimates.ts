@@ -137,12 +137,12 @@ function describeTuning(
     setting === 'throttle'
       ? `run \`nodetool sethintedhandoffthrottlekb ${value}\``
       : `set \`${node ? getNodeSettingName(node, 'max_hints_delivery_threads') : 'max_hints_delivery_threads'}: ${value}\``
-  const newTime = formatEstimateAmount(deliverySeconds, 's', 'atLeast')
+  const time = formatEstimate({ value: deliverySeconds, unit: 's', relation: 'atLeast' })
   const location = coordinatorCount === 1 ? `on the node in ${datacenter}` : `on each node in ${datacenter}`
   const arriving = formatEstimate({ value: arrivingPerSecond, unit: 'B/s', relation: 'about' })
   return joinSentences(
     `To speed up hint delivery, ${action} ${location} before ${recovered}.`,
-    `Delivery then takes at least ${newTime}.`,
+    `Delivery then takes ${time}.`,
     `Each returning node then receives ${arriving}.`,
   )
 }
