@@ -19,7 +19,7 @@ export default defineRule({
     "Reports a datacenter, rack or address in foretell.yaml that differs from the node's configuration files.",
   rationale: joinSentences(
     "Foretell ignores the value in foretell.yaml, because the node's configuration files take precedence.",
-    'The line in foretell.yaml is probably out of date, or meant for another node.',
+    'The line in foretell.yaml is probably out of date, or describes another node.',
   ),
   remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",
   sources: ['Foretell: the files of a node take precedence over foretell.yaml'],

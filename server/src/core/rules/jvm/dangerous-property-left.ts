@@ -1,4 +1,4 @@
-/** Reports a system property that is meant for a single emergency start but remains in a configuration file. */
+/** Reports a system property that is intended for a single emergency start but remains in a configuration file. */
 
 import { code, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -21,7 +21,7 @@ export default defineRule({
   rationale: joinSentences(
     'With a property such as ignore_rack, the node skips a safety check at every start, even when the check would',
     'prevent data loss.',
-    'Such a property is meant for one supervised start in an emergency.',
+    'Use such a property only in an emergency, for a single start that you supervise.',
   ),
   remedy: 'Remove the property from the configuration file. If you need it for one start, pass it on the command line.',
   sources: ['Cassandra: StartupChecks', 'Cassandra: StorageService', 'Cassandra: CassandraRelevantProperties'],

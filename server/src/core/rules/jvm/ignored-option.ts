@@ -28,7 +28,7 @@ export default defineRule({
   rationale: joinSentences(
     'The node starts without the option that you set.',
     'The startup script skips lines that do not start with `-`.',
-    'It also skips JVM options files that are meant for another Cassandra version.',
+    'It also skips JVM options files that belong to another Cassandra version.',
     'If an option is set twice, Java uses the last value.',
   ),
   remedy: joinParagraphs(
