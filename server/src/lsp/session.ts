@@ -12,7 +12,6 @@ import type { Task } from '../core/control-flow/task.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import { listNamedPaths } from '../core/syntax/named-files.ts'
-import { unreadableFileRules } from '../core/workspace/last-good-files.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, isNonSchemaCandidate } from '../core/workspace/workspace.ts'
@@ -197,10 +196,7 @@ function publishIncrementally(session: LanguageServerSession): void {
   const { main, options, output, publisher } = session
   try {
     applyChanges(session)
-    const results = [...(main.workspace.checkEdits() ?? [])]
-    // The full pass restores the last good findings of a broken file, so they must not vanish until then.
-    if (results.some(([, findings]) => findings.some(({ rule }) => unreadableFileRules.has(rule)))) return
-    for (const [path, findings] of results) {
+    for (const [path, findings] of main.workspace.checkEdits() ?? []) {
       const uri = main.toUri(path)
       if (uri !== undefined) publisher.updateFile(uri, toDiagnostics(findings, main.toUri, options.getDocsUrl))
     }

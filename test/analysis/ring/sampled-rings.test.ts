@@ -1,13 +1,31 @@
-/** Tests that SplitMix64 computed in 32-bit halves generates the same numbers as the BigInt implementation. */
+/** Tests that rings drawn without tokens are distributed like rings of uniformly random tokens. */
 import { expect, test } from 'vitest'
-import { createSplitMix64, createSplitMix64Halves } from '../../../server/src/core/analysis/ring/sampled-rings.ts'
-import { viewAsInt64Halves } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { createTopology } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
+import { sampleRings } from '../../../server/src/core/analysis/ring/sampled-rings.ts'
+import { sum } from '../../../server/src/core/collections/lists.ts'
 
-test.each([0, 1, 7, 20261121, 2 ** 40 + 3])('generates the same sequence from seed %d', seed => {
-  const nextBigInt = createSplitMix64(BigInt(seed))
-  const writeNext = createSplitMix64Halves(seed)
-  const numbers = new BigInt64Array(1000)
-  const halves = viewAsInt64Halves(numbers)
-  for (let index = 0; index < numbers.length; index++) writeNext(halves, index)
-  expect([...numbers]).toEqual(Array.from(numbers, nextBigInt))
+const tokenCounts = [8, 16, 16, 24]
+const nodes = tokenCounts.map((tokenCount, i) => ({ name: `db${i}`, datacenter: 'dc1', rack: 'r1', tokenCount }))
+const mean = (values: readonly number[]) => sum(values) / values.length
+
+test.each([
+  ['no known token', nodes],
+  [
+    'a node without a share whose tokens are known',
+    [...nodes, { ...nodes[0]!, name: 'proxy', tokenCount: 0, tokens: [] }],
+  ],
+])('ownership has the mean and the spread of random tokens with %s', (_, members) => {
+  const rings = sampleRings(createTopology(members), undefined, 1)
+  for (const { owners, shares } of rings) {
+    expect(sum(shares!)).toBeCloseTo(1, 9)
+    expect(tokenCounts.map((_, node) => owners.filter(owner => owner === node).length)).toEqual(tokenCounts)
+  }
+  // 16 of 64 uniform spacings follow Beta(16, 48).
+  const owned = rings.map(({ owners, shares }) => sum(shares!.filter((_, position) => owners[position] === 1)))
+  expect(Math.abs(mean(owned) - 0.25)).toBeLessThan(0.012)
+  const deviation = Math.sqrt(mean(owned.map(share => (share - 0.25) ** 2)))
+  expect(deviation / Math.sqrt((0.25 * 0.75) / 65)).toBeCloseTo(1, 0.5)
+  // Neighbors have the same owner as often as two tokens drawn without replacement.
+  const repeats = rings.map(({ owners }) => owners.filter((owner, i) => owner === owners.at(i - 1)).length / 64)
+  expect(Math.abs(mean(repeats) - sum(tokenCounts.map(count => count * (count - 1))) / (64 * 63))).toBeLessThan(0.012)
 })

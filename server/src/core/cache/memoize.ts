@@ -34,10 +34,13 @@ export function memoizeByKey<K extends WeakKey, N extends string | number | unde
 type CacheKey = readonly [WeakKey, ...unknown[]]
 
 interface TrieNode {
-  objects?: WeakMap<WeakKey, TrieNode>
-  primitives?: Map<unknown, TrieNode>
-  result?: unknown
+  objects: WeakMap<WeakKey, TrieNode> | undefined
+  primitives: Map<unknown, TrieNode> | undefined
+  result: unknown
 }
+
+const notComputed = Symbol()
+const createTrieNode = (): TrieNode => ({ objects: undefined, primitives: undefined, result: notComputed })
 
 /**
  * Memoizes a function of several arguments under the key that `getKey` derives from them. The key must determine the
@@ -47,25 +50,29 @@ export function memoizeWithKey<Args extends readonly unknown[], V>(
   compute: (...args: Args) => V,
   getKey: (...args: Args) => CacheKey,
 ): (...args: Args) => V {
-  const root: TrieNode = {}
+  const root = createTrieNode()
   return (...args) => {
-    const node = getKey(...args).reduce(getChild, root)
-    if (!('result' in node)) node.result = compute(...args)
+    const node = findTrieNode(root, getKey(...args))
+    if (node.result === notComputed) node.result = compute(...args)
     return node.result as V
   }
 }
 
-function getChild(parent: TrieNode, key: unknown): TrieNode {
-  const isObject = typeof key === 'object' && key !== null
-  if (isObject) parent.objects ??= new WeakMap()
-  else parent.primitives ??= new Map()
-  const children = (isObject ? parent.objects : parent.primitives) as Map<unknown, TrieNode>
-  let child = children.get(key)
-  if (!child) {
-    child = {}
-    children.set(key, child)
+function findTrieNode(root: TrieNode, keys: CacheKey): TrieNode {
+  let node = root
+  for (const key of keys) {
+    const isObject = typeof key === 'object' && key !== null
+    if (isObject) node.objects ??= new WeakMap()
+    else node.primitives ??= new Map()
+    const children = (isObject ? node.objects : node.primitives) as Map<unknown, TrieNode>
+    let child = children.get(key)
+    if (!child) {
+      child = createTrieNode()
+      children.set(key, child)
+    }
+    node = child
   }
-  return child
+  return node
 }
 
 /** Memoizes the return value of a generator. Once a run has completed, later runs return it without yielding. */

@@ -30,7 +30,7 @@ export const formatRoundedPercent = (share: number): string =>
 /** Returns a table cell such as `33 % time out via db1`. `failsWith` is null if the timeouts are only possible. */
 export function summarizeTimeouts(outcome: {
   readonly failsWith: string | null
-  readonly timeouts?: { readonly share: number | null; readonly coordinators: readonly string[] }
+  readonly timeouts?: { readonly share: number | null; readonly coordinators: readonly string[] } | undefined
 }): string {
   if (outcome.failsWith === null) return 'may time out'
   const { share, coordinators } = outcome.timeouts!

@@ -245,18 +245,18 @@ function* simulateCluster(
   const projection = getClusterAnalysisInput(cluster)
   const simulation = yield* simulateScenario(scenario, failure, selection)
   const { representatives } = simulation
-  const compared = yield* addHealthyVerdicts(scenario, simulation.outcomes)
+  const outcomes = yield* addHealthyVerdicts(scenario, simulation.outcomes)
   const assessment = assessFailure(subject, failure)
   const isPartitioned = hasPartition(projection.simulated, failure)
   const lines = listSummaryLines({ subject, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
   const assuming = [...scenario.notices, ...projection.assuming, ...scenario.assuming]
   const outageAssumptions = scenario.snapshot && isAnythingDown(failure) ? listOutageAssumptions(cluster) : []
   const addAssumptions = memoize((own: readonly string[]) => [...own, ...assuming])
-  const outcomes = compared.map(
-    (outcome): ComparedOutcome => ({ ...outcome, assuming: addAssumptions(outcome.assuming) }),
-  )
   // The outcomes of every keyspace are expanded lazily, because only programs read them.
-  const getAllOutcomes = lazy(() => (onlyRepresentatives ? outcomes : expandToAllKeyspaces(outcomes, representatives)))
+  const getAllOutcomes = lazy(() => {
+    const listed = outcomes.map(outcome => ({ ...outcome, assuming: addAssumptions(outcome.assuming) }))
+    return onlyRepresentatives ? listed : expandToAllKeyspaces(listed, representatives)
+  })
   const cost = estimateOutageImpact(cluster, failure, forSeconds)
   const workloads = listWorkloads(lines, scenario)
   const timeline = buildFailureTimeline(cluster, failure, selection.keyspaces, forSeconds)
@@ -281,7 +281,8 @@ function* simulateCluster(
     timeline,
     unknown: [...simulation.unknown, ...projection.unknown, ...cost.unknown],
     assuming: unique([
-      ...unique([...outcomes, ...workloads, ...cost.estimates].map(item => item.assuming)).flat(),
+      ...unique(outcomes.map(outcome => outcome.assuming)).flatMap(addAssumptions),
+      ...[...workloads, ...cost.estimates].flatMap(item => item.assuming),
       ...(scenario.snapshot ? assuming : []),
       ...outageAssumptions,
     ]),

@@ -22,6 +22,7 @@ import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjec
 import { createFixtureTest } from './coverage.ts'
 import { replaceSubjectFile } from './file-subjects.ts'
 import { finalizeFindings } from './finalize-findings.ts'
+import { listWholeFileProblems } from './last-good-files.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 /** The result of the most recent check of the whole workspace. */
@@ -166,6 +167,8 @@ function canCheckIncrementally(before: ParsedFile, after: ParsedFile): boolean {
   return (
     incrementalKinds.has(before.kind) &&
     before.kind === after.kind &&
+    // The full pass restores the last good findings of a broken file, so they must not vanish until then.
+    listWholeFileProblems(after).length === 0 &&
     before.encryption === after.encryption &&
     isTemplate(before) === isTemplate(after) &&
     !(before.kind === 'cassandra-yaml' && (before.keysSetByImage || before.provisioning))

@@ -33,15 +33,8 @@ const wholeFileKinds: ReadonlySet<ParsedFile['kind']> = new Set([
   'network-config',
 ])
 
-const listWholeFileProblems = ({ kind, problems }: ParsedFile): readonly { readonly span: Span }[] =>
+export const listWholeFileProblems = ({ kind, problems }: ParsedFile): readonly { readonly span: Span }[] =>
   wholeFileKinds.has(kind) ? problems : []
-
-/** The rules that report those errors. */
-export const unreadableFileRules: ReadonlySet<string> = new Set([
-  'syntax/yaml-unreadable',
-  'syntax/foretell-unreadable',
-  'syntax/merge-conflict',
-])
 
 const getSyntaxErrorsByPath = memoize(({ deployments, parsed }: Snapshot) => {
   const problems = [

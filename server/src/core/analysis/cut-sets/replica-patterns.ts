@@ -16,7 +16,7 @@ import {
   getReplicationKey,
   type RingReplication,
 } from '../ring/cluster-topology.ts'
-import type { TokenRing } from '../ring/token-ring.ts'
+import type { RingLayout } from '../ring/token-ring.ts'
 
 export interface PatternReplica {
   readonly node: number
@@ -49,7 +49,7 @@ export const listRingReplicaPatterns = memoizeWithKey(collectRingPatterns, (_rin
 ])
 
 function collectRingPatterns(
-  ring: TokenRing,
+  ring: RingLayout,
   parts: readonly ReplicaPlacementPart[],
   { classByNode, classCount }: NodeEquivalenceClasses,
 ): readonly ReplicaPattern[] | undefined {
@@ -78,7 +78,7 @@ function collectRingPatterns(
 
 /** Groups the ring positions whose replicas have the same classes in the same order. */
 function groupPositionsByClasses(
-  ring: TokenRing,
+  ring: RingLayout,
   parts: readonly ReplicaPlacementPart[],
   { classByNode, classCount }: NodeEquivalenceClasses,
 ): readonly number[][] {

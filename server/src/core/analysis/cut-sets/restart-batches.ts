@@ -11,7 +11,7 @@ import { compareAscending } from '../../strings/compare-strings.ts'
 import { isCertainlyAvailable, isCertainlyUnavailable } from '../failure/failure-simulation.ts'
 import { createRequestEvaluator } from '../failure/request-evaluator.ts'
 import { type ResolvedRequest, resolveClientRequest } from '../failure/resolved-request.ts'
-import type { SimulatedCluster, SimulatedKeyspace } from '../failure/simulated-cluster.ts'
+import { omitNetwork, type SimulatedCluster, type SimulatedKeyspace } from '../failure/simulated-cluster.ts'
 import { noFailure } from '../network/reachability.ts'
 import { getNodeRouteClasses } from '../network/route-classes.ts'
 import type { ConsistencyLevel, RequestOperation } from '../requests/consistency-level.ts'
@@ -228,7 +228,7 @@ function isUndecidable(cluster: SimulatedCluster, guards: readonly RequestGuard[
   if (cluster.ring) return false
   const uncertain = createRestartChecker(cluster, guards).listAtRisk([])
   if (uncertain.length === 0) return false
-  const { network: _, ...fullyConnected } = cluster
+  const fullyConnected = omitNetwork(cluster)
   const evaluate = createRequestEvaluator(fullyConnected)
   const sampleNodes = cluster.topology.ownersByRack.flatMap(([first]) => (first === undefined ? [] : [first]))
   return uncertain.some(({ request }) =>

@@ -12,7 +12,8 @@ import {
   type RequirementCount,
 } from '../requests/range-evaluation.ts'
 import type { ClusterTopology, RingReplication } from '../ring/cluster-topology.ts'
-import type { TokenRing } from '../ring/token-ring.ts'
+import type { RingLayout } from '../ring/token-ring.ts'
+import { canonicalizeCoordinators, listActualNodes } from './canonical-failure.ts'
 import { getLiveCoordinators } from './live-coordinators.ts'
 import type { FailureOutcome } from './outcome.ts'
 import { selectCoordinators } from './request-evaluator.ts'
@@ -28,6 +29,8 @@ export interface AffectedRanges {
 
 type Outcome = Pick<FailureOutcome, 'operation' | 'level' | 'commitLevel' | 'clientDatacenter' | 'verdict' | 'required'>
 
+type RangeLocator = (outcome: Outcome) => AffectedRanges | undefined
+
 const sliceCount = 72
 
 /**
@@ -39,10 +42,33 @@ export function createRangeLocator(
   failure: Failure,
   replication: RingReplication,
   datacenter: string,
-): (outcome: Outcome) => AffectedRanges | undefined {
-  const { topology } = cluster
+): RangeLocator {
   const live = getLiveCoordinators(cluster, failure, datacenter)
   if (live.length === 0 || live.length > maxUncondensedCoordinatorClasses) return () => undefined
+  const canonical = cluster.ring ? undefined : canonicalizeCoordinators(cluster.topology, live)
+  if (!canonical) return createLocator(cluster, live, replication, datacenter)
+  const locate = getCanonicalLocator(cluster, canonical, replication, datacenter)
+  const actualNodes = listActualNodes(cluster.topology, live[0]!.reaches)
+  return outcome => {
+    const located = locate(outcome)
+    return located && { replicas: located.replicas.map(node => actualNodes[node]!) }
+  }
+}
+
+/** Equivalent failures share the `required` array of a request, and with it the example. */
+const getCanonicalLocator = memoizeWithKey(
+  (...args: Parameters<typeof createLocator>): RangeLocator =>
+    memoizeWithKey(createLocator(...args), ({ required }) => [required]),
+  (cluster, canonical, replication) => [cluster, canonical, replication],
+)
+
+function createLocator(
+  cluster: SimulatedCluster,
+  live: readonly CoordinatorClass[],
+  replication: RingReplication,
+  datacenter: string,
+): RangeLocator {
+  const { topology } = cluster
   const ring = cluster.ring ?? getUnluckyRing(topology, live)
   const parts = getPlacementParts(ring, replication)
   const countUnreachable = ({ replicas }: RangeState) => replicas.filter(node => !isReachedByAll(live, node)).length
@@ -84,12 +110,11 @@ const isReachedByAll = (groups: readonly CoordinatorClass[], node: number): bool
 const getUnluckyRing = memoizeWithKey(buildUnluckyRing, (_topology, groups) => [groups])
 
 /** Gives each node one token, and puts the unreachable ones side by side, so that they share ranges. */
-function buildUnluckyRing(topology: ClusterTopology, groups: readonly CoordinatorClass[]): TokenRing {
+function buildUnluckyRing(topology: ClusterTopology, groups: readonly CoordinatorClass[]): RingLayout {
   const owners = [false, true].flatMap(isReached =>
     topology.ownersByDatacenter.flatMap(nodes => nodes.filter(node => isReachedByAll(groups, node) === isReached)),
   )
-  const tokens = owners.map((_, position) => BigInt(position))
-  return { topology, partitioner: 'other', tokens, owners: Int32Array.from(owners), shares: undefined, collisions: [] }
+  return { topology, owners: Int32Array.from(owners), shares: undefined }
 }
 
 function sliceRing(shares: Float64Array, isUnavailable: (position: number) => boolean): readonly number[] {

@@ -3,6 +3,7 @@
  * evaluated once, and identical nodes get identical estimates instead of different sampling noise.
  */
 import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
+import { compareAscending } from '../../strings/compare-strings.ts'
 import type { CoordinatorClass } from '../requests/range-evaluation.ts'
 import { type ClusterTopology, groupInterchangeableRacks } from '../ring/cluster-topology.ts'
 
@@ -36,20 +37,25 @@ const internCoordinators = memoizeWithKey(
 )
 
 function canonicalizeReaches(topology: ClusterTopology, actual: Uint8Array): Uint8Array {
-  const reaches = actual.slice()
-  const tokenCount = (node: number) => topology.nodes[node]!.tokenCount
-  for (const racks of groupInterchangeableRacks(topology)) {
-    if (racks.every(rack => rack.every(node => actual[node] === 1))) continue
-    const patterns = racks
-      .map(rack =>
-        rack
-          .toSorted((a, b) => tokenCount(a) - tokenCount(b) || actual[a]! - actual[b]!)
-          .map(node => actual[node]!)
-          .join(''),
-      )
-      .sort()
-    for (const [index, rack] of racks.entries())
-      for (const [position, node] of rack.entries()) reaches[node] = Number(patterns[index]![position])
-  }
-  return reaches
+  const actualNodes = listActualNodes(topology, actual)
+  return actual.map((_, node) => actual[actualNodes[node]!]!)
 }
+
+/** Returns, for each node of the canonical failure, the node of the actual failure that it stands for. */
+export const listActualNodes = memoizeWithKey(
+  (topology: ClusterTopology, actual: Uint8Array): readonly number[] => {
+    const actualNodes = [...actual.keys()]
+    const tokenCount = (node: number) => topology.nodes[node]!.tokenCount
+    for (const racks of groupInterchangeableRacks(topology)) {
+      if (racks.every(rack => rack.every(node => actual[node] === 1))) continue
+      const sorted = racks
+        .map(rack => rack.toSorted((a, b) => tokenCount(a) - tokenCount(b) || actual[a]! - actual[b]!))
+        .map(nodes => ({ nodes, pattern: nodes.map(node => actual[node]!).join('') }))
+        .sort((a, b) => compareAscending(a.pattern, b.pattern))
+      for (const [index, rack] of racks.entries())
+        for (const [position, node] of rack.entries()) actualNodes[node] = sorted[index]!.nodes[position]!
+    }
+    return actualNodes
+  },
+  (topology, actual) => [actual, topology],
+)

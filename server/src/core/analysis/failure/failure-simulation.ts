@@ -27,7 +27,7 @@ import {
   resolveRequestRequirements,
   type SimulatedRequestFilter,
 } from './resolved-request.ts'
-import type { SimulatedCluster, SimulatedKeyspace } from './simulated-cluster.ts'
+import { omitNetwork, type SimulatedCluster, type SimulatedKeyspace } from './simulated-cluster.ts'
 
 export interface SimulationFilter extends SimulatedRequestFilter {
   readonly clientDatacenters?: readonly string[]
@@ -70,8 +70,7 @@ export function isCertainlyUnavailable(
   if (cluster.ring) return !isCertainlyAvailable(cluster, request, failure, evaluate)
   if (groups.length === 0 || findCertainOutcome(cluster, evaluate, groups, request)?.verdict === 'fails') return true
   if (request.replication.kind === 'simple' && isLocalLevel(request.level)) return false
-  const { network: _, ...fullyConnected } = cluster
-  return !isCertainlyAvailable(fullyConnected, request, failure, evaluate)
+  return !isCertainlyAvailable(omitNetwork(cluster), request, failure, evaluate)
 }
 
 /** Creates an evaluator for one failure that returns only what holds for every token assignment. */
@@ -187,9 +186,11 @@ function computeOutcome(
     required,
     dependsOnCoordinator,
     reason,
-    ...errors,
-    ...(commitLevel && { commitLevel }),
-    ...(freshness && { freshness }),
+    failsWith: errors.failsWith,
+    timeouts: errors.timeouts,
+    timesOutBriefly: errors.timesOutBriefly,
+    commitLevel,
+    freshness,
   }
 }
 

@@ -35,29 +35,31 @@ export function isLikelyPartlyUnavailable({ verdict, ring }: Pick<FailureOutcome
   return verdict === 'partial' || (verdict === 'unknown' && ring.basis === 'expected' && ring.lower < ring.fraction!)
 }
 
+export interface RequestTimeouts {
+  readonly coordinators: readonly string[]
+  /** The share of the requests through those coordinators, 0 to 1. Null if it is unknown. */
+  readonly share: number | null
+}
+
 /** How a request fails once the failure detector has settled. */
 export interface RequestErrors {
   /** Null unless some requests are certain to get an error. If both errors occur, it is `unavailable`. */
   readonly failsWith: 'unavailable' | 'timeout' | null
   /** The timeouts that last as long as the failure. They are only possible if `failsWith` is null. */
-  readonly timeouts?: {
-    readonly coordinators: readonly string[]
-    /** The share of the requests through those coordinators, 0 to 1. Null if it is unknown. */
-    readonly share: number | null
-  }
+  readonly timeouts?: RequestTimeouts | undefined
   /** Reads succeed, but time out until the dynamic snitch avoids the silent replicas, and again when it resets. */
-  readonly timesOutBriefly?: true
+  readonly timesOutBriefly?: true | undefined
 }
 
 export interface FailureOutcome extends RequestErrors {
   readonly keyspace: string
   readonly operation: RequestOperation
   readonly level: ConsistencyLevel
-  readonly commitLevel?: ConsistencyLevel
+  readonly commitLevel?: ConsistencyLevel | undefined
   readonly clientDatacenter: string
   readonly verdict: AvailabilityVerdict
   /** Missing if no joining datacenter affects the result, or if too few replicas are live for it to do so. */
-  readonly freshness?: Freshness
+  readonly freshness?: Freshness | undefined
   /** The share of the ring that stays available, without the ranges whose reads can be empty. */
   readonly ring: RingAvailability
   /** The needed and the live replicas in the worst range. */

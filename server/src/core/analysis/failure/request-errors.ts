@@ -14,7 +14,7 @@ import { getPlacementParts } from '../replicas/replica-placement.ts'
 import { isLocalLevel } from '../requests/consistency-level.ts'
 import { isForwardedWrite } from '../requests/request-requirements.ts'
 import { sampleRings } from '../ring/sampled-rings.ts'
-import type { TokenRing } from '../ring/token-ring.ts'
+import type { RingLayout } from '../ring/token-ring.ts'
 import type { RequestOutcome } from './freshness.ts'
 import { type GossipView, type GossipViews, getGossipViews, hasPartition, isIrregular } from './gossip-views.ts'
 import { getLiveCoordinators } from './live-coordinators.ts'
@@ -97,7 +97,7 @@ function lacksReplicas({ verdict, freshness, required, dependsOnCoordinator }: R
 }
 
 function listPatterns(
-  ring: TokenRing | undefined,
+  ring: RingLayout | undefined,
   { cluster, request }: ErrorQuery,
   gossip: GossipViews,
 ): readonly ReplicaPattern[] | undefined {

@@ -188,7 +188,16 @@ export interface SimulatedRequestFilter {
 const defaultOperations: readonly RequestOperation[] = ['read', 'write', 'lwt']
 
 /** Resolves every request in the filter from one datacenter, except those that Cassandra rejects as invalid. */
-export function resolveRequestRequirements(
+export const resolveRequestRequirements = memoizeWithKey(
+  resolveRequests,
+  (cluster, replication, datacenter, { operations, levels, commitLevels } = {}) => [
+    cluster,
+    replication,
+    `${operations} ${levels} ${commitLevels} ${datacenter}`,
+  ],
+)
+
+function resolveRequests(
   cluster: ClusterRequestContext,
   replication: RingReplication,
   datacenter: string,

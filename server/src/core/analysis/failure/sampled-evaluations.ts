@@ -5,9 +5,18 @@
  * once, and only the shares are stored per ring.
  */
 
-import { memoizeWithKey } from '../../cache/memoize.ts'
-import { type CoordinatorReach, countReplicasMissingWrite } from '../network/forwarded-writes.ts'
-import { computeRangeStates, doesReplicaChoiceMatter, type RangeState } from '../replicas/range-states.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
+import { sumBy } from '../../collections/lists.ts'
+import type { CoordinatorReach } from '../network/forwarded-writes.ts'
+import {
+  computeRangeStates,
+  createRangeStateCache,
+  doesReplicaChoiceMatter,
+  mapPositionsToStates,
+  type RangeState,
+  type ReplicaSets,
+  sumSharesByState,
+} from '../replicas/range-states.ts'
 import { getPlacementParts, pickArbitraryReplicas } from '../replicas/replica-placement.ts'
 import {
   type CoordinatorClass,
@@ -21,7 +30,7 @@ import {
   omitDatacenters,
   type RingReplication,
 } from '../ring/cluster-topology.ts'
-import type { TokenRing } from '../ring/token-ring.ts'
+import type { RingLayout } from '../ring/token-ring.ts'
 
 /** Sampled rings that have the same range states. */
 interface SampledRingGroup {
@@ -36,7 +45,7 @@ interface SampledRingGroup {
  */
 export const groupSampledRings = memoizeWithKey(
   (
-    rings: readonly TokenRing[],
+    rings: readonly RingLayout[],
     replication: RingReplication,
     views: readonly CoordinatorReach[],
   ): readonly SampledRingGroup[] => {
@@ -61,19 +70,27 @@ export const groupSampledRings = memoizeWithKey(
 
 const groupByStates = memoizeWithKey(
   (
-    rings: readonly TokenRing[],
+    rings: readonly RingLayout[],
     replication: RingReplication,
     views: readonly CoordinatorReach[],
   ): readonly SampledRingGroup[] => {
+    // The rings are laid end to end, so that a state has the same number in all of them.
+    const joined = joinRings(rings)
+    const parts = getPlacementParts(rings[0]!, replication).map((_, index) => joinParts(rings, replication, index))
+    const cache = createRangeStateCache()
+    const states = computeRangeStates(joined, parts, views, cache)
+    const stateByPosition = mapPositionsToStates(joined, parts, views, cache)
     const groups = new Map<string, SampledRingGroup & { readonly shares: Map<number, readonly number[]> }>()
-    for (const [index, ring] of rings.entries()) {
-      const states = computeRangeStates(ring, getPlacementParts(ring, replication), views)
-      const key = states.map(state => getStateKey(ring.topology, state, views)).join()
-      const group = groups.get(key) ?? { states, shares: new Map<number, readonly number[]>() }
-      group.shares.set(
-        index,
-        states.map(({ share }) => share),
-      )
+    let start = 0
+    for (const [index, { shares }] of rings.entries()) {
+      const sums = [...sumSharesByState(shares!, stateByPosition.subarray(start), states.length)]
+      start += shares!.length
+      const key = sums.map(Math.sign).join()
+      const group = groups.get(key) ?? {
+        states: states.flatMap((state, i) => (sums[i] ? { ...state, share: sums[i] } : [])),
+        shares: new Map<number, readonly number[]>(),
+      }
+      group.shares.set(index, sums.filter(Boolean))
       groups.set(key, group)
     }
     return [...groups.values()]
@@ -86,24 +103,44 @@ const groupByStates = memoizeWithKey(
   ],
 )
 
-/** Returns a key that is equal for ranges that no request can distinguish: the replica counts in each view. */
-function getStateKey(
-  { datacenters, datacenterByNode }: ClusterTopology,
-  state: RangeState,
-  views: readonly CoordinatorReach[],
-): string {
-  const { replicas, isFull } = state
-  const counts: number[] = []
-  for (let datacenter = 0; datacenter < datacenters.length; datacenter++) {
-    const localIndexes = [...replicas.keys()].filter(i => datacenterByNode[replicas[i]!] === datacenter)
-    counts.push(localIndexes.length)
-    for (const view of views) {
-      const alive = localIndexes.filter(i => view.reaches[replicas[i]!] === 1)
-      counts.push(alive.length, alive.filter(i => isFull[i]).length)
-      if (view.forwarderReach) counts.push(countReplicasMissingWrite(datacenter, replicas, view, datacenterByNode))
-    }
+const joinRings = memoize(
+  (rings: readonly RingLayout[]): RingLayout => ({
+    topology: rings[0]!.topology,
+    owners: concatenate(rings.map(({ owners }) => owners)),
+    shares: undefined,
+  }),
+)
+
+const joinParts = memoizeWithKey(
+  (rings: readonly RingLayout[], replication: RingReplication, index: number): ReplicaSets => {
+    const parts = rings.map(ring => getPlacementParts(ring, replication)[index]!)
+    let offset = 0
+    const indexOf = concatenate(
+      parts.map(part => {
+        const shifted = addToAll(part.indexOf, offset)
+        offset += part.at.length
+        return shifted
+      }),
+    )
+    return { ...parts[0]!, indexOf, replicas: concatenate(parts.map(part => part.replicas)) }
+  },
+  (rings, replication, index) => [getPlacementParts(rings[0]!, replication)[index]!],
+)
+
+function addToAll(values: Int32Array, amount: number): Int32Array {
+  const sums = values.slice()
+  for (let i = 0; i < sums.length; i++) sums[i]! += amount
+  return sums
+}
+
+function concatenate(arrays: readonly Int32Array[]): Int32Array {
+  const joined = new Int32Array(sumBy(arrays, ({ length }) => length))
+  let offset = 0
+  for (const array of arrays) {
+    joined.set(array, offset)
+    offset += array.length
   }
-  return counts.join(' ')
+  return joined
 }
 
 export interface SampledRingEvaluation {

@@ -1,5 +1,6 @@
 /** The cluster as input to the analysis: its topology, token ring, network and coordinator settings. */
 
+import { memoize } from '../../cache/memoize.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { NetworkModel } from '../network/reachability.ts'
 import type { ClusterTopology, Partitioner, Replication } from '../ring/cluster-topology.ts'
@@ -22,6 +23,12 @@ export interface SimulatedCluster {
   /** The allocation method for nodes whose tokens are unknown. */
   readonly allocation?: RingAllocation
 }
+
+/** Returns the cluster as if every node that is up could reach every other. */
+export const omitNetwork = memoize((cluster: SimulatedCluster): SimulatedCluster => {
+  const { network, ...fullyConnected } = cluster
+  return network ? fullyConnected : cluster
+})
 
 export interface SimulatedKeyspace {
   readonly name: string

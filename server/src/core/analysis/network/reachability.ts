@@ -183,10 +183,10 @@ function findTunnelKey(names: readonly string[], between: readonly [string, stri
 
 function listUnitHosts(unit: FailureUnit, topology: ClusterTopology, names: readonly string[]): readonly number[] {
   const filterNodes = (test: (node: RingNode) => boolean) =>
-    topology.nodes.flatMap((node, i) => (test(node) ? [i] : []))
+    [...topology.nodes.keys()].filter(i => test(topology.nodes[i]!))
   switch (unit.kind) {
     case 'node':
-      return topology.nodes.flatMap((node, i) => (node.name === unit.name ? [i] : []))
+      return filterNodes(node => node.name === unit.name)
     case 'gateway':
       return names.flatMap((name, i) => (name === unit.name ? [i] : []))
     case 'rack':

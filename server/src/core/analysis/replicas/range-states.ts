@@ -5,11 +5,13 @@
  * Partition refinement reduces 256,000 ranges to a handful of states, on which every consistency level is then
  * evaluated.
  */
-import { unique } from '../../collections/lists.ts'
 import { type CoordinatorReach, countReplicasMissingWrite } from '../network/forwarded-writes.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import type { TokenRing } from '../ring/token-ring.ts'
-import type { ReplicaPlacementPart } from './replica-placement.ts'
+import type { RingLayout } from '../ring/token-ring.ts'
+import { gather, type ReplicaPlacementPart } from './replica-placement.ts'
+
+/** The replicas of each range in one placement part. */
+export type ReplicaSets = Omit<ReplicaPlacementPart, 'at' | 'foundAt'>
 
 export interface RangeState {
   /** The share of the ring in this state, 0 to 1. If the ring's width is unknown, all ranges count equally. */
@@ -27,7 +29,7 @@ export interface RangeState {
  */
 export interface TokenRangeStateCache {
   /** The state of each position of a part. Parts are numbered in the order of their first use. */
-  readonly parts: Map<ReplicaPlacementPart, PartStates>
+  readonly parts: Map<ReplicaSets, PartStates>
   /**
    * The combined states, keyed by the parts that have more than one state. If a node fails in one datacenter, the RFs
    * of all other datacenters make no difference.
@@ -52,8 +54,8 @@ export function createRangeStateCache(): TokenRangeStateCache {
 
 /** Groups all ranges into states, as seen by each of `views`. For reads, the views have no `forwarderReach`. */
 export function computeRangeStates(
-  ring: TokenRing,
-  parts: readonly ReplicaPlacementPart[],
+  ring: RingLayout,
+  parts: readonly ReplicaSets[],
   views: readonly CoordinatorReach[],
   cache = createRangeStateCache(),
 ): readonly RangeState[] {
@@ -77,23 +79,23 @@ export function computeRangeStates(
 
 /** Returns, for each ring position, the index of its state in the result of `computeRangeStates`. */
 export function mapPositionsToStates(
-  ring: TokenRing,
-  parts: readonly ReplicaPlacementPart[],
+  ring: RingLayout,
+  parts: readonly ReplicaSets[],
   views: readonly CoordinatorReach[],
+  cache = createRangeStateCache(),
 ): Int32Array {
-  const { codes } = combineCodes(ring.owners.length, listVaryingParts(ring, parts, views, createRangeStateCache()))
-  const indexByCode = new Map(
-    unique(codes)
-      .sort((a, b) => a - b)
-      .map((code, index) => [code, index]),
-  )
-  return codes.map(code => indexByCode.get(code)!)
+  const { codes, count } = combineCodes(ring.owners.length, listVaryingParts(ring, parts, views, cache))
+  const first = findFirstPositions(codes, count)
+  if (!first.includes(-1)) return codes
+  let next = 0
+  const indexByCode = first.map(position => (position === -1 ? -1 : next++))
+  return codes.map(code => indexByCode[code]!)
 }
 
 /** Lists the parts that have several states. */
 function listVaryingParts(
-  ring: TokenRing,
-  parts: readonly ReplicaPlacementPart[],
+  ring: RingLayout,
+  parts: readonly ReplicaSets[],
   views: readonly CoordinatorReach[],
   cache: TokenRangeStateCache,
 ): readonly (CodedPart & PartStates)[] {
@@ -104,22 +106,28 @@ function listVaryingParts(
   })
 }
 
-type CodedPart = { readonly part: ReplicaPlacementPart; readonly stateByPosition: Int32Array; readonly count: number }
+type CodedPart = { readonly part: ReplicaSets; readonly stateByPosition: Int32Array; readonly count: number }
 
 /** Returns the share and the first position of each combination of states that occurs. Each part has several states. */
-function combineStates(ring: TokenRing, varying: readonly CodedPart[]): CombinedStates {
-  const size = ring.owners.length
-  const { shares } = ring
-  const { codes, count } = combineCodes(size, varying)
-  const share = new Float64Array(count)
-  const first = new Int32Array(count).fill(-1)
-  for (let i = 0; i < size; i++) {
-    const code = codes[i]!
-    share[code]! += shares ? shares[i]! : 1 / size
-    if (first[code] === -1) first[code] = i
-  }
+function combineStates(ring: RingLayout, varying: readonly CodedPart[]): CombinedStates {
+  const { codes, count } = combineCodes(ring.owners.length, varying)
+  const share = sumSharesByState(ring.shares ?? new Float64Array(codes.length).fill(1 / codes.length), codes, count)
+  const first = findFirstPositions(codes, count)
   const occurring = [...first.keys()].filter(code => first[code] !== -1)
   return { share: occurring.map(code => share[code]!), first: occurring.map(code => first[code]!) }
+}
+
+export function sumSharesByState(shares: Float64Array, stateByPosition: Int32Array, count: number): Float64Array {
+  const sums = new Float64Array(count)
+  for (let i = 0; i < shares.length; i++) sums[stateByPosition[i]!]! += shares[i]!
+  return sums
+}
+
+/** Returns the first position of each code, or -1. */
+function findFirstPositions(codes: Int32Array, count: number): Int32Array {
+  const first = new Int32Array(count).fill(-1)
+  for (let i = codes.length - 1; i >= 0; i--) first[codes[i]!] = i
+  return first
 }
 
 /** Assigns each ring position a code below `count` for its combination of states. */
@@ -128,17 +136,16 @@ function combineCodes(
   varying: readonly CodedPart[],
 ): { readonly codes: Int32Array; readonly count: number } {
   const combinations = varying.reduce((product, entry) => product * entry.count, 1)
-  let codes = new Int32Array(size)
+  let codes: Int32Array = new Int32Array(size)
   let count = 1
   for (const { part, stateByPosition, count: bound } of varying) {
     const { indexOf } = part
-    if (combinations <= 1 << 16)
-      for (let i = 0; i < size; i++) codes[i] = codes[i]! * bound + stateByPosition[indexOf[i]!]!
+    const values = gather(stateByPosition, indexOf)
+    if (part === varying[0]!.part) [codes, count] = [values, bound]
+    else if (combinations <= 1 << 16) codes = codes.map((code, i) => code * bound + values[i]!)
     else {
-      const values = new Int32Array(size)
-      for (let i = 0; i < size; i++) values[i] = stateByPosition[indexOf[i]!]!
       const next = refinePartition(codes, count, values, bound)
-      codes = next.codes as typeof codes
+      codes = next.codes
       count = next.count
     }
   }
@@ -147,11 +154,11 @@ function combineCodes(
 
 function computePartStates(
   topology: ClusterTopology,
-  part: ReplicaPlacementPart,
+  part: ReplicaSets,
   views: readonly CoordinatorReach[],
 ): { stateByPosition: Int32Array; count: number } {
   const { replicaCount, replicas, fullCount } = part
-  const size = part.at.length
+  const size = replicas.length / replicaCount
   let codes: Int32Array | undefined
   let count = 1
   const add = (values: Int32Array, bound: number) => {
@@ -166,16 +173,10 @@ function computePartStates(
     : findDistinguishingViews(topology.ownersByDatacenter[part.datacenter!]!, views)
   for (const scope of scopes) {
     const addLiveCounts = (view: CoordinatorReach | undefined, limit: number) => {
-      const values = new Int32Array(size)
-      for (let i = 0; i < size; i++) {
-        let alive = 0
-        for (let c = 0; c < limit; c++) {
-          const node = replicas[i * replicaCount + c]!
-          if ((!view || view.reaches[node]) && (!wholeRing || topology.datacenterByNode[node] === scope)) alive++
-        }
-        values[i] = alive
-      }
-      add(values, replicaCount + 1)
+      const isCounted = Uint8Array.from(topology.datacenterByNode, (datacenter, node) =>
+        Number(datacenter === scope && view?.reaches[node] !== 0),
+      )
+      add(countReplicas(replicas, replicaCount, limit, isCounted), replicaCount + 1)
     }
     if (wholeRing) addLiveCounts(undefined, replicaCount)
     for (const view of relevantViews) {
@@ -188,15 +189,23 @@ function computePartStates(
   return { stateByPosition: codes ?? new Int32Array(size), count }
 }
 
+/** Counts the marked nodes among the first `limit` replicas of each replica set. */
+function countReplicas(replicas: Int32Array, replicaCount: number, limit: number, isCounted: Uint8Array): Int32Array {
+  const counts = new Int32Array(replicas.length / replicaCount)
+  for (let i = 0; i < counts.length; i++)
+    for (let c = 0; c < limit; c++) counts[i]! += isCounted[replicas[i * replicaCount + c]!]!
+  return counts
+}
+
 /** Counts, for each replica set of a part, the replicas in one datacenter that receive a forwarded write. */
 function countReceiversByRange(
   { datacenterByNode }: ClusterTopology,
-  { at, replicaCount, replicas }: ReplicaPlacementPart,
+  { replicaCount, replicas }: ReplicaSets,
   datacenter: number,
   view: CoordinatorReach,
 ): Int32Array {
-  const receiving = new Int32Array(at.length)
-  for (let i = 0; i < at.length; i++) {
+  const receiving = new Int32Array(replicas.length / replicaCount)
+  for (let i = 0; i < receiving.length; i++) {
     for (let c = i * replicaCount; c < (i + 1) * replicaCount; c++)
       if (view.reaches[replicas[c]!] && datacenterByNode[replicas[c]!] === datacenter) receiving[i]!++
     if (receiving[i]! > 1)

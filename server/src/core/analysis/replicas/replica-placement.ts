@@ -15,7 +15,7 @@ import {
   type ReplicationFactor,
   type RingReplication,
 } from '../ring/cluster-topology.ts'
-import { findRingPosition, type TokenRing } from '../ring/token-ring.ts'
+import { findRingPosition, type RingLayout, type TokenRing } from '../ring/token-ring.ts'
 
 export interface ReplicaPlacement {
   readonly ring: TokenRing
@@ -62,7 +62,7 @@ export function placeReplicas(ring: TokenRing, replication: RingReplication): Re
 
 /** Returns one part for each datacenter that has replicas. The same ring and replication give the same array. */
 export const getPlacementParts = memoizeWithKey(
-  (ring: TokenRing, replication: RingReplication): readonly ReplicaPlacementPart[] => {
+  (ring: RingLayout, replication: RingReplication): readonly ReplicaPlacementPart[] => {
     const { topology } = ring
     const parts: ReplicaPlacementPart[] = []
     if (replication.kind === 'simple') {
@@ -111,7 +111,7 @@ interface WalkInput {
 }
 
 function walkRing(
-  ring: TokenRing,
+  ring: RingLayout,
   datacenter: number | undefined,
   rf: ReplicationFactor,
 ): ReplicaPlacementPart | undefined {
@@ -146,7 +146,7 @@ function walkRing(
 }
 
 /** Looks up each index in `values`. A typed array's `map` is several times slower. */
-function gather(values: Int32Array, indexes: Int32Array): Int32Array {
+export function gather(values: Int32Array, indexes: Int32Array): Int32Array {
   const result = new Int32Array(indexes.length)
   for (let i = 0; i < indexes.length; i++) result[i] = values[indexes[i]!]!
   return result
@@ -240,7 +240,7 @@ function countOwners(topology: ClusterTopology): number {
 /** Cached, because the positions are the same for every RF in a datacenter. */
 const getPositions = memoizeByKey(computePositions)
 
-function computePositions(ring: TokenRing, datacenter: number | undefined): PartPositions {
+function computePositions(ring: RingLayout, datacenter: number | undefined): PartPositions {
   const { owners, topology } = ring
   const at = new Int32Array(owners.length)
   const indexOf = new Int32Array(owners.length)

@@ -12,7 +12,7 @@ import { countReplicasMissingWrite, type ForwarderReach } from '../network/forwa
 import type { RangeState } from '../replicas/range-states.ts'
 import type { ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import type { ClusterTopology } from '../ring/cluster-topology.ts'
-import type { TokenRing } from '../ring/token-ring.ts'
+import type { RingLayout } from '../ring/token-ring.ts'
 import { type AffectedNodeMask, getAffectedNodes } from './affected-nodes.ts'
 import {
   createTokenRangeClassifier,
@@ -38,7 +38,7 @@ export const maxUncondensedCoordinatorClasses = 12
  * whole ring. The caller then evaluates each coordinator class individually.
  */
 export function condenseTokenRanges(
-  ring: TokenRing,
+  ring: RingLayout,
   parts: readonly ReplicaPlacementPart[],
   { groups, healthyGroups }: CoordinatorSets,
   request: RequestRequirements,
@@ -53,7 +53,7 @@ export function condenseTokenRanges(
 /** Keyed by the coordinators or, for forwarded writes, by their forwarders. `healthyGroups` only saves time. */
 const condenseAfterFailure = memoizeWithKey(
   (
-    ring: TokenRing,
+    ring: RingLayout,
     parts: readonly ReplicaPlacementPart[],
     { groups, healthyGroups, forwarderReach }: CoordinatorSets & Pick<CondenseOptions, 'forwarderReach'>,
     request: RequestRequirements,
@@ -79,7 +79,7 @@ export interface CoordinatorSets {
  * view of its replicas, because any node may then matter.
  */
 function findAffectedNodes(
-  { topology }: TokenRing,
+  { topology }: RingLayout,
   parts: readonly ReplicaPlacementPart[],
   groups: readonly CoordinatorClass[],
   healthyGroups: readonly CoordinatorClass[],
@@ -103,7 +103,7 @@ interface CondenseOptions {
 }
 
 function buildCondensedRanges(
-  ring: TokenRing,
+  ring: RingLayout,
   parts: readonly ReplicaPlacementPart[],
   groups: readonly CoordinatorClass[],
   { forwarderReach, ...previous }: CondenseOptions,
@@ -211,7 +211,10 @@ interface CountEncoder {
  * Encodes the live and the full live replicas of each datacenter as the digits of one number. Returns undefined if that
  * number would be too large.
  */
-function createCountEncoder({ topology }: TokenRing, parts: readonly ReplicaPlacementPart[]): CountEncoder | undefined {
+function createCountEncoder(
+  { topology }: RingLayout,
+  parts: readonly ReplicaPlacementPart[],
+): CountEncoder | undefined {
   const replicaCount = sumBy(parts, part => part.replicaCount)
   const isFull = parts.flatMap(part =>
     Array.from({ length: part.replicaCount }, (_, replica) => replica < part.fullCount),

@@ -7,13 +7,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { type ClusterTopology, groupInterchangeableRacks, type RingNode } from './cluster-topology.ts'
 import { allocateTokens } from './token-allocation.ts'
-import {
-  buildTokenRing,
-  type ClaimedTokens,
-  type Int64Halves,
-  type TokenRing,
-  viewAsInt64Halves,
-} from './token-ring.ts'
+import { buildTokenRing, type ClaimedTokens, type RingLayout } from './token-ring.ts'
 
 export type RingAllocation =
   | { readonly kind: 'random' }
@@ -35,20 +29,26 @@ const maxRingTokens = 10_000
 const maxAllocatedTokens = 1_000
 
 export const sampleRings = memoizeWithKey(
-  (topology: ClusterTopology, allocation: RingAllocation | undefined, seed: number): readonly TokenRing[] => {
+  (topology: ClusterTopology, allocation: RingAllocation | undefined, seed: number): readonly RingLayout[] => {
     const totalTokens = sumBy(topology.nodes, node => node.tokens?.length ?? node.tokenCount)
     // Fewer tokens make a ring less even, so the intervals come out wider than they really are, never narrower.
     const scale = Math.min(1, maxRingTokens / Math.max(1, totalTokens))
     const ringTokens = Math.ceil(totalTokens * scale)
     const count = Math.max(20, Math.min(defaultRingCount, Math.floor(maxTotalTokens / Math.max(1, ringTokens))))
+    const counts = topology.nodes.map(
+      ({ tokens, tokenCount }) =>
+        tokens?.length ?? (tokenCount === 0 ? 0 : Math.max(1, Math.round(tokenCount * scale))),
+    )
+    const hasNoTokens = topology.nodes.every(node => !node.tokens)
+    const usesAllocator = allocation?.kind === 'replicationAware' && hasNoTokens && ringTokens <= maxAllocatedTokens
+    if (hasNoTokens && !usesAllocator) {
+      const [claimants, random] = [listClaimants(counts), createMulberry32(seed)]
+      return Array.from({ length: count }, () => ({ topology, ...drawRanges(claimants, random) }))
+    }
     const next = createSplitMix64(BigInt(seed))
-    const usesAllocator =
-      allocation?.kind === 'replicationAware' &&
-      topology.nodes.every(node => !node.tokens) &&
-      ringTokens <= maxAllocatedTokens
     const sampleTokens = usesAllocator
       ? createAllocatorSampler(topology, allocation.localReplicationFactor, next)
-      : createRandomSampler(topology.nodes, scale, createSplitMix64Halves(seed))
+      : createRandomSampler(topology.nodes, counts, next)
     return Array.from({ length: count }, () => buildTokenRing(topology, 'murmur3', sampleTokens()))
   },
   (topology, allocation, seed) => [topology, `${JSON.stringify(allocation ?? null)} ${seed}`],
@@ -146,19 +146,43 @@ function randomBelow(next: () => bigint, bound: number): number {
 }
 
 /** Returns a sampler that keeps the known tokens and draws the others uniformly from the whole Murmur3 range. */
-function createRandomSampler(nodes: readonly RingNode[], scale: number, next: HalvesGenerator): () => ClaimedTokens {
-  const countSampledTokens = ({ tokenCount }: RingNode) =>
-    tokenCount === 0 ? 0 : Math.max(1, Math.round(tokenCount * scale))
-  const claimants = listClaimants(nodes.map(node => node.tokens?.length ?? countSampledTokens(node)))
+function createRandomSampler(
+  nodes: readonly RingNode[],
+  counts: readonly number[],
+  next: () => bigint,
+): () => ClaimedTokens {
+  const claimants = listClaimants(counts)
+  const listTokens = ({ tokens }: RingNode, node: number) => tokens ?? Array.from({ length: counts[node]! }, next)
+  return () => ({ claimed: BigInt64Array.from(nodes.flatMap(listTokens)), claimants })
+}
+
+/**
+ * Draws a ring of uniformly random tokens without drawing or sorting any: their owners come in a random order, and the
+ * gaps between them are exponentially distributed.
+ */
+function drawRanges(claimants: Int32Array, random: () => number): Omit<RingLayout, 'topology'> {
+  const owners = new Int32Array(claimants.length)
+  const shares = new Float64Array(claimants.length)
+  let total = 0
+  for (let i = 0; i < owners.length; i++) {
+    const j = Math.floor(random() * (i + 1))
+    owners[i] = owners[j]!
+    owners[j] = claimants[i]!
+    shares[i] = -Math.log(random())
+    total += shares[i]!
+  }
+  for (let i = 0; i < shares.length; i++) shares[i]! /= total
+  return { owners, shares }
+}
+
+/** Creates a Mulberry32 generator of uniformly distributed numbers strictly between 0 and 1. */
+function createMulberry32(seed: number): () => number {
+  let state = seed | 0
   return () => {
-    const claimed = new BigInt64Array(claimants.length)
-    const halves = viewAsInt64Halves(claimed)
-    let index = 0
-    for (const node of nodes) {
-      if (node.tokens) for (const token of node.tokens) claimed[index++] = token
-      else for (let remaining = countSampledTokens(node); remaining > 0; remaining--) next(halves, index++)
-    }
-    return { claimed, claimants }
+    state = (state + 0x6d2b79f5) | 0
+    let z = Math.imul(state ^ (state >>> 15), state | 1)
+    z ^= z + Math.imul(z ^ (z >>> 7), z | 61)
+    return (((z ^ (z >>> 14)) >>> 0) + 0.5) / 2 ** 32
   }
 }
 
@@ -172,44 +196,4 @@ export function createSplitMix64(seed: bigint): () => bigint {
     z = BigInt.asUintN(64, (z ^ (z >> 27n)) * 0x94d049bb133111ebn)
     return BigInt.asIntN(64, z ^ (z >> 31n))
   }
-}
-
-/** Writes the next random number to the given index. */
-type HalvesGenerator = (halves: Int64Halves, index: number) => void
-
-/**
- * Like `createSplitMix64`, but computes in 32-bit halves. Hundreds of rings are sampled, and their BigInt values would
- * use more memory than the rings themselves.
- */
-export function createSplitMix64Halves(seed: number): HalvesGenerator {
-  const state = new Uint32Array(2)
-  const start = BigInt.asUintN(64, BigInt(seed))
-  state[0] = Number(start & 0xffffffffn)
-  state[1] = Number(start >> 32n)
-  return ({ words, low, high }, index) => {
-    const sum = state[0]! + 0x7f4a7c15
-    state[0] = sum
-    state[1]! += 0x9e3779b9 + (sum > 0xffffffff ? 1 : 0)
-    // The same xorshift and multiply steps as in `createSplitMix64`.
-    let [x, y] = [state[0]! | 0, state[1]! | 0]
-    x ^= (x >>> 30) | (y << 2)
-    y ^= y >>> 30
-    y = (multiplyHigh(x, 0x1ce4e5b9) + Math.imul(y, 0x1ce4e5b9) + Math.imul(x, 0xbf58476d)) | 0
-    x = Math.imul(x, 0x1ce4e5b9)
-    x ^= (x >>> 27) | (y << 5)
-    y ^= y >>> 27
-    y = (multiplyHigh(x, 0x133111eb) + Math.imul(y, 0x133111eb) + Math.imul(x, 0x94d049bb)) | 0
-    x = Math.imul(x, 0x133111eb)
-    words[2 * index + low] = x ^ ((x >>> 31) | (y << 1))
-    words[2 * index + high] = y ^ (y >>> 31)
-  }
-}
-
-/** Returns the upper 32 bits of the product of two 32-bit integers. */
-function multiplyHigh(a: number, b: number): number {
-  const [aHigh, bHigh] = [a >>> 16, b >>> 16]
-  const [aLow, bLow] = [a & 0xffff, b & 0xffff]
-  const middle = aHigh * bLow + ((aLow * bLow) >>> 16)
-  const cross = aLow * bHigh + (middle & 0xffff)
-  return aHigh * bHigh + (middle >>> 16) + (cross >>> 16)
 }

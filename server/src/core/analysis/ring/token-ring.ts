@@ -5,11 +5,9 @@
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { type ClusterTopology, createTopology, type Partitioner, type RingNode } from './cluster-topology.ts'
 
-export interface TokenRing {
+/** The ranges of a ring in order. Replica placement and availability need no more than this. */
+export interface RingLayout {
   readonly topology: ClusterTopology
-  readonly partitioner: Partitioner
-  /** In ascending order, without duplicates. */
-  readonly tokens: BigInt64Array | readonly bigint[]
   /** The index of the node that owns each position. */
   readonly owners: Int32Array
   /**
@@ -17,6 +15,12 @@ export interface TokenRing {
    * unknown.
    */
   readonly shares: Float64Array | undefined
+}
+
+export interface TokenRing extends RingLayout {
+  readonly partitioner: Partitioner
+  /** In ascending order, without duplicates. */
+  readonly tokens: BigInt64Array | readonly bigint[]
   /**
    * Tokens that several nodes claim. Here the first node in index order keeps the token. Cassandra rejects the second.
    */
@@ -103,14 +107,14 @@ export function buildTokenRing(
 }
 
 /** A view of 64-bit integers as pairs of 32-bit words, because reading one as a bigint allocates an object. */
-export interface Int64Halves {
+interface Int64Halves {
   readonly words: Uint32Array
   /** The offsets of the low and the high half within a pair of words. */
   readonly low: number
   readonly high: number
 }
 
-export function viewAsInt64Halves(values: BigInt64Array): Int64Halves {
+function viewAsInt64Halves(values: BigInt64Array): Int64Halves {
   const words = new Uint32Array(values.buffer, values.byteOffset, values.length * 2)
   return isLittleEndian ? { words, low: 0, high: 1 } : { words, low: 1, high: 0 }
 }

@@ -55,13 +55,13 @@ export interface ResultCell {
   readonly isExpected: boolean
   readonly text: string
   readonly because: string
-  readonly onBase?: AvailabilityVerdict
+  readonly onBase?: AvailabilityVerdict | undefined
   /** The replicas of the worst range, for each requirement. */
   readonly counts: readonly ReplicaCount[]
   /** The nodes behind `counts`. With unknown tokens, they are an example. */
-  readonly range?: { readonly replicas: readonly string[]; readonly isExample: boolean }
+  readonly range?: { readonly replicas: readonly string[]; readonly isExample: boolean } | undefined
   /** One digit for each equal slice of the ring: how much of it is unavailable, in ninths. */
-  readonly ring?: string
+  readonly ring?: string | undefined
 }
 
 export interface ReplicaCount {
@@ -126,12 +126,12 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
   const { page, results } = context
   const buildCell = createCellBuilder(context)
   const common = listCommonLevels(page.subject.scenario.cluster.datacenters.length)
+  const summarizeCell = createCellSummarizer(context)
+  const byLevel = groupBy(outcomes, ({ level }) => level)
   const rows = consistencyLevelOrder.flatMap(level => {
-    const atLevel = outcomes.filter(outcome => outcome.level === level)
-    const byOperation = [...groupBy(atLevel, ({ operation }) => operation)].map(([operation, group]) => ({
-      operation,
-      cells: group.map(outcome => summarizeCell(context, outcome)),
-    }))
+    const byOperation = [...groupBy(byLevel.get(level) ?? [], ({ operation }) => operation)].map(
+      ([operation, group]) => ({ operation, cells: group.map(summarizeCell) }),
+    )
     const variants = groupBy(byOperation, ({ cells }) =>
       cells
         .map(({ outcome, text, expected, onBase }) => `${outcome.clientDatacenter} ${text} ${!expected} ${onBase}`)
@@ -162,15 +162,19 @@ interface CellSummary {
   readonly onBase: AvailabilityVerdict | undefined
 }
 
-function summarizeCell({ page, results, onBase }: RowContext, outcome: ComparedOutcome): CellSummary {
-  const { operation, level, clientDatacenter: client } = outcome
-  const expected = pickWorstResult(
-    results.filter(request => request.operation === operation && request.level === level && request.client === client),
-  )
-  const isDown = isDatacenterDown(getClusterAnalysisInput(page.subject.scenario.cluster).topology, page.failure, client)
-  const unexpectedText = isDown ? 'no node is up' : formatResult(outcome).text
-  const text = expected ? describeRequestResult(expected) : unexpectedText
-  return { outcome, expected, isDown, text, onBase: onBase.get(getRequestKey(outcome)) }
+function createCellSummarizer({ page, results, onBase }: RowContext): (outcome: ComparedOutcome) => CellSummary {
+  const { topology } = getClusterAnalysisInput(page.subject.scenario.cluster)
+  const down = topology.datacenters.filter(name => isDatacenterDown(topology, page.failure, name))
+  const resultsByLevel = groupBy(results, ({ level }) => level)
+  return outcome => {
+    const { operation, level, clientDatacenter: client } = outcome
+    const sent = resultsByLevel.get(level)?.filter(other => other.operation === operation && other.client === client)
+    const expected = sent && pickWorstResult(sent)
+    const isDown = down.includes(client)
+    const unexpectedText = isDown ? 'no node is up' : formatResult(outcome).text
+    const text = expected ? describeRequestResult(expected) : unexpectedText
+    return { outcome, expected, isDown, text, onBase: onBase.size > 0 ? onBase.get(getRequestKey(outcome)) : undefined }
+  }
 }
 
 function createCellBuilder(context: RowContext): (summary: CellSummary) => ResultCell {
@@ -189,10 +193,10 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
       isExpected: expected !== undefined,
       text,
       because: explainResult(outcome, expected?.outcome),
-      ...(onBase && { onBase }),
+      onBase,
       counts: isDown ? [countDownDatacenter(replication, client)] : listCounts(context, outcome),
-      ...(replicas.length > 0 && { range: { replicas, isExample: !simulated.ring } }),
-      ...(located?.slices && { ring: located.slices.map(share => Math.ceil(share * 9 - 1e-6)).join('') }),
+      range: replicas.length > 0 ? { replicas, isExample: !simulated.ring } : undefined,
+      ring: located?.slices?.map(share => Math.ceil(share * 9 - 1e-6)).join(''),
     }
   }
 }

@@ -12,7 +12,7 @@ import {
   type TimelineEvent,
 } from '../../analysis/failure/timeline.ts'
 import { type Failure, getTunnelEnds, isAnythingDown } from '../../analysis/network/reachability.ts'
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
@@ -117,6 +117,19 @@ export const getOutageSettings = memoizeWithKey(collectOutageSettings, (cluster,
   keyspaces?.join(),
 ])
 
+/** What a node does when another one is down. Durations are in seconds. */
+const getCoordinatorSettings = memoize((node: Node) => {
+  const hintTtl = Number(getJvmFacts(node).properties.get('cassandra.maxHintTTL')?.value)
+  return {
+    name: node.name,
+    phiConvictThreshold: knownValue(getNumberSetting(node, 'phi_convict_threshold')) ?? 8,
+    maxHintWindow: (knownValue(getNumberSetting(node, 'max_hint_window')) ?? defaultHintWindowSeconds * 1000) / 1000,
+    maxHintTimeToLive: hintTtl >= 0 ? hintTtl : Number.POSITIVE_INFINITY,
+    hasHandoff: knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) !== false,
+    disabledDatacenters: getHintDisabledDatacenters(node).map(({ value }) => value),
+  }
+})
+
 function collectOutageSettings(
   cluster: Cluster,
   failure: Failure,
@@ -125,22 +138,17 @@ function collectOutageSettings(
   const projection = getClusterAnalysisInput(cluster)
   const downNames = new Set([...failure.hosts].flatMap(host => projection.topology.nodes[host]?.name ?? []))
   const remaining = cluster.nodes.filter(node => !downNames.has(node.name))
-  const nodes = remaining.length > 0 ? remaining : cluster.nodes
-  const readNumbers = (name: string, fallback: number) =>
-    nodes.map(node => knownValue(getNumberSetting(node, name)) ?? fallback)
-  const hintTtls = nodes.flatMap(node => {
-    const value = Number(getJvmFacts(node).properties.get('cassandra.maxHintTTL')?.value ?? Number.NaN)
-    return Number.isFinite(value) && value >= 0 ? [value] : []
-  })
+  const nodes = (remaining.length > 0 ? remaining : cluster.nodes).map(getCoordinatorSettings)
+  const maxHintTimeToLive = Math.min(...nodes.map(node => node.maxHintTimeToLive))
   const disabled = findDisabledHints(nodes, findUnreachableDatacenters(projection, failure))
   return {
-    phiConvictThreshold: Math.max(...readNumbers('phi_convict_threshold', 8)),
+    phiConvictThreshold: Math.max(...nodes.map(node => node.phiConvictThreshold)),
     maxHintWindow: doHintsContinue(cluster, failure)
       ? Number.POSITIVE_INFINITY
-      : Math.min(...readNumbers('max_hint_window', defaultHintWindowSeconds * 1000)) / 1000,
+      : Math.min(...nodes.map(node => node.maxHintWindow)),
     hintsEnabled: disabled?.isEverywhere !== true,
     noHintsReason: disabled?.reason,
-    ...(hintTtls.length > 0 ? { maxHintTimeToLive: Math.min(...hintTtls) } : {}),
+    ...(Number.isFinite(maxHintTimeToLive) && { maxHintTimeToLive }),
     tables: cluster.keyspaces
       .filter(({ name }) => !keyspaces || keyspaces.includes(name))
       .flatMap(({ name, tables }) =>
@@ -176,26 +184,24 @@ interface DisabledHints {
 }
 
 /** Returns the reason why hints are disabled, or undefined if all coordinators store hints for these datacenters. */
-function findDisabledHints(coordinators: readonly Node[], datacenters: ReadonlySet<string>): DisabledHints | undefined {
-  const withoutHandoff = coordinators.filter(
-    node => knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) === false,
-  )
+function findDisabledHints(
+  coordinators: readonly ReturnType<typeof getCoordinatorSettings>[],
+  datacenters: ReadonlySet<string>,
+): DisabledHints | undefined {
+  const withoutHandoff = coordinators.filter(node => !node.hasHandoff)
   const isEverywhere = withoutHandoff.length === coordinators.length
   if (withoutHandoff.length > 0)
     return {
       reason: msg`hinted_handoff_enabled is false on ${isEverywhere ? 'every node' : withoutHandoff}`,
       isEverywhere,
     }
-  const disabledByNode = coordinators.map(node =>
-    getHintDisabledDatacenters(node).flatMap(({ value }) => (datacenters.has(value) ? [value] : [])),
-  )
-  const names = unique(disabledByNode.flat())
-  if (names.length === 0) return undefined
-  const affected = coordinators.filter((_, index) => disabledByNode[index]!.length > 0)
+  const affected = coordinators.filter(node => node.disabledDatacenters.some(name => datacenters.has(name)))
+  if (affected.length === 0) return undefined
+  const names = unique(affected.flatMap(node => node.disabledDatacenters)).filter(name => datacenters.has(name))
   const onNodes = affected.length < coordinators.length && msg` on ${affected}`
   return {
     reason: msg`hinted_handoff_disabled_datacenters${onNodes} lists ${names}`,
-    isEverywhere: disabledByNode.every(excluded => [...datacenters].every(name => excluded.includes(name))),
+    isEverywhere: coordinators.every(node => [...datacenters].every(name => node.disabledDatacenters.includes(name))),
   }
 }
 

@@ -4,8 +4,10 @@
  */
 
 import { type FailureSummary, summarizeFailure } from '../../analysis/failure/failure-summary.ts'
-import type { Failure } from '../../analysis/network/reachability.ts'
-import { isAnythingDown } from '../../analysis/network/reachability.ts'
+import { omitNetwork } from '../../analysis/failure/simulated-cluster.ts'
+import { type Failure, isAnythingDown } from '../../analysis/network/reachability.ts'
+import { omitDatacenters } from '../../analysis/ring/cluster-topology.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -239,7 +241,7 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
       'Do not reconnect the two sides as they are, because deleted data can come back.',
       'Writes that only one side has must be copied out before you remove that side and add it again with empty nodes.',
     ]
-  const atRisk = findKeyspacesAtRisk(outage)
+  const atRisk = getKeyspacesAtRisk(scenario.cluster, outage.failure)
   if (atRisk.length > 0)
     return [
       msg`Do not remove or replace ${names}. [Keyspace|Keyspaces] ${atRisk} may have data with no other replica.`,
@@ -278,30 +280,24 @@ function describeRestartWithOldData({ scenario, down }: Outage, atRisk: readonly
   )
 }
 
+const getKeyspacesAtRisk = memoizeWithKey(findKeyspacesAtRisk, (cluster, failure) => [cluster, failure])
+
 /**
  * Lists the keyspaces for which it is not certain that every range has a replica on a node that is up. The network is
  * ignored.
  */
-function findKeyspacesAtRisk({ scenario: { cluster }, failure }: Outage): readonly string[] {
-  const { network: _, ...simulated } = getClusterAnalysisInput(cluster).simulated
+function findKeyspacesAtRisk(cluster: Cluster, failure: Failure): readonly string[] {
+  const simulated = omitNetwork(getClusterAnalysisInput(cluster).simulated)
+  const joining = [...(simulated.joiningDatacenters ?? [])]
   const survivor = simulated.topology.nodes.find(
-    (node, index) => !failure.hosts.has(index) && !simulated.joiningDatacenters?.has(node.datacenter),
+    (node, index) => !failure.hosts.has(index) && !joining.includes(node.datacenter),
   )
   return cluster.keyspaces.flatMap(keyspace => {
     const replication = getRingReplication(keyspace)
     if (!replication || (keyspace.isSystem && keyspace.name !== authKeyspaceName)) return []
-    const datacenters = listReplicaDatacenters(cluster, replication).filter(
-      name => !simulated.joiningDatacenters?.has(name),
-    )
-    if (datacenters.length === 0) return []
+    if (listReplicaDatacenters(cluster, replication).every(name => joining.includes(name))) return []
     // Replicas in a joining datacenter are still empty.
-    const populated =
-      replication.kind === 'simple'
-        ? replication
-        : {
-            ...replication,
-            rfByDatacenter: new Map([...replication.rfByDatacenter].filter(([name]) => datacenters.includes(name))),
-          }
+    const populated = joining.length > 0 ? omitDatacenters(replication, joining) : replication
     const read = survivor && ({ operation: 'read', level: 'ONE', datacenter: survivor.datacenter } as const)
     return read && simulateRequestIfCertain(simulated, populated, read, failure)?.verdict === 'survives'
       ? []

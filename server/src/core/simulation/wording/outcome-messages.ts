@@ -3,7 +3,7 @@
  * the nodes.
  */
 
-import { summarizeFailure } from '../../analysis/failure/failure-summary.ts'
+import { type FailureSummary, summarizeFailure } from '../../analysis/failure/failure-summary.ts'
 import type { AvailabilityVerdict, FailureOutcome, Freshness, OutcomeReason } from '../../analysis/failure/outcome.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
@@ -12,9 +12,10 @@ import type {
   RequirementCount,
   TokenRangeEvaluation,
 } from '../../analysis/requests/range-evaluation.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatPercent, formatUnavailableShare } from '../../format/percent.ts'
-import { formatList } from '../../format/text-format.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
 
 /** A failure and the cluster in which it occurs. */
@@ -181,7 +182,7 @@ function describeUnavailableReplicas({ down, unreachable, partitioned, coordinat
 /** Returns text such as `LOCAL_QUORUM needs 2 live replicas in dc1`. */
 function describeRequirement(level: string, { needed, datacenter, full }: RequirementCount): string {
   const location = datacenter === null ? '' : ` in ${datacenter}`
-  return msg`${level} needs ${needed} live ${full ? 'full ' : ''}[replica|replicas]${location}`
+  return `${level} needs ${pluralize(needed, full ? 'live full replica' : 'live replica')}${location}`
 }
 
 function describeBatchlog(
@@ -229,10 +230,12 @@ function describeTightestBound(
 }
 
 /** Returns text such as `with rack east/a, db1 and gateway gw1 down`. */
-function describeFailure({ cluster: { topology, network }, failure }: FailureContext): string {
-  const failedUnits = summarizeFailure(topology, network, failure).names
-  return failedUnits.length === 0 ? 'with all nodes up' : `with ${formatNames(failedUnits)} down`
-}
+const describeFailure = ({ cluster: { topology, network }, failure }: FailureContext): string =>
+  describeFailedUnits(summarizeFailure(topology, network, failure))
+
+const describeFailedUnits = memoize(({ names }: FailureSummary): string =>
+  names.length === 0 ? 'with all nodes up' : `with ${formatNames(names)} down`,
+)
 
 // Estimates from sampled rings
 
