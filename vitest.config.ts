@@ -9,6 +9,8 @@ const common = {
   testTimeout: 180_000,
   hookTimeout: 180_000,
   setupFiles: ['test/properties.ts'],
+  // Most snapshots then die young, instead of being copied to the old generation.
+  execArgv: ['--max-semi-space-size=128'],
 }
 
 export default defineConfig({

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { healthyCluster } from '../fixture.ts'
-import { isFullSize } from '../test-size.ts'
+import { isFullSize, share } from '../test-size.ts'
 
 const binary = join(import.meta.dirname, '../../dist/cli.cjs')
 let root = ''
@@ -136,7 +136,7 @@ describe('reports malformed input without crashing', () => {
     ],
     ['other line breaks', 'cluster_name: a\rlisten_address: b\r\n\u2028num_tokens: 3\u0085'],
   ]
-  test.each(contents)('%s', (name, content) => {
+  test.each(share(contents))('%s', (name, content) => {
     const folder = `input-${name.replaceAll(' ', '-')}`
     const cwd = join(root, folder)
     for (const file of fileNames) write(`${folder}/${file}`, content)

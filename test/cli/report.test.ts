@@ -11,6 +11,7 @@ import { askWhatIf } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { findLeaks, plantSecrets } from '../secrets/planted-secrets.ts'
+import { shareOfRuns } from '../test-size.ts'
 import { runCommand } from './run-command.ts'
 
 async function generatePage(files: Iterable<readonly [string, string]>): Promise<string> {
@@ -90,7 +91,7 @@ test('keeps the resilience rows of every keyspace while there are few', async ()
 })
 
 test('grows with distinct replications, not with keyspaces', async () => {
-  const names = Array.from({ length: 200 }, (_, index) => `tenant_${index}`)
+  const names = Array.from({ length: shareOfRuns(200) }, (_, index) => `tenant_${index}`)
   const schema = names.map(name => createKeyspace(name, 3)).join('') + createKeyspace('sessions', 2)
   const workloads = names.map(name => `  - { keyspace: ${name}, read: LOCAL_QUORUM, write: QUORUM }\n`).join('')
   const page = await generatePage(

@@ -1,6 +1,7 @@
 /** Tests that every plan that applies to a deployment is printed, with edits and commands that fit the deployment. */
 import { describe, expect, test } from 'vitest'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
+import { share } from '../test-size.ts'
 import { deployedSamples } from './deployed-cases.ts'
 import { createClusterState, readSampleFiles } from './plan-fixtures.ts'
 import { parseFixtureFiles, planText, tryPlanText } from './plan-text.ts'
@@ -8,7 +9,7 @@ import { parseFixtureFiles, planText, tryPlanText } from './plan-text.ts'
 describe.each(deployedSamples)('samples/$sample', ({ sample, options, declined }) => {
   const state = createClusterState(readSampleFiles(sample))
 
-  test.each(allProcedures.map(({ name }) => name))('%s', name => {
+  test.each(share(allProcedures).map(({ name }) => name))('%s', name => {
     const result = tryPlanText(state, name, options[name])
     if (declined[name] !== undefined) {
       expect(result).toEqual({ ok: false, error: expect.stringContaining(declined[name]) })

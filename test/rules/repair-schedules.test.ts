@@ -90,6 +90,12 @@ it.each<[Files, string]>([
   expect(describeRepairs({ ...cluster(), ...files })).toContain(headline)
 })
 
+it('places a crontab in a node folder with a one-letter name on that node', () => {
+  const files = Object.entries({ ...cluster(), 'db1/crontab': '@daily nodetool repair -pr' })
+  const renamed = files.map(([path, text]) => [path.replace(/^db(\d)/, (_, digit) => 'abc'[digit - 1]!), text])
+  expect(describeRepairs(Object.fromEntries(renamed))).toContain('nodes b and c are never')
+})
+
 it.each<Files>([
   {},
   { crontab: weekly, 'foretell.yaml': 'repair: { interval: 1d }' },

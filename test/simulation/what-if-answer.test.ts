@@ -79,6 +79,21 @@ test('without tokens, the range is an example that has the counts of the result'
   expect(cell.ring).toBeUndefined()
 })
 
+test('equivalent failures each get an example with their own nodes, in different racks', () => {
+  const racks = 'aabbccdd'
+  const snapshot = load({ ...createCluster({ east: racks }), 'schema.cql': createKeyspace('shop', { east: 3 }) })
+  for (const lose of ['1', '4', '7', '13', '28', '56', '78'].map(digits => [...digits].map(digit => `east${digit}`))) {
+    const { keyspaces } = ask(
+      snapshot,
+      lose.map(name => `node:${name}`),
+    )
+    for (const { range, counts } of keyspaces[0]!.rows.flatMap(({ cells }) => cells)) {
+      expect(range!.replicas.filter(name => !lose.includes(name))).toHaveLength(counts[0]!.alive)
+      expect(new Set(range!.replicas.map(name => racks[Number(name.at(-1)) - 1])).size).toBe(3)
+    }
+  }
+})
+
 test('with tokens, the ring shows the ranges that are unavailable', () => {
   const files = Object.entries(createCluster({ east: 'aaaa' })).map(([path, text]) => {
     const token = (BigInt(/east(\d)/.exec(path)?.[1] ?? 1) - 3n) * 2n ** 62n + 1n

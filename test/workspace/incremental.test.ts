@@ -125,7 +125,8 @@ describe('workspace', () => {
           workspace.apply({ set: [{ path, text }] })
           const immediate = workspace.checkEdits()?.get(path)
           const complete = workspace.snapshot().getFileFindings(path)
-          expect(immediate?.map(serialize).sort()).toEqual(complete.map(serialize).sort())
+          const parses = !complete.some(({ rule }) => rule === 'syntax/yaml-unreadable')
+          expect(immediate?.map(serialize).sort()).toEqual(parses ? complete.map(serialize).sort() : undefined)
         }
       }),
       { numRuns: shareOfRuns(60) },
@@ -148,6 +149,9 @@ suppress:
     expect(immediate?.map(toComparable).sort()).toEqual(
       workspace.snapshot().getFileFindings(path).map(toComparable).sort(),
     )
+    // A file that does not parse waits for the full pass, which keeps its last good findings.
+    workspace.apply({ set: [{ path, text: `exclude: [\n${text}` }] })
+    expect(workspace.checkEdits()).toBeUndefined()
   })
 
   test.each(['cassandra: "4.1"', 'java: 11'])('with %s, an unedited node keeps its object identity', text => {

@@ -50,7 +50,7 @@ async function findRetainedFiles(getFiles: (edit: number) => readonly SourceFile
 
 const namePattern = /(?<=cluster_?name["']?[:=] ?["']?|^dc=|KEYSPACE (?!IF)|\bname: )\w+/gim
 
-describe.each(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-two-datacenters', 'ansible-mesh'])(
+describe.each(share(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-two-datacenters', 'ansible-mesh']))(
   '%s',
   name => {
     const files = readFolder(`samples/${name}`).filter(({ path }) => !/\.md$|expected/.test(path))

@@ -13,6 +13,7 @@ import { getRequestRequirements } from '../../../server/src/core/analysis/reques
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { createSplitMix64 } from '../../../server/src/core/analysis/ring/sampled-rings.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { shareOfRuns } from '../../test-size.ts'
 import { createPairwiseRoutes } from '../constructors.ts'
 
 const replications: readonly RingReplication[] = [
@@ -32,7 +33,7 @@ test.each([
   ['with holes', 0.9],
   ['nearly full', 0.96],
 ])('gives the same result after condensing, for a mesh that is %s', (_, density) => {
-  for (let seed = 1; seed <= 8; seed++) {
+  for (let seed = 1; seed <= shareOfRuns(8); seed++) {
     const next = createSplitMix64(BigInt(seed))
     const random = () => Number(BigInt.asUintN(32, next())) / 2 ** 32
     const topology = createTopology(

@@ -45,9 +45,7 @@ test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sampl
     const snapshot = analyzeFiles(readSample(sample))
     const rejections = new Set<string>()
     let renamedCount = 0
-    const targets = [...listRenameTargets(snapshot, rejections)]
-    const roundTrips = new Set(share(targets).map(({ what }) => what))
-    for (const { what: target, path, offset } of targets) {
+    for (const { what: target, path, offset } of share([...listRenameTargets(snapshot, rejections)])) {
       const newName = createNewName(target)
       const result = runToCompletion(computeRename(snapshot, path, offset, newName))!
       if (!result.ok) {
@@ -55,7 +53,7 @@ test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sampl
         continue
       }
       renamedCount++
-      if (roundTrips.has(target)) expectRoundTrip(snapshot, target, newName, result.value)
+      expectRoundTrip(snapshot, target, newName, result.value)
     }
     expect(renamedCount).toBeGreaterThan(0)
     const allowed = expectedRejections[sample] ?? []

@@ -49,7 +49,8 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
       if (namedNodes?.length) for (const target of namedNodes) seedList.push({ entry, target })
       else seedList.push({ entry, target: resolveTarget(node, entry) })
     }
-    return seedList
+    // A grown array has spare room, and these are kept for every node.
+    return seedList.slice()
   }
   const resolveTarget = (node: Node, { value }: Located<SeedEntry>): ResolvedSeed['target'] => {
     if (value.text === '') return 'empty'

@@ -49,26 +49,28 @@ export function listSpansByFile(
   nodes: readonly Node[],
   getSpan: (node: Node) => Span | undefined,
 ): readonly SpanSharedByNodes[] {
-  const spansByFile = new Map<unknown, { readonly span: Span; readonly nodes: Node[] }>()
+  const spansByFile = new Map<unknown, SharedSpan>()
   for (const node of nodes) {
     const key = node.yaml ?? node
     const group = spansByFile.get(key)
     if (group) group.nodes.push(node)
-    else spansByFile.set(key, createSharedSpan(node, getSpan))
+    else spansByFile.set(key, new SharedSpan(node, getSpan))
   }
   return [...spansByFile.values()]
 }
 
-/** Creates an entry whose span is computed lazily, because only the first few of many are displayed. */
-function createSharedSpan(
-  node: Node,
-  getSpan: (node: Node) => Span | undefined,
-): { readonly span: Span; readonly nodes: Node[] } {
-  return {
-    get span() {
-      return getSpan(node) ?? getYamlStartSpan(node)
-    },
-    nodes: [node],
+/** Its span is computed lazily, because only the first few of many are displayed. */
+class SharedSpan {
+  readonly nodes: Node[]
+  private readonly getSpan: (node: Node) => Span | undefined
+
+  constructor(node: Node, getSpan: (node: Node) => Span | undefined) {
+    this.nodes = [node]
+    this.getSpan = getSpan
+  }
+
+  get span(): Span {
+    return this.getSpan(this.nodes[0]!) ?? getYamlStartSpan(this.nodes[0]!)
   }
 }
 

@@ -17,7 +17,7 @@ const indexNodes = memoize(({ nodes }: Cluster) => {
     for (const name of new Set([node.name.toLowerCase(), ...listNodeHostNames(node), ...node.knownAddresses]))
       addToGroup(byName, name, node)
     if (!hasFolders) continue
-    for (let folder = dirName(getNodeCassandraYamlPath(node)); folder.length > 1; folder = dirName(folder))
+    for (let folder = dirName(getNodeCassandraYamlPath(node)); folder !== ''; folder = dirName(folder))
       addToGroup(byFolder, folder, node)
   }
   return { byName, byFolder }
@@ -34,7 +34,7 @@ export function findJobNodes({ command, place }: RepairJob, cluster: Cluster): r
   if (!place) return undefined
   if ('names' in place) return place.names.map(resolve).find(nodes => nodes?.length === 1)
   let { folder } = place
-  while (folder.length > 1 && !byFolder.has(folder)) folder = dirName(folder)
+  while (folder !== '' && !byFolder.has(folder)) folder = dirName(folder)
   return byFolder.get(folder)
 }
 

@@ -65,10 +65,11 @@ const defaultTokenCount = 16
  * Maps each node that has a datacenter to that datacenter, in the cluster's node order. In a scenario the datacenter
  * may be assumed.
  */
-function mapNodesToDatacenters({ nodes, datacenters }: Cluster): ReadonlyMap<Node, string> {
-  const names = new Map(datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)))
-  return new Map(nodes.flatMap(node => (names.has(node) ? [[node, names.get(node)!] as const] : [])))
-}
+const mapNodesToDatacenters = memoize(({ nodes, datacenters }: Cluster): ReadonlyMap<Node, string> => {
+  const names = new Map<Node, string>()
+  for (const { name, nodes } of datacenters) for (const node of nodes) names.set(node, name)
+  return new Map(nodes.filter(node => names.has(node)).map(node => [node, names.get(node)!]))
+})
 
 /** By cluster name. Only the clusters that are being edited need an entry. */
 const recentInputs = new LruCache<string, AnalysisInput>(4)

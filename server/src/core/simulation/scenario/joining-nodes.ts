@@ -4,6 +4,7 @@
  * The nodes of a joining datacenter are up and accept writes, but have no existing data until `nodetool rebuild` has
  * finished. A new node in an established datacenter has not joined yet and has no data.
  */
+import { memoize } from '../../cache/memoize.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 
@@ -14,7 +15,7 @@ export interface JoiningNodes {
   readonly nodes: ReadonlySet<Node>
 }
 
-export function findJoiningNodes({ datacenters }: Cluster): JoiningNodes {
+export const findJoiningNodes = memoize(({ datacenters }: Cluster): JoiningNodes => {
   const isJoining = ({ config, nodes }: Cluster['datacenters'][number]) =>
     config?.state !== undefined || (nodes.length > 0 && nodes.every(node => node.config.state !== undefined))
   const established = datacenters.filter(datacenter => !isJoining(datacenter))
@@ -24,7 +25,7 @@ export function findJoiningNodes({ datacenters }: Cluster): JoiningNodes {
     datacenters: new Set(datacenters.filter(isJoining).map(({ name }) => name as string)),
     nodes: new Set(established.flatMap(({ nodes }) => nodes.filter(isNewNode))),
   }
-}
+})
 
 /** A replacement is not new to the ring, because it has the tokens of the dead node. */
 function isNewNode({ config, observed }: Node): boolean {
