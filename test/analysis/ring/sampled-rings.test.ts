@@ -4,16 +4,14 @@ import { createTopology } from '../../../server/src/core/analysis/ring/cluster-t
 import { sampleRings } from '../../../server/src/core/analysis/ring/sampled-rings.ts'
 import { sum } from '../../../server/src/core/collections/lists.ts'
 
-const tokenCounts = [8, 16, 16, 24]
+const tokenCounts = [1, 16, 23, 24]
 const nodes = tokenCounts.map((tokenCount, i) => ({ name: `db${i}`, datacenter: 'dc1', rack: 'r1', tokenCount }))
 const mean = (values: readonly number[]) => sum(values) / values.length
 
+// One known token only rotates the ring.
 test.each([
   ['no known token', nodes],
-  [
-    'a node without a share whose tokens are known',
-    [...nodes, { ...nodes[0]!, name: 'proxy', tokenCount: 0, tokens: [] }],
-  ],
+  ['one known token', [{ ...nodes[0]!, tokens: [0n] }, ...nodes.slice(1)]],
 ])('ownership has the mean and the spread of random tokens with %s', (_, members) => {
   const rings = sampleRings(createTopology(members), undefined, 1)
   for (const { owners, shares } of rings) {

@@ -39,9 +39,11 @@ export const sampleRings = memoizeWithKey(
       ({ tokens, tokenCount }) =>
         tokens?.length ?? (tokenCount === 0 ? 0 : Math.max(1, Math.round(tokenCount * scale))),
     )
-    const hasNoTokens = topology.nodes.every(node => !node.tokens)
-    const usesAllocator = allocation?.kind === 'replicationAware' && hasNoTokens && ringTokens <= maxAllocatedTokens
-    if (hasNoTokens && !usesAllocator) {
+    const usesAllocator =
+      allocation?.kind === 'replicationAware' &&
+      topology.nodes.every(node => !node.tokens) &&
+      ringTokens <= maxAllocatedTokens
+    if (!usesAllocator && topology.nodes.every(node => !node.tokens?.length)) {
       const [claimants, random] = [listClaimants(counts), createMulberry32(seed)]
       return Array.from({ length: count }, () => ({ topology, ...drawRanges(claimants, random) }))
     }
