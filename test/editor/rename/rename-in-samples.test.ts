@@ -13,7 +13,7 @@ import type { RenameTarget } from '../../../server/src/core/refactorings/rename-
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { share } from '../../test-size.ts'
+import { isFullSize, share } from '../../test-size.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../../samples')
 
@@ -58,7 +58,8 @@ test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sampl
     expect(renamedCount).toBeGreaterThan(0)
     const allowed = expectedRejections[sample] ?? []
     expect([...rejections].filter(reason => !allowed.some(pattern => pattern.test(reason)))).toEqual([])
-    expect(allowed.filter(pattern => ![...rejections].some(reason => pattern.test(reason)))).toEqual([])
+    // A share of the names may leave out the one that is rejected.
+    if (isFullSize) expect(allowed.filter(pattern => ![...rejections].some(reason => pattern.test(reason)))).toEqual([])
   },
   180_000,
 )
