@@ -8,6 +8,7 @@ import { type Dirent, readdirSync, realpathSync } from 'node:fs'
 import { dirname, relative, sep } from 'node:path'
 import { describeLimit, inputLimits } from '../core/source/limits.ts'
 import { compareAscending } from '../core/strings/compare-strings.ts'
+import { removeDigits } from '../core/strings/trim.ts'
 import {
   isContentCandidate,
   isLikelyConfigFolder,
@@ -157,7 +158,6 @@ function inspectLink({ name }: Dirent, path: string, siblings: readonly Dirent[]
 
 /** Checks for a name such as `db3` next to a folder `db1` that holds the files of a node. */
 function isNamedLikeNodeFolder(name: string, parent: string, siblings: readonly Dirent[]): boolean {
-  const removeDigits = (text: string) => text.replace(/\d/g, '')
   const peer = siblings.find(sibling => sibling.isDirectory() && removeDigits(sibling.name) === removeDigits(name))
   try {
     const names = peer ? readdirSync(joinName(parent, peer.name)) : []

@@ -1,5 +1,5 @@
 /**
- * String helpers that trim a suffix or take the text before a separator.
+ * String helpers that remove characters or take the text before a separator.
  *
  * They use loops, because a regular expression such as `/x+$/` restarts at every `x` and takes quadratic time.
  */
@@ -24,6 +24,8 @@ export function trimChars(text: string, chars: string): string {
   while (start < text.length && chars.includes(text[start]!)) start++
   return trimEndChars(text.slice(start), chars)
 }
+
+export const removeDigits = (text: string): string => text.replace(/\d/g, '')
 
 /** Returns the text before the first separator, or the whole text if there is no separator. */
 export function substringBefore(text: string, separator: string): string {

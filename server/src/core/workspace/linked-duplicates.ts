@@ -8,6 +8,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import { hasTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, dirName, getLinkTarget, isInFolder, joinPath, type SourceFile } from '../source/source-file.ts'
+import { removeDigits } from '../strings/trim.ts'
 import { detectFileKindByName, isWellKnownConfigName } from '../syntax/file-kind.ts'
 
 interface LinkContext {
@@ -45,7 +46,6 @@ function getNextTarget(file: SourceFile): string {
   return joinPath(joinPath(dirName(file.path), file.link.folderTarget), baseName(file.path))
 }
 
-const removeDigits = (path: string): string => path.replace(/\d/g, '')
 const nodeKinds: ReadonlySet<unknown> = new Set(['cassandra-yaml', 'rackdc', 'wireguard'])
 const identifiesNode = (path: string): boolean =>
   nodeKinds.has(detectFileKindByName(path)) && isWellKnownConfigName(path)

@@ -1,12 +1,13 @@
 /** Reads the schedule of Cassandra's built-in repair from cassandra.yaml. */
 import { memoize } from '../../cache/memoize.ts'
+import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { readManifestString } from '../../deployments/kubernetes/resource-fields.ts'
 import type { Located } from '../../source/span.ts'
 import { parseYamlBoolean } from '../../syntax/yaml/snake-yaml.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 
-const unitMillis: { readonly [unit: string]: number } = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000 }
+const intervalType = findQuantityType('DurationSpec.IntSecondsBound')!
 
 /** Lists `min_repair_interval` in milliseconds, for each node and enabled type of repair. NaN stands for unknown. */
 export const listAutoRepairIntervals = memoize(({ nodes }: Cluster): readonly Located<number>[] =>
@@ -21,8 +22,8 @@ export const listAutoRepairIntervals = memoize(({ nodes }: Cluster): readonly Lo
       if (!enabled || parseYamlBoolean(enabled.value) === false) return []
       const { value: text, span } = read('min_repair_interval') ?? { value: '24h', span: enabled.span }
       const isKnown = isEnabled && parseYamlBoolean(enabled.value)
-      const millis = Number(text.slice(0, -1)) * (unitMillis[text.slice(-1).toLowerCase()] ?? Number.NaN)
-      return { value: isKnown ? millis : Number.NaN, span }
+      const interval = parseQuantity(text, intervalType)
+      return { value: isKnown && interval.ok ? interval.value.amount : Number.NaN, span }
     })
   }),
 )
