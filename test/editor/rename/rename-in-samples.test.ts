@@ -13,7 +13,7 @@ import type { RenameTarget } from '../../../server/src/core/refactorings/rename-
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { isFullSize, share } from '../../test-size.ts'
+import { share } from '../../test-size.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../../samples')
 
@@ -44,22 +44,18 @@ test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sampl
   sample => {
     const snapshot = analyzeFiles(readSample(sample))
     const rejections = new Set<string>()
-    let renamedCount = 0
-    for (const { what: target, path, offset } of share([...listRenameTargets(snapshot, rejections)])) {
+    const renames = []
+    for (const { what: target, path, offset } of listRenameTargets(snapshot, rejections)) {
       const newName = createNewName(target)
       const result = runToCompletion(computeRename(snapshot, path, offset, newName))!
-      if (!result.ok) {
-        rejections.add(result.error)
-        continue
-      }
-      renamedCount++
-      expectRoundTrip(snapshot, target, newName, result.value)
+      if (result.ok) renames.push({ target, newName, result: result.value })
+      else rejections.add(result.error)
     }
-    expect(renamedCount).toBeGreaterThan(0)
+    expect(renames.length).toBeGreaterThan(0)
+    for (const { target, newName, result } of share(renames)) expectRoundTrip(snapshot, target, newName, result)
     const allowed = expectedRejections[sample] ?? []
     expect([...rejections].filter(reason => !allowed.some(pattern => pattern.test(reason)))).toEqual([])
-    // A share of the names may leave out the one that is rejected.
-    if (isFullSize) expect(allowed.filter(pattern => ![...rejections].some(reason => pattern.test(reason)))).toEqual([])
+    expect(allowed.filter(pattern => ![...rejections].some(reason => pattern.test(reason)))).toEqual([])
   },
   180_000,
 )
