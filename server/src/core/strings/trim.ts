@@ -1,7 +1,7 @@
 /**
  * String helpers that remove characters or take the text before a separator.
  *
- * They use loops, because a regular expression such as `/x+$/` restarts at every `x` and takes quadratic time.
+ * Trimming uses loops, because a regular expression such as `/x+$/` restarts at every `x` and takes quadratic time.
  */
 
 /** Returns the longest suffix whose characters all satisfy the predicate. */

@@ -14,6 +14,7 @@ import { parseAssertion } from '../../model/project-config/assertion.ts'
 import type { ProjectConfig } from '../../model/project-config/project-config.ts'
 import { getSpanText } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
+import { removeDigits } from '../../strings/trim.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
 export default defineRule({
@@ -118,7 +119,7 @@ function createRenameFixes({ name, span }: AssertedEntity, suggestion: string): 
 /** Checks whether two names differ only in their numbers. `dc3` is another name, not a misspelling of `dc1`. */
 function differsOnlyInNumbers(name: string, other: string): boolean {
   const getNumbers = (text: string) => text.replace(/\D+/g, ' ').trim()
-  return name.replace(/\d+/g, '') === other.replace(/\d+/g, '') && getNumbers(name) !== getNumbers(other)
+  return removeDigits(name) === removeDigits(other) && getNumbers(name) !== getNumbers(other)
 }
 
 function listAssertionReferences({ assertions }: ProjectConfig): readonly AssertedEntity[] {
