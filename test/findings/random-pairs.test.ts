@@ -2,7 +2,7 @@
  * Tests that two workspaces in sibling folders have the union of the findings that each has alone.
  *
  * Covers every pair of samples, and random pairs of samples, rule examples and repositories from the fixtures and the
- * corpus. `PAIRS=500 SEED=7 npx vitest run test/findings/random-pairs.test.ts` runs more pairs, as `.ci/run` does.
+ * corpus. `PAIRS=500 SEED=7 npx vitest run test/findings/random-pairs.test.ts` runs more pairs.
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
