@@ -134,6 +134,11 @@ it('reads auto_repair only if it is enabled', () => {
   expect(describeRepairs(cluster(3, `auto_repair: { enabled: false, ${types} }`))).toBe('')
 })
 
+it.each(['400.5h', '14D'])('does not judge the auto_repair interval %s, which Cassandra rejects', interval => {
+  const types = `repair_type_overrides: { full: { enabled: true, min_repair_interval: ${interval} } }`
+  expect(describeRepairs(cluster(3, `auto_repair: { enabled: true, ${types} }`))).toBe('')
+})
+
 it.each([
   ['weekday: "{{ day }}"', '', /^Deleted rows .* every 7 d, but gc_grace_seconds is 5 d$/],
   ['weekday: "{{ 6 | random(seed=inventory_hostname) }}"', '', /^$/],
