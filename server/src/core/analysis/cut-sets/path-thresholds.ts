@@ -67,7 +67,9 @@ function* listCoordinatorThresholds(
   leaders: readonly number[],
 ): Generator<Omit<CoordinatorThreshold, 'coordinators'>> {
   const isBound = leaders.length > 0
-  if (isBound) yield { isBound, ...toPathThreshold(query, from, { nodes: leaders, needed: 1 }, []) }
+  // A remote replica can lead instead, unless the level needs one of these nodes anyway.
+  const needsLeaders = thresholds.some(({ nodes }) => nodes.every(node => leaders.includes(node)))
+  if (isBound) yield { isBound: !needsLeaders, ...toPathThreshold(query, from, { nodes: leaders, needed: 1 }, []) }
   if (leaders.some(leader => getHostUnit(query, leader) < 0)) return
   for (const threshold of thresholds) {
     yield { isBound, ...toPathThreshold(query, from, threshold, []) }
