@@ -1,4 +1,4 @@
-/** Changes to the CQL grammar of keyspace and table statements, each with the version series that introduced it. */
+/** Changes to the CQL grammar, each with the version series that introduced it. */
 import { isSince } from './cassandra-version.ts'
 import type { VersionSeries } from './versions/version-series.ts'
 
@@ -18,6 +18,16 @@ const addedIn = {
   'refuses-repeated-columns': '4.0',
   /** Terms with arithmetic and casts. */
   'term-arithmetic': '4.0',
+  /** `SELECT map['key']`. */
+  'element-selection': '4.0',
+  /** CONTAINS after IF. */
+  'contains-condition': '4.1',
+  /** `ORDER BY column ANN OF vector`. */
+  'vector-search': '5.0',
+  /** BETWEEN, NOT IN and NOT CONTAINS. */
+  'between-and-not': '6.0',
+  /** `SELECT … WITH included_indexes = …`. */
+  'select-options': '6.0',
 } as const satisfies Record<string, VersionSeries>
 
 /** Removed constructs. The given series and later ones reject them. */

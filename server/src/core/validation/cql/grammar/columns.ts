@@ -126,7 +126,7 @@ export function parseColumnMask(cursor: CqlGrammarCursor): boolean {
     !isCqlSymbol(peekCqlToken(cursor, 1), '.')
   )
     return consumeCqlToken(cursor)
-  return parseCqlFunctionCall(cursor, 'a masking function, or `DEFAULT`')
+  return parseCqlFunctionCall(cursor, 'a masking function, or `DEFAULT`') !== undefined
 }
 
 const comparisonOperators: ReadonlySet<string> = new Set(['=', '<', '<=', '>', '>=', '!='])
@@ -154,7 +154,7 @@ function parseColumnConstraint(cursor: CqlGrammarCursor, column: string): boolea
   if (isCall ? !cqlComparisonConstraints.has(name) : subject!.text !== column)
     return failCqlSyntax(cursor, isCall ? 'LENGTH, OCTET_LENGTH or REGEXP' : `the column name \`${column}\``, subject)
   cursor.index++
-  return parseTermValue(cursor)
+  return parseTermValue(cursor) !== undefined
 }
 
 function parseConstraintArguments(cursor: CqlGrammarCursor): boolean {

@@ -20,6 +20,8 @@ export interface CqlExpectation {
   readonly note?: string | undefined
   /** Identifies a common mistake that has a fix. */
   readonly mistake?: 'unquoted' | 'trailing-comma' | 'reserved-word' | 'missing-colon'
+  /** In a query, the keywords that could follow, in uppercase. */
+  readonly keywords?: readonly string[]
 }
 
 export interface CqlSyntaxError extends CqlExpectation {
@@ -38,6 +40,8 @@ export interface CqlGrammarCursor extends CqlCursor {
   error: CqlSyntaxError | undefined
   /** The nesting depth of terms and types at the current token. */
   depth: number
+  /** Set while a selector is parsed, which is a term that can name columns. */
+  onColumn?: ((name: CqlToken) => void) | undefined
 }
 
 /** Deeper nesting is rejected, because it causes a stack overflow in Cassandra. */
@@ -46,7 +50,7 @@ const maxNestingDepth = 400
 /** Runs `parse` one nesting level deeper. If the nesting is too deep, records an error and returns `failureResult`. */
 export function parseNestedCql<T>(cursor: CqlGrammarCursor, parse: () => T, failureResult: T): T {
   if (cursor.depth >= maxNestingDepth) {
-    failCqlSyntax(cursor, 'fewer levels of nesting')
+    failCqlSyntax(cursor, `at most ${maxNestingDepth} levels of nesting`)
     return failureResult
   }
   cursor.depth++
@@ -83,6 +87,8 @@ export function consumeCqlToken(cursor: CqlGrammarCursor): true {
   cursor.index++
   return true
 }
+
+export const getConsumedCqlToken = ({ tokens, index }: CqlCursor): CqlToken => tokens[index - 1]!
 
 export function expectCqlSymbol(cursor: CqlGrammarCursor, symbol: string): boolean {
   return consumeCqlSymbol(cursor, symbol) || failCqlSyntax(cursor, `\`${symbol}\``)

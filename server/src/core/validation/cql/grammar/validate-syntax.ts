@@ -128,7 +128,7 @@ export function validateTokens(text: string, { tokens, end }: CqlTokenTree, seri
   return error ? { accepted: false, ...error } : { accepted: true }
 }
 
-function describeExpectedToken(token: CqlToken): string {
+export function describeExpectedToken(token: CqlToken): string {
   if (token.text === "'" || token.text === '"' || token.text === '$$') return `a closing \`${token.text}\``
   if (token.text === '--' || token.text === '//') return 'a line break after the comment'
   if (token.text === '/*') return 'a closing `*/`'

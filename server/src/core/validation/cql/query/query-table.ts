@@ -1,0 +1,26 @@
+/** What the validation and classification of a query need to know about its table. */
+import type { Span } from '../../../source/span.ts'
+import type { ColumnDefinition, IndexDefinition } from '../../../syntax/cql/definitions.ts'
+import type { CqlTableName } from '../../../syntax/cql/query-tree.ts'
+import type { SchemaState } from '../schema/schema-state.ts'
+
+export interface QueryTable {
+  readonly name: string
+  readonly keyspace: string | undefined
+  /** The name in the CREATE statement. */
+  readonly span: Span
+  readonly isView: boolean
+  readonly hasCounters: boolean
+  readonly columns: ReadonlyMap<string, ColumnDefinition>
+  readonly partitionKey: readonly string[]
+  readonly clusteringKey: readonly string[]
+  readonly descendingColumns: readonly string[]
+  readonly indexes: readonly IndexDefinition[]
+  readonly types: SchemaState['types']
+}
+
+/** Returns a table only if it is fully known. */
+export type TableLookup = (name: CqlTableName) => QueryTable | undefined
+
+export const isKeyColumn = ({ partitionKey, clusteringKey }: QueryTable, name: string): boolean =>
+  partitionKey.includes(name) || clusteringKey.includes(name)

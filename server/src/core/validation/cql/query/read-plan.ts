@@ -1,0 +1,84 @@
+/** Decides how Cassandra finds the rows of a WHERE clause: by key, through an index, or by filtering. */
+import type { IndexDefinition } from '../../../syntax/cql/definitions.ts'
+import type { CqlOperator, CqlQuery, CqlRelation } from '../../../syntax/cql/query-tree.ts'
+import { isKeyColumn, type QueryTable } from './query-table.ts'
+
+export interface ReadPlan {
+  /** The partition key columns that `=` or IN does not restrict. If there are any, all token ranges are read. */
+  readonly openPartitionColumns: readonly string[]
+  /** The first restriction of a clustering column that follows a column without `=` or IN. */
+  readonly gap: { readonly relation: CqlRelation; readonly after: string } | undefined
+  /** The restrictions that the primary key cannot serve. */
+  readonly filters: readonly CqlRelation[]
+  /** Undefined if that depends on an index class that is not modeled. */
+  readonly usesIndex: boolean | undefined
+}
+
+const rangeOperators: ReadonlySet<CqlOperator> = new Set(['<', '<=', '>', '>=', 'BETWEEN'])
+
+export const isRange = ({ operator }: CqlRelation): boolean => rangeOperators.has(operator)
+
+/** Cassandra reads an IN with one value as `=`. */
+export const isEquality = ({ operator, values }: CqlRelation): boolean =>
+  operator === '=' || (operator === 'IN' && values?.length === 1)
+
+export const isEqualityOrIn = ({ operator, element }: CqlRelation): boolean =>
+  !element && (operator === '=' || operator === 'IN')
+
+export const isSlice = (relation: CqlRelation): boolean =>
+  isRange(relation) || relation.operator === '!=' || relation.operator === 'NOT IN'
+
+export function listRestrictions({ where }: CqlQuery, column: string): readonly CqlRelation[] {
+  return where.filter(({ form, columns }) => form !== 'token' && columns.some(({ text }) => text === column))
+}
+
+/** Before 5.0, an index without a class is a legacy index. Since then, that is the default of a setting. */
+export function classifyIndex({ implementation }: IndexDefinition): 'legacy' | 'sai' | 'custom' {
+  if (implementation === undefined || implementation === 'legacy_local_table') return 'legacy'
+  return implementation === 'sai' || implementation === 'storageattachedindex' ? 'sai' : 'custom'
+}
+
+const typesWithoutIndexedRanges: ReadonlySet<string> = new Set(['text', 'varchar', 'ascii', 'boolean'])
+
+/** Lists the legacy and storage-attached indexes that can serve a restriction. */
+export function listServingIndexes(relation: CqlRelation, table: QueryTable): readonly IndexDefinition[] {
+  const { operator, element, columns } = relation
+  return table.indexes.filter(index => {
+    const target = index.targets.find(({ column }) => columns.some(({ text }) => text === column.text))
+    const type = target && table.columns.get(target.column.text)?.type
+    if (!type || classifyIndex(index) === 'custom') return false
+    if (element) return target.selector === 'entries'
+    if (operator === 'CONTAINS KEY') return target.selector === 'keys'
+    if (operator === 'CONTAINS') return (target.selector ?? 'values') === 'values'
+    if (isRange(relation)) return classifyIndex(index) === 'sai' && !typesWithoutIndexedRanges.has(type.name)
+    return isEquality(relation)
+  })
+}
+
+export function planRead(query: CqlQuery, table: QueryTable): ReadPlan {
+  const { partitionKey, clusteringKey } = table
+  const relations = query.where.filter(({ form }) => form !== 'token')
+  const isOpen = (column: string) => !listRestrictions(query, column).some(isEqualityOrIn)
+  const openPartitionColumns = partitionKey.filter(isOpen)
+  const firstOpen = clusteringKey.findIndex(isOpen)
+  const afterGap =
+    firstOpen < 0 ? undefined : relations.find(({ column }) => clusteringKey.indexOf(column.text) > firstOpen)
+  const filters = relations.filter(relation => {
+    const { text } = relation.column
+    if (!isKeyColumn(table, text) || openPartitionColumns.length > 0) return true
+    return (
+      (firstOpen >= 0 && clusteringKey.indexOf(text) > firstOpen) || !(isEqualityOrIn(relation) || isSlice(relation))
+    )
+  })
+  const isIndexed =
+    query.hasIndexExpression ||
+    query.orderBy.some(({ vector }) => vector) ||
+    (filters.length > 0 && relations.some(relation => listServingIndexes(relation, table).length > 0))
+  const mayBeIndexed = filters.length > 0 && table.indexes.some(index => classifyIndex(index) === 'custom')
+  return {
+    openPartitionColumns,
+    gap: afterGap && { relation: afterGap, after: clusteringKey[firstOpen]! },
+    filters,
+    usesIndex: isIndexed || (mayBeIndexed ? undefined : false),
+  }
+}
