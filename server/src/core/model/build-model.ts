@@ -211,7 +211,7 @@ function splitIntoParts(
     ).map(reviseDeployment)
     const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
     const parsed = new Map(partFiles.map(file => [file.file, file]))
-    const deployed = createDeployedNodeDrafts(deployments, config, parsed)
+    const deployed = createDeployedNodeDrafts(deployments, config, parsed, caches.nodes)
     const standaloneFiles = partFiles.filter(({ file }) => !usedPaths.has(file.path)).flatMap(withManagedInterfaces)
     const { drafts, unowned } = gatherNodes(standaloneFiles, config, deployed)
     assignWireGuardByAddress(drafts, unowned)

@@ -56,8 +56,7 @@ export function chooseSeeds(nodes: readonly Node[]): readonly string[] {
 
 /** Lists the addresses and host names by which a seed list can name this node alone. */
 export function listSeedNames({ knownAddresses, deployed, deployment }: Node): readonly string[] {
-  const isShared = (name: string) =>
-    deployment?.nodes.some(other => other.name !== deployed?.name && other.hostNames?.includes(name))
+  const isShared = (name: string) => deployment?.sharedHostNames.includes(name)
   // Other pods resolve the name of a pod only together with its service.
   const isResolvable = (name: string) => deployment?.kind !== 'kubernetes' || name.includes('.')
   return [...knownAddresses, ...(deployed?.hostNames ?? []).filter(name => isResolvable(name) && !isShared(name))]

@@ -1,7 +1,6 @@
 /** The files that belong to a cluster. Within these files, a name, address or key always refers to the same entity. */
 
 import { memoize } from '../cache/memoize.ts'
-import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
@@ -24,7 +23,7 @@ const getClusterPaths: (cluster: Cluster) => ReadonlySet<string> = memoize(
     const paths = new Set<string>(config.file ? [config.file.path] : [])
     for (const node of [...nodes, ...templates]) {
       for (const path of getNodeFilePaths(node)) paths.add(path)
-      for (const path of node.deployment ? listDeploymentPaths(node.deployment) : []) paths.add(path)
+      for (const path of node.deployment?.paths ?? []) paths.add(path)
     }
     for (const { statement } of keyspaces) for (const { path } of listOriginFiles(statement.file)) paths.add(path)
     for (const { file } of mesh?.interfaces ?? []) for (const { path } of listOriginFiles(file.file)) paths.add(path)

@@ -1,7 +1,6 @@
 /** Nodes that are reached by their Compose service name or Ansible host name, and the occurrences of those names. */
 
 import { memoizeByKey } from '../../cache/memoize.ts'
-import { listDeploymentPaths } from '../../deployments/deployment-paths.ts'
 import type { Node } from '../../model/node/node.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -18,7 +17,7 @@ export function isNodeReferableByName({ deployed, deployment }: Node): boolean {
  * built from.
  */
 export function listDeploymentFiles({ parsed }: Snapshot, { deployment, span }: Node): readonly SourceFile[] {
-  const paths = new Set(deployment ? listDeploymentPaths(deployment) : [])
+  const paths = new Set(deployment?.paths)
   const folder = dirName(span.file.path)
   const isSibling = (path: string) => deployment?.kind === 'compose' && dirName(path) === folder
   return [...parsed.values()].flatMap(({ kind, file }) =>

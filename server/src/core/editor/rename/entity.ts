@@ -110,7 +110,7 @@ function explainFixedHostName(node: Node): string | undefined {
       `Cannot rename node ${node.name},`,
       `because its name is generated from ${code(getSpanText(span))} in ${formatFileAndLine(span)}.`,
     )
-  const varsPath = node.deployment && [...node.deployment.usedPaths].find(path => isHostVarsPath(path, node.name))
+  const varsPath = node.deployment?.paths.find(path => isHostVarsPath(path, node.name))
   return varsPath && `The path ${varsPath} is named after host ${node.name}. Rename the host and that path manually.`
 }
 

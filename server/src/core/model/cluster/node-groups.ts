@@ -61,7 +61,7 @@ function createGroup(node: Node): CandidateClusterGroup {
   // Nodes of a real cluster may all broadcast localhost by mistake. Only development nodes conflict over that address.
   const endpoint = address !== undefined && isLoopback(address) && !isLoopbackOnlyNode(node) ? undefined : address
   // With one compose file per host, the only service usually has the same name everywhere.
-  const service = (node.deployment?.nodes.length ?? 0) > 1 ? findServiceOrPodIdentity(node) : undefined
+  const service = node.deployment?.hasSeveralNodes ? findServiceOrPodIdentity(node) : undefined
   const toSet = (value: string | undefined) => new Set(value === undefined ? [] : [value])
   return {
     nodes: [node],

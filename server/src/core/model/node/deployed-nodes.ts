@@ -3,6 +3,7 @@
  * inventories declare.
  */
 
+import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import { isRendered } from '../../source/rendered-file.ts'
@@ -11,6 +12,7 @@ import { parseFile } from '../../syntax/file-kind.ts'
 import { assembleNetworkConfigs, withManagedInterfaces } from '../../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
+import { type DeploymentSummary, getDeploymentSummary } from './deployment-summary.ts'
 import { addCompanionFile, isCompanionFile, type NodeDraft } from './node-draft.ts'
 import { isTestResource } from './node-role.ts'
 
@@ -35,14 +37,16 @@ export function createDeployedNodeDrafts(
   deployments: readonly Deployment[],
   config: ProjectConfig,
   parsed: ParsedFiles,
+  cache: GenerationalCache,
 ): readonly NodeDraft[] {
-  return deployments.flatMap(deployment =>
-    deployment.nodes.map(deployed => createDeployedDraft(deployment, deployed, config, parsed)),
-  )
+  return deployments.flatMap(deployment => {
+    const summary = getDeploymentSummary(deployment, cache)
+    return deployment.nodes.map(deployed => createDeployedDraft(summary, deployed, config, parsed))
+  })
 }
 
 function createDeployedDraft(
-  deployment: Deployment,
+  deployment: DeploymentSummary,
   deployed: DeployedNode,
   config: ProjectConfig,
   parsed: ParsedFiles,

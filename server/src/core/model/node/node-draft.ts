@@ -1,6 +1,6 @@
 /** A node draft: the files of one node, collected but not yet interpreted. */
 
-import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
+import type { DeployedNode } from '../../deployments/deployment.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { trimChars } from '../../strings/trim.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
@@ -9,6 +9,7 @@ import type { ParsedSnitchProperties } from '../../syntax/properties/properties.
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { ObservedCluster, ObservedNode } from '../observed/observed.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
+import type { DeploymentSummary } from './deployment-summary.ts'
 import type { NodeConfigRole } from './node-role.ts'
 
 export interface NodeDraft {
@@ -25,7 +26,7 @@ export interface NodeDraft {
   readonly wireguard: ParsedWireGuard[]
   /** The deployment's declaration of the node. Undefined if the node is defined by its own files. */
   readonly deployed: DeployedNode | undefined
-  readonly deployment: Deployment | undefined
+  readonly deployment: DeploymentSummary | undefined
   /** The token file that foretell.yaml names. Undefined if there is none or it cannot be read. */
   tokenFile: SourceFile | undefined
   /** The node's entry in foretell.yaml, with the project-wide Java version unless the node sets its own. */
@@ -106,8 +107,7 @@ export function listNodeInputs(draft: NodeDraft): readonly unknown[] {
     draft.topology,
     draft.environmentScript,
     draft.deployed,
-    draft.deployment?.scope,
-    draft.deployment?.isScaled,
+    draft.deployment,
     draft.role,
     draft.yamlIsShared,
     draft.tokenFile,

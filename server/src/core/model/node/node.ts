@@ -6,7 +6,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
+import type { DeployedNode } from '../../deployments/deployment.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
@@ -18,6 +18,7 @@ import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
 import type { ObservedNode } from '../observed/observed.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
+import type { DeploymentSummary } from './deployment-summary.ts'
 import type { NodeDraft } from './node-draft.ts'
 import type { NodeConfigRole } from './node-role.ts'
 
@@ -61,7 +62,7 @@ export interface Node {
   /** The deployment's declaration of the node. Undefined if the node is defined by its own files. */
   readonly deployed: DeployedNode | undefined
   /** The deployment that the node is part of, which gives its form and scope. */
-  readonly deployment: Deployment | undefined
+  readonly deployment: DeploymentSummary | undefined
   readonly role: NodeConfigRole
   /** Whether this is an actual node, which means that its role is `node`. */
   readonly counted: boolean

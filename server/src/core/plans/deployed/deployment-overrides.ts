@@ -20,8 +20,10 @@ export interface DeploymentOverrides {
 
 export const noOverrides: DeploymentOverrides = { nodes: new Map(), schemas: new Map() }
 
-export const getDeployedNodeKey = ({ kind, scope }: Deployment, { name }: DeployedNode): string =>
-  JSON.stringify([kind, scope, name])
+export const getDeployedNodeKey = (
+  { kind, scope }: Pick<Deployment, 'kind' | 'scope'>,
+  { name }: DeployedNode,
+): string => JSON.stringify([kind, scope, name])
 
 export function applyOverrides(snapshot: Snapshot, { nodes, schemas }: DeploymentOverrides): Snapshot {
   return snapshot.withDeployments(deployment => ({

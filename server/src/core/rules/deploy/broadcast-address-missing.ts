@@ -121,13 +121,13 @@ const isHostAddress = (address: string): boolean =>
 
 function isOnAnotherHost(node: Node, { entry, target }: ResolvedSeed, seeds: readonly ResolvedSeed[]): boolean {
   const { address, host } = entry.value
-  const { scope, nodes, nonNodes } = node.deployment!
+  const { scope, hasSeveralNodes, nonNodeNames } = node.deployment!
   if (typeof target !== 'string') return target.deployment?.scope !== scope && host.includes('.')
   if (address !== undefined) return isHostAddress(address)
   const labels = host.split('.')
   if (target === 'empty' || host.endsWith('.docker.internal')) return false
   if (labels.length > 2) return true
   // Docker also resolves `SERVICE.NETWORK`. With other nodes in the project, a short name may be a typo.
-  const isLocalName = [...nodes, ...nonNodes].some(({ name }) => name === labels[0])
-  return !isLocalName && nodes.length === 1 && seeds.length > 1 && seeds.every(seed => seed.target === 'name')
+  const isLocalName = [node.deployed!.name, ...nonNodeNames].includes(labels[0]!)
+  return !isLocalName && !hasSeveralNodes && seeds.length > 1 && seeds.every(seed => seed.target === 'name')
 }

@@ -44,7 +44,7 @@ export function createSeedNameChecker({ nodes }: Cluster): SeedNameChecker {
 function checkServiceSeed(node: Node, service: ComposeServiceFacts, seed: ResolvedSeed): SeedNameProblem | undefined {
   const { entry, target } = seed
   const { host } = entry.value
-  if (service.mayStartSeparately || node.deployment!.nodes.length < 2) return undefined
+  if (service.mayStartSeparately || !node.deployment!.hasSeveralNodes) return undefined
   if (typeof target === 'string') return checkUnknownService(node, service, host)
   const other = target.deployment?.scope === node.deployment!.scope && target.deployed?.container?.composeService
   if (!other) return undefined
@@ -66,11 +66,11 @@ function checkServiceSeed(node: Node, service: ComposeServiceFacts, seed: Resolv
 /** The DNS server of the host may know the name, but a node that is not reachable from outside cannot use it. */
 function checkUnknownService(node: Node, service: ComposeServiceFacts, host: string): SeedNameProblem | undefined {
   const isPublished = service.publishedPorts.includes(knownValue(node.storagePort) ?? 7000)
-  const isOtherService = node.deployment!.nonNodes.some(({ name }) => name === host)
+  const isOtherService = node.deployment!.nonNodeNames.includes(host)
   if (!service.bridgeNetworks || isPublished || isOtherService || host.includes('.')) return undefined
   return {
     reason: 'No Cassandra service in this Compose project has that name.',
-    help: msg`Use the name of a service, such as ${code(node.deployment!.nodes[0]!.container!.composeService!.name)}`,
+    help: msg`Use the name of a service, such as ${code(node.deployment!.firstServiceName!)}`,
     mayBeExternal: true,
   }
 }
