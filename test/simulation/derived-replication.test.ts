@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { findKeyspaceArgument } from '../../server/src/core/syntax/saved-output/command-line.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { runText, simulate } from './simulation-fixtures.ts'
+import { createKeyspace, runText, simulate } from './simulation-fixtures.ts'
 
 /** Each row is a state, a share and a rack. */
 function formatStatus(datacenters: Record<string, string[]>, { command = 'nodetool status', load = '12 GiB' } = {}) {
@@ -33,6 +33,28 @@ test.each([
   ['no replicas', { dc1: ['UN 0.0 a'] }, 'fails', 'no replicas'],
 ])('the column shows %s', async (_, datacenters, result, text) => {
   expect(await ask(formatStatus(datacenters))).toMatchObject({ result, headline: expect.stringContaining(text) })
+})
+
+const fourRacks = [...'aabbccdd'].map(rack => `UN 37.5 ${rack}`)
+const threeRacks = formatStatus({ dc1: [...'aabbcc'].map(rack => `UN 50.0 ${rack}`) })
+
+test.each([
+  ['more racks than replicas', formatStatus({ dc1: fourRacks }), 'rack:dc1/a', 'unknown'],
+  ['two nodes of a rack', formatStatus({ dc1: fourRacks }), '10.0.0.1 --lose 10.0.0.2', 'unknown'],
+  ['evenly spaced single tokens', threeRacks.replaceAll('  16  ', '  1  '), 'rack:dc1/a', 'unknown'],
+  ['one node', formatStatus({ dc1: fourRacks }), '10.0.0.1', 'ok'],
+  ['a level that any placement meets', formatStatus({ dc1: fourRacks }), 'rack:dc1/a --level ONE', 'ok'],
+  ['one replica in each rack', threeRacks, 'rack:dc1/a', 'ok'],
+  ['whole replicas in each datacenter', formatStatus({ dc1: fourRacks, dc2: fourRacks }), 'rack:dc1/a', 'ok'],
+])('rack awareness is not taken for granted: %s', async (_, status, target, expected) => {
+  const { result, headline } = await simulate({ 'status.txt': status }, `--no-auth --lose ${target}`)
+  expect([result, headline.includes('SimpleStrategy')]).toEqual([expected, expected === 'unknown'])
+})
+
+test('a remark after a rack gives no all-clear', async () => {
+  const status = formatStatus({ dc1: [...'aabb'].map(rack => `UN 75.0 ${rack}`) }).replace('b\n\n', 'b (new)\n')
+  const files = { 'status.txt': status, 'schema.cql': createKeyspace('shop', { dc1: 3 }) }
+  expect((await simulate(files, '--no-auth --lose rack:dc1/a')).result).toBe('unknown')
 })
 
 test('an empty cluster may show a system keyspace, unless the command names another', async () => {

@@ -354,3 +354,37 @@ test.each(Object.entries({ status, ring, describeCluster, gossip, peers, wgShow 
       expect(parseFile({ path: 'saved.txt', text: text.slice(0, end) }).problems).toEqual([])
   },
 )
+
+describe('text after a row of status', () => {
+  const readRacks = (...column: string[]) => {
+    const rows = column.map((rack, index) => `UN  10.0.0.${index + 1}  1 KiB  16  ?  ${id(index)}  ${rack}`)
+    return listNodes(statusBlock('east', ...rows) + note).map(node => node.split('|')[2])
+  }
+
+  test.each(['```', ' ```', '{code}', '</code></pre>', '[/code]', '  <-- this one', ' ← slow'])(
+    '%j is dropped',
+    text => {
+      expect(readRacks('r1', 'r2', `r2${text}`)).toEqual(['r1', 'r2', 'r2'])
+      expect(readRacks('rack 1', `rack 2${text}`)).toEqual(['rack 1', 'rack 2'])
+    },
+  )
+
+  test.each([' (seed)', ' down', ' # new', '"', '.', '**', ' 2', 'ops@db1:~$'])('%j makes the rack unknown', text => {
+    expect(readRacks('r1', 'r2', `r2${text}`)).toEqual(['r1', 'r2', ''])
+    expect(readRacks('left', 'right', `right${text}`)).toEqual(['left', 'right', ''])
+    expect(readRacks('rack 1', `rack 2${text}`)).toEqual(['rack 1', ''])
+  })
+
+  test('a remark on every row is no name either', () => {
+    expect(readRacks('r1 old', 'r1 new')).toEqual(['', ''])
+  })
+
+  test.each([
+    ['r1', 'r10', 'r1-b'],
+    ['North Hall', 'South Hall'],
+    ['"r1"', '"r2"'],
+    ['fra/1', 'fra/2'],
+  ])('%s and %s are names', (...column) => {
+    expect(readRacks(...column)).toEqual(column)
+  })
+})

@@ -19,6 +19,8 @@ export interface DerivedReplication {
   readonly isLowerBound: boolean
   /** The cluster is nearly empty, and the column fits system_traces, which nodetool shows without user keyspaces. */
   readonly mayBeSystem: boolean
+  /** NetworkTopologyStrategy is assumed, but SimpleStrategy can give the same column. */
+  readonly mayIgnoreRacks: boolean
 }
 
 /** Nodes without user data stay well below this load. */
@@ -64,12 +66,27 @@ function deriveFromOutput(output: ClusterOutput): DerivedReplication {
     keyspace: output.keyspaceArgument,
     isLowerBound: factors.some(({ nodes, rf }) => rf === nodes.length),
     mayBeSystem: output.keyspaceArgument === undefined && total === 2 && owners.length > 2 && isNearlyEmpty,
+    mayIgnoreRacks: !isSimple && !rulesOutSimpleStrategy(owners),
   }
 }
 
 /** With enough racks, NetworkTopologyStrategy gives none a second replica. With fewer, it gives each at least one. */
 function isRackAware(nodes: readonly NodeRecord[], rf: number): boolean {
+  if (nodes.some(({ rack }) => !rack)) return true
   const shares = [...groupBy(nodes, ({ rack }) => rack?.value).values()].map(sumOwnership)
   const rounding = 0.001 * nodes.length
   return shares.every(share => (shares.length >= rf ? share <= 1 + rounding : share >= 1 - rounding))
+}
+
+/**
+ * With vnodes, SimpleStrategy gives every datacenter or every rack a whole number of replicas only by a rare accident.
+ * With evenly spaced single tokens, it often does.
+ */
+function rulesOutSimpleStrategy(owners: readonly NodeRecord[]): boolean {
+  const hasWholeReplicas = (unit: 'datacenter' | 'rack'): boolean => {
+    const groups = [...groupBy(owners, node => node[unit]?.value).values()]
+    return groups.length > 1 && !groups.some(lacksOwners)
+  }
+  const hasVnodes = owners.some(({ tokenCount }) => tokenCount?.value !== 1)
+  return hasVnodes && (hasWholeReplicas('datacenter') || hasWholeReplicas('rack'))
 }

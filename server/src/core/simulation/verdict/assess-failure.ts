@@ -15,6 +15,7 @@ import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario, Scenario } from '../scenario/scenario.ts'
 import { canOverturn, type Doubt, listDoubts, listNodesWithoutZone, type WorkspaceContext } from './doubts.ts'
+import { dependsOnRackAwareness } from './rack-awareness.ts'
 
 /** Everything that a verdict depends on, apart from the failure. */
 export interface AssessedCluster {
@@ -69,6 +70,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
       ? [{ reason: 'unknown-authentication' } as const]
       : []),
     ...(withoutZone.length > 0 ? [{ reason: 'unknown-zones', nodes: withoutZone } as const] : []),
+    ...(dependsOnRackAwareness(scenario, simulated, requests) ? [{ reason: 'unknown-strategy' } as const] : []),
   ]
   const isComplete = doubts.length === 0 && requests.length === expected.requests.length
   return {

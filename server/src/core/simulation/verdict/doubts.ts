@@ -35,7 +35,7 @@ export type Doubt =
   | { readonly reason: 'not-analyzed'; readonly entries: readonly NotAnalyzed[] }
   | { readonly reason: 'unknown-authentication' }
   | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
-  | { readonly reason: 'no-request' | 'no-replicas' }
+  | { readonly reason: 'no-request' | 'no-replicas' | 'unknown-strategy' }
 
 /** The parts of a workspace that may concern any of its clusters. */
 export interface WorkspaceContext {

@@ -75,6 +75,8 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
         cause: msg`no file states the zone of [node|nodes] ${doubt.nodes}`,
         help: 'Set `nodes.NAME.zone` in foretell.yaml.',
       }
+    case 'unknown-strategy':
+      return { cause: 'the `Owns` column also fits SimpleStrategy, which ignores racks', help: addKeyspaces }
     case 'no-replicas':
       return { cause: 'every node owns 0 %, so the keyspace has no replicas', help: 'Run `foretell check`.' }
     case 'no-request':

@@ -1,4 +1,6 @@
 /** Parser for `nodetool status`. Values can overflow their columns, so rows are split into words. */
+
+import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { type Located, located } from '../../source/span.ts'
 import {
@@ -9,6 +11,7 @@ import {
   readBlockHeadings,
 } from './datacenter-blocks.ts'
 import { isEllipsis, type LineReader, sliceText, splitWords, type Text } from './line-reader.ts'
+import { findDoubtfulRacks, stripAddition } from './rack-column.ts'
 import type { ClusterOutput, NodeRecord, ObservedMode, ObservedState } from './saved-output.ts'
 import { parseEndpoint, parseOwnership, parseSize, parseToken, parseUuid } from './values.ts'
 
@@ -50,11 +53,24 @@ export function readStatus(reader: LineReader): ClusterOutput | undefined {
     span: reader.getSpan(),
     isIncomplete,
     mayBeIncomplete,
-    nodes,
+    nodes: dropDoubtfulRacks(reader, nodes),
     keyspaces: [],
     hasMixedReplication: hasMixedReplicationNote(reader),
     isOwnershipEffective: first.columns.text.includes('(effective)'),
   }
+}
+
+function dropDoubtfulRacks(reader: LineReader, nodes: readonly NodeRecord[]): readonly NodeRecord[] {
+  return [...groupBy(nodes, ({ datacenter }) => datacenter).values()].flatMap(rows => {
+    const doubtful = findDoubtfulRacks(rows.map(({ rack }) => rack!.value))
+    return rows.map(row => {
+      const { value: text, span } = row.rack!
+      if (!doubtful.has(text)) return row
+      const reason = 'This row of `nodetool status` seems to have text after its rack, so the rack is unknown.'
+      reader.skip({ text, start: span.start }, reason)
+      return { ...row, rack: undefined }
+    })
+  })
 }
 
 /** The ownership of all nodes adds up to 100% for each replica, apart from rounding. */
@@ -114,7 +130,7 @@ function parseRow(
     ...parseEndpoint(reader, address),
     hostId: parseUuid(hostId?.text),
     datacenter,
-    rack: reader.locate(sliceText(line, rackStart - line.start)),
+    rack: reader.locate(stripAddition(sliceText(line, rackStart - line.start))),
     state: located(states[code.text[0]!]!, reader.toSpan(code)),
     mode: modes[code.text[1]!],
     tokenCount: located(hasTokenColumn ? 1 : Number(tokens.text), reader.toSpan(tokens)),
