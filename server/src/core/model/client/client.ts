@@ -56,6 +56,12 @@ export interface ExecutionProfile {
   readonly loadBalancing: LoadBalancing
 }
 
+/** The driver probes a connection that has been silent for the interval, and closes it after the timeout. */
+export interface Heartbeat {
+  readonly intervalMillis: number
+  readonly timeoutMillis: number
+}
+
 export interface Client {
   /** The name of the service or workload that runs the application, or else of its folder. */
   readonly name: string
@@ -89,6 +95,8 @@ export interface Client {
   readonly hasCredentials: ClientSetting<boolean>
   /** What Spring Data does to the tables at every start, in upper case with underscores, such as `RECREATE`. */
   readonly schemaAction?: ClientSetting<string>
+  /** Undefined if it is unknown. */
+  readonly heartbeat?: Heartbeat | undefined
   /** The default profile is first. */
   readonly profiles: readonly [ExecutionProfile, ...ExecutionProfile[]]
   /** Values that the driver or Spring Boot rejects. Their settings are unknown. */

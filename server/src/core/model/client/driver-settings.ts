@@ -35,6 +35,12 @@ export const driverOptions = {
   authProvider: 'advanced.auth-provider.class',
 } as const
 
+export const heartbeatOptions = {
+  interval: 'advanced.heartbeat.interval',
+  timeout: 'advanced.heartbeat.timeout',
+  defaultTimeout: 'advanced.connection.init-query-timeout',
+} as const
+
 export const assignDriverOption = (option: string, value: ConfigValue): HoconAssignment => ({
   path: [driverConfigRoot, ...option.split('.')],
   value,
@@ -145,7 +151,7 @@ function listItems(value: ConfigValue | undefined, option: string, problems: Set
 
 export type DriverSettings = Pick<
   Client,
-  'contactPoints' | 'hasUnknownContactPoints' | 'keyspace' | 'usesTls' | 'hasCredentials' | 'profiles'
+  'contactPoints' | 'hasUnknownContactPoints' | 'keyspace' | 'usesTls' | 'hasCredentials' | 'profiles' | 'heartbeat'
 >
 
 export function readDriverSettings(config: ConfigValue | undefined, problems: SettingProblems): DriverSettings {
@@ -167,7 +173,20 @@ export function readDriverSettings(config: ConfigValue | undefined, problems: Se
     usesTls: isSet(driverOptions.tls),
     hasCredentials: isSet(driverOptions.authProvider),
     profiles: readProfiles(config, problems),
+    heartbeat: readHeartbeat(config),
   }
+}
+
+/** No verdict depends on the heartbeat, so an unknown value is no gap in the analysis. */
+function readHeartbeat(config: ConfigValue | undefined): Client['heartbeat'] {
+  const read = (option: string, defaultMillis: number | undefined): number | undefined => {
+    const value = getOption(config, option)
+    if (!value) return defaultMillis
+    return value.kind === 'string' ? durationType.parse(value.text) : undefined
+  }
+  const intervalMillis = read(heartbeatOptions.interval, 30_000)
+  const timeoutMillis = read(heartbeatOptions.timeout, read(heartbeatOptions.defaultTimeout, 5000))
+  return intervalMillis === undefined || timeoutMillis === undefined ? undefined : { intervalMillis, timeoutMillis }
 }
 
 /** CqlIdentifier.fromCql. */

@@ -13,6 +13,7 @@ import {
   type DriverSettings,
   driverLevels,
   driverOptions,
+  heartbeatOptions,
   type SettingProblems,
   toKnownSetting,
 } from './driver-settings.ts'
@@ -80,6 +81,9 @@ export function readSpringCassandra(
       bind('request.serial-consistency', levelType) ?? readRemoved('serial-consistency-level'),
     ],
     [driverOptions.timeout, bind('request.timeout', durationType)],
+    [heartbeatOptions.interval, bind('pool.heartbeat-interval', durationType)],
+    [heartbeatOptions.timeout, bind('pool.idle-timeout', durationType)],
+    [heartbeatOptions.defaultTimeout, bind('connection.init-query-timeout', durationType)],
   ]
   const [flag, enabled] = [bind('ssl', booleanType), bind('ssl.enabled', booleanType)]
   const tls = readTls({ flag, enabled, bundle: getValue('ssl.bundle') }, version, problems)

@@ -25,12 +25,13 @@ import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts
 import { knownValue } from '../../source/fact.ts'
 import { doHintsContinue, forecastHints } from '../estimates/hint-forecast.ts'
 import { type ClusterAnalysisInput, getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { listHeartbeatEvents } from './driver-heartbeats.ts'
 import { describeSilentNodes, getPartitionState } from './partition-state.ts'
 
 /** An event as `foretell simulate` reports it. `after` is in seconds, rounded to a tenth. */
 export interface ReportedTimelineEntry {
   readonly after: number
-  readonly event: TimelineEvent | 'stays-up' | 'hints-full' | 'hints-delivered'
+  readonly event: TimelineEvent | 'stays-up' | 'driver-failover' | 'hints-full' | 'hints-delivered'
   readonly text: string
 }
 
@@ -62,7 +63,8 @@ export function buildFailureTimeline(
     .map(moment => ({ after: moment.after, event: moment.event, text: describeEvent(moment, settings, summary) }))
   const text = `${describeSilentNodes(partition)}. Requests that need the other end time out until it is connected again`
   const silence = partition.silentNodes.length > 0 ? [{ after: 0, event: 'stays-up', text } as const] : []
-  return [...silence, ...entries, ...listHintEvents({ cluster, failure, settings }, until)]
+  const heartbeats = listHeartbeatEvents(cluster, failure, keyspaces).filter(({ after }) => after <= (until ?? after))
+  return [...silence, ...entries, ...heartbeats, ...listHintEvents({ cluster, failure, settings }, until)]
     .map(entry => ({ ...entry, after: Math.round(entry.after * 10) / 10 }))
     .sort((a, b) => a.after - b.after)
 }
