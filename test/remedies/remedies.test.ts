@@ -68,6 +68,13 @@ describe('the search', () => {
     expect(await listChanges(spec, oneNode)).toEqual([{ replication: { east: 3 } }])
   })
 
+  test('`strong: true` allows a failover, whose help states the cost', async () => {
+    const workload = { ...use('LOCAL_QUORUM', 'east'), strong: true }
+    const spec = { ...twoSites, workload, assertions: ['shop survives any 1 datacenter'] }
+    const { help } = await find(spec, 'assertions/failed')
+    expect(help).toBe('Make the application fail over to west (reads may then be stale)')
+  })
+
   test('a passing assertion rules out the RF that breaks it', async () => {
     const spec: ClusterSpec = {
       ...twoSites,

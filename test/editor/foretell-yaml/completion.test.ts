@@ -32,6 +32,7 @@ test.each([
   ['workloads:\n  - { keyspace: $0 }', ['shop', 'Carts']],
   ['workloads:\n  - { keyspace: shop, clients: [dc1, $0] }', ['dc1', 'dc2']],
   ['workloads:\n  - { serial: $0 }', ['SERIAL', 'LOCAL_SERIAL']],
+  ['workloads:\n  - { strong: $0 }', ['true', 'local', 'false']],
   ['nodes:\n  $0', ['db1', 'db2', 'db3', 'db4', 'db5', 'db6']],
   ['nodes:\n  db1: {}\n  $0', ['db2', 'db3', 'db4', 'db5', 'db6']],
   ['nodes:\n  db1: { state: $0', ['new', 'joining']],

@@ -42,9 +42,11 @@ export function describeRemedy(goal: Goal, change: RemedyChange, findings: reado
     describeLevels(goal, change),
     failover && `make the application fail over to ${formatList(failover, 5)}`,
   ].filter(step => typeof step === 'string')
+  const isStrong = workloads.some(({ config }) => config?.strong)
   const losses = [
     listLevelChanges(goal, change).some(isWeaker) && 'weaker consistency',
     factors.some(({ from, to }) => to < from) && 'fewer copies',
+    isStrong && failover !== undefined && usesLocalLevel(goal, change) && 'reads may then be stale',
   ].filter(loss => loss !== false)
   const action = capitalize(steps.join(', then '))
   const caveat = losses.length > 0 ? ` (${losses.join(', ')})` : ''
@@ -218,9 +220,11 @@ function describeCost(goal: Goal, change: RemedyChange, findings: readonly RawFi
   )
 }
 
-function describeFailoverCost({ requests }: Goal, { read, write }: RemedyChange): string {
-  const isLocal = requests.some(({ operation, level }) => isLocalLevel((operation === 'read' ? read : write) ?? level))
-  return isLocal
+const usesLocalLevel = ({ requests }: Goal, { read, write }: RemedyChange): boolean =>
+  requests.some(({ operation, level }) => isLocalLevel((operation === 'read' ? read : write) ?? level))
+
+function describeFailoverCost(goal: Goal, change: RemedyChange): string {
+  return usesLocalLevel(goal, change)
     ? 'After a failover, reads may miss the latest local writes.'
     : 'After a failover, requests travel further.'
 }

@@ -1,6 +1,5 @@
 /** Checks what else a change does, with the assertions and the rules themselves. */
 
-import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
 import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
@@ -10,13 +9,14 @@ import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getWorkloads } from '../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../model/project-config/assertion.ts'
 import type { Supersession } from '../rules/rule.ts'
+import { findStrongReadGap } from '../simulation/verdict/stale-reads.ts'
 import { runClusterRulesOfGroups, runKeyspaceRules } from '../workspace/check-subjects.ts'
 import type { Goal } from './goals.ts'
 import type { RemedyChange } from './remedy-change.ts'
 
 /**
  * Lists the findings that the change brings. Returns undefined if it is no remedy: it breaks an assertion or
- * `strong: true`, or brings an error. With `isStrict`, a warning or a new way to fail is enough.
+ * `strong`, or brings an error. With `isStrict`, a warning or a new way to fail is enough.
  */
 export function checkSideEffects(
   goal: Goal,
@@ -24,13 +24,13 @@ export function checkSideEffects(
   changed: Keyspace,
   isStrict: boolean,
 ): readonly RawFinding[] | undefined {
-  if (givesUpStrongReads(goal.keyspace, changed)) return undefined
   const [before, after] = [goal.keyspace.cluster!, changed.cluster!]
   const names = listAffectedKeyspaces(goal, change)
   const findings = listFindings(after, names)
   const breaksStrong = ({ rule, severity }: RawFinding) =>
     rule === 'consistency/read-may-miss-write' && severity === 'error'
-  if (goal.mayWeaken && (change.read ?? change.write) && findings.some(breaksStrong)) return undefined
+  const mayBreakStrong = (): boolean => findings.some(breaksStrong) || getWorkloads(changed).some(findStrongReadGap)
+  if (goal.mayWeaken && (change.read ?? change.write) && mayBreakStrong()) return undefined
   const added = subtractFindings(findings, dropUncovered(goal, listFindings(before, names), findings, changed))
   const isUnacceptable = ({ rule, severity }: RawFinding): boolean => {
     if (severity === 'error' || before.config.rules.get(rule)?.value === 'error') return true
@@ -70,16 +70,6 @@ function dropUncovered(
     ({ rule, severity }) =>
       severity !== 'warning' || !has(after, rule) || !ruleById.get(rule)?.supersededBy?.some(isLifted),
   )
-}
-
-/** A local write is not yet in the datacenter that the clients fail over to. */
-function givesUpStrongReads(before: Keyspace, after: Keyspace): boolean {
-  const count = (keyspace: Keyspace): number =>
-    getWorkloads(keyspace).filter(
-      ({ config, uses, failover }) =>
-        config?.strong && failover.length > 0 && uses.some(({ level }) => isLocalLevel(level)),
-    ).length
-  return count(after) > count(before)
 }
 
 /** The level in the file of a client can also apply to other keyspaces. */

@@ -110,7 +110,7 @@ function suggestValues(
     return allVersionSeries.map((series, index) =>
       suggestValue(isQuoted ? series : `"${series}"`, series, allVersionSeries.length - index),
     )
-  const words = item.enum ?? item.examples
+  const words = item.enum?.map(String) ?? item.examples
   if (words) return words.map((word, index) => suggestValue(word === 'off' && !isQuoted ? '"off"' : word, word, index))
   if (item.type === 'boolean') return ['true', 'false'].map((word, index) => suggestValue(word, word, index))
   const number = /^\d+(?:\.\d+)?/.exec(prefix)?.[0]

@@ -10,7 +10,7 @@ export interface ProjectConfigKeySchema {
   readonly description?: string
   readonly deprecated?: boolean
   readonly type?: string | readonly string[]
-  readonly enum?: readonly string[]
+  readonly enum?: readonly (string | boolean)[]
   readonly examples?: readonly string[]
   readonly pattern?: string
   readonly properties?: Readonly<Record<string, ProjectConfigKeySchema>>

@@ -188,7 +188,15 @@ const workload = z.strictObject(
         describe('The serial consistency level of lightweight transactions (`IF …`).'),
       ),
     ),
-    strong: z.optional(booleanValue.check(describe('Whether reads must see the latest write.'))),
+    strong: z.optional(
+      z
+        .literal([true, 'local', false], 'true, local or false')
+        .check(
+          describe(
+            'Whether reads must see the latest write to the keyspace: from anywhere (`true`), or from their own datacenter (`local`).',
+          ),
+        ),
+    ),
     clients: z.optional(stringList.check(describe('The datacenters that the clients are in.'))),
     failover: z.optional(
       stringList.check(describe('The datacenters that clients fail over to when their local datacenter is down.')),

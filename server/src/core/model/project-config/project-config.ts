@@ -46,7 +46,8 @@ export interface WorkloadConfig {
   readonly read?: string
   readonly write?: string
   readonly serial?: string
-  readonly strong: boolean
+  /** Reads must see the latest write from anywhere, or with `local` from their own datacenter. */
+  readonly strong: boolean | 'local'
   readonly clients: readonly string[]
   readonly failover: readonly string[]
   /** Defaults to `down`: the clients switch only when their datacenter has no live node. */

@@ -1,4 +1,5 @@
 /** Reports an assertion or a workload that cannot be evaluated because the files leave a fact unknown. */
+
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
@@ -9,6 +10,7 @@ import { workloadEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { checkStrongReads } from './undecided-strong.ts'
 
 export default defineRule({
   id: 'assertions/undecidable',
@@ -22,6 +24,7 @@ export default defineRule({
     bulletList(
       'An entry under `assertions` depends on the tokens of a node, and the tokens are unknown.',
       'An entry under `workloads` uses LOCAL_QUORUM, but does not say which datacenter the clients are in.',
+      'An entry under `workloads` has `strong: true`, but no file states the level of the writes.',
     ),
   ),
   rationale: joinSentences(
@@ -88,6 +91,7 @@ assertions:
         }
     }
     for (const cluster of clusters) yield* checkClientDatacenters(cluster)
+    yield* checkStrongReads({ config, clusters })
   },
 })
 

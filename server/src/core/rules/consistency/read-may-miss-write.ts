@@ -3,23 +3,22 @@
  * write.
  */
 
-import {
-  type ConsistencyLevel,
-  computeBlockFor,
-  isLocalLevel,
-  isStronglyConsistent,
-} from '../../analysis/requests/consistency-level.ts'
+import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts } from '../../format/text.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
 import { listEmptyReadClients } from '../../simulation/assessment/empty-reads.ts'
-import { isNonexistentDatacenter } from '../../simulation/requests/workload-requests.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
-import { defineRule, type ViolationText } from '../rule.ts'
+import {
+  type Access,
+  listReadWritePairs,
+  listStaleReads,
+  type StaleRead,
+} from '../../simulation/verdict/stale-reads.ts'
+import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 import { formatDatacenters, locateConsistencyLevel } from '../shared/workload-findings.ts'
 import { hasClientsInJoiningDatacenter } from './level-advice.ts'
 
@@ -34,7 +33,12 @@ export default defineRule({
     'Reports consistency levels that allow stale reads, such as writing and reading at ONE with RF 3.',
     joinSentences(
       'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
-      'The finding is an error if the entry under `workloads` has `strong: true`.',
+      'The finding is an error if the entry under `workloads` has `strong`.',
+    ),
+    joinSentences(
+      'With `strong: true`, its reads must see the writes of every workload and client of the keyspace.',
+      'With `strong: local`, only the writes from the datacenter of the read count.',
+      'A failover violates neither.',
     ),
   ),
   rationale: joinParagraphs(
@@ -50,7 +54,8 @@ export default defineRule({
     'Choose the consistency levels by where your clients read and write:',
     bulletList(
       'In one datacenter: read and write at LOCAL_QUORUM.',
-      'In several datacenters: write at EACH_QUORUM and read at LOCAL_QUORUM. Alternatively, use QUORUM for both.',
+      'In several datacenters that each read only their own writes: use LOCAL_QUORUM, and set `strong: local`.',
+      'Across datacenters: write at EACH_QUORUM and read at LOCAL_QUORUM. Alternatively, use QUORUM for both.',
     ),
   ),
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Quorum arithmetic: R + W > N'],
@@ -83,6 +88,16 @@ workloads:
   - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ info[consistency/read-may-miss-write]: dc2 is joining
 `,
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1] }
+#                           ^^^^^^^^^^^^ 💡 error[consistency/read-may-miss-write]: strong: local
+  - { keyspace: shop, write: LOCAL_QUORUM, clients: [dc2] }
+`,
   ],
   valid: `
 #- cluster: 1x3
@@ -96,27 +111,23 @@ workloads:
     const replication = getRingReplication(keyspace)
     if (!keyspace.cluster || !replication) return
     for (const workload of getWorkloads(keyspace)) {
-      const read = workload.uses.find(({ kinds }) => kinds.includes('read'))
-      const write = workload.uses.find(({ kinds }) => kinds.includes('write'))
-      if (!workload.config || workload.levelsAssumed || !read || !write) continue
-      // The level of a statement is for a read or for a write, not for both.
-      if (workload.config.levelsFrom?.profile.requests === 'statements') continue
-      const levels = { read: read.level, write: write.level }
-      const { strong } = workload.config
-      // consistency/read-may-be-empty reports these reads, but not that they break `strong: true`.
-      const isReportedAsEmpty = () => !strong && listEmptyReadClients(workload, read).length > 0
-      const problem =
-        describeFirstStaleRead(keyspace, replication, workload, levels) ??
-        (isReportedAsEmpty() ? undefined : describeReadBeforeRebuild(keyspace, replication, workload, levels))
-      if (!problem) continue
-      const location = locateConsistencyLevel(workload, read, 'read')
-      const writeSpan = locateConsistencyLevel(workload, write, 'write').span
+      const staleReads = listStaleReads(workload)
+      const [stale] = staleReads
+      const strong = workload.config?.strong
+      if (!stale || !(strong || isWorthAnInfo(stale))) continue
+      const { read, write } = stale
+      const problem = describeStaleRead(replication, stale)
+      const location = locateConsistencyLevel(workload, read.use, 'read')
+      const writeSpan = locateConsistencyLevel(write.workload, write.use, 'write').span
+      const holdsLocally = strong === true && staleReads.every(({ cause }) => cause === 'other-datacenter')
+      const isOnlyWriter = staleReads.every(pair => pair.write.workload === workload)
       yield {
         span: location.span,
-        goal: { keyspace, workload },
+        goal: { keyspace, workload: isOnlyWriter ? workload : undefined },
         effect: strong ? 'breaks-promise' : 'informs',
         ...problem,
-        detail: joinTexts(problem.detail, strong && 'This violates `strong: true` in foretell.yaml.'),
+        ...(holdsLocally && offerStrongLocal(workload)),
+        detail: joinTexts(problem.detail, strong && `This violates \`strong: ${strong}\` in foretell.yaml.`),
         related: [{ span: writeSpan, message: `writes at ${write.level}` }, ...(location.related ?? [])],
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace)],
@@ -125,96 +136,77 @@ workloads:
   },
 })
 
-interface ReadWriteLevels {
-  readonly read: ConsistencyLevel
-  readonly write: ConsistencyLevel
+/** Without `strong`, the clients of a local level must be known, and consistency/read-may-be-empty comes first. */
+function isWorthAnInfo({ read, write, cause }: StaleRead): boolean {
+  if (isPlacedByAssumption(read) || isPlacedByAssumption(write)) return false
+  return cause !== 'joining' || listEmptyReadClients(read.workload, read.use).length === 0
 }
 
-/** Lists the datacenters to check. If the clients can be anywhere, one stands for all, unless a level is local. */
-function listClients({ keyspace, clients }: Workload, { read, write }: ReadWriteLevels): readonly string[] {
-  if (clients.length > 0) return clients.filter(name => !isNonexistentDatacenter(keyspace.cluster!, name))
-  return isLocalLevel(read) || isLocalLevel(write) ? [] : ['']
+const isPlacedByAssumption = ({ workload, level }: Access): boolean =>
+  workload.clients.length === 0 && isLocalLevel(level)
+
+function offerStrongLocal({ config }: Workload): Pick<Violation, 'help' | 'fixes'> {
+  const edits = [{ span: config!.spans.get('strong')!, newText: 'local' }]
+  return {
+    help: 'If each datacenter reads only what it wrote, set `strong: local`. Otherwise read and write at QUORUM',
+    fixes: () => [{ title: 'Change to `strong: local`', safe: false, edits }],
+  }
 }
 
-/**
- * Describes the first pair of client datacenters in which a read may miss a write. A reader and a writer in the same
- * datacenter are checked first.
- */
-function describeFirstStaleRead(
-  keyspace: Keyspace,
-  replication: RingReplication,
-  workload: Workload,
-  levels: ReadWriteLevels,
-): ViolationText | undefined {
-  const { read, write } = levels
-  const datacenters = listClients(workload, levels)
-  const isLocalEnough =
-    replication.kind !== 'simple' &&
-    !hasClientsInJoiningDatacenter(workload) &&
-    datacenters.length === 1 &&
-    getDatacenterRf(replication, datacenters[0]!) > 0
-  const help = msg`If reads must see the latest write, read and write at ${isLocalEnough ? 'LOCAL_QUORUM' : 'QUORUM'}`
-  const seesWrite = (reader: string, writer: string) =>
-    isStronglyConsistent(replication, { level: read, datacenter: reader }, { level: write, datacenter: writer })
-  const staleDatacenter = datacenters.find(client => !seesWrite(client, client))
-  if (staleDatacenter !== undefined)
-    return { ...describeSameDatacenterStaleRead(keyspace, replication, staleDatacenter, levels), help }
-  const reader = datacenters.find(candidate =>
-    datacenters.some(other => other !== candidate && !seesWrite(candidate, other)),
-  )
-  if (reader === undefined) return undefined
-  const writer = datacenters.find(other => other !== reader && !seesWrite(reader, other))!
+function describeStaleRead(replication: RingReplication, stale: StaleRead): ViolationText {
+  const { read, write, cause } = stale
+  if (cause === 'joining') return describeReadBeforeRebuild(replication, stale)
+  const level = isLocalQuorumEnough(replication, read.workload) ? 'LOCAL_QUORUM' : 'QUORUM'
+  const help = `If reads must see the latest write, read and write at ${level}`
+  if (cause === 'same-datacenter') return { ...describeSameDatacenterStaleRead(replication, stale), help }
   return {
     headline: joinSentences(
-      msg`Reads of keyspace ${keyspace} at ${read} from datacenter ${reader} may miss`,
-      msg`the latest writes at ${write} from datacenter ${writer}`,
+      msg`Reads of keyspace ${read.workload.keyspace} at ${read.level} from datacenter ${read.datacenter} may miss`,
+      msg`the latest writes at ${write.level} from datacenter ${write.datacenter}`,
     ),
-    detail: 'The read and the write may have no replica in common.',
+    detail: joinSentences(
+      'The read and the write may have no replica in common.',
+      [read, write].some(isPlacedByAssumption) &&
+        'A workload without `clients` is assumed to run in every datacenter with replicas.',
+    ),
     help,
   }
 }
 
-/** Describes levels that overlap, but not in the replicas that have the writes from before a datacenter joined. */
-function describeReadBeforeRebuild(
-  keyspace: Keyspace,
-  replication: RingReplication,
-  workload: Workload,
-  { read, write }: ReadWriteLevels,
-): ViolationText | undefined {
+function isLocalQuorumEnough(replication: RingReplication, workload: Workload): boolean {
+  if (replication.kind === 'simple' || hasClientsInJoiningDatacenter(workload)) return false
+  return listReadWritePairs(workload).every(
+    ({ read, write }) =>
+      read.datacenter === write.datacenter &&
+      getDatacenterRf(replication, read.datacenter) > 0 &&
+      [read, write].every(access => access.workload.clients.length > 0 || isLocalLevel(access.level)),
+  )
+}
+
+function describeReadBeforeRebuild(replication: RingReplication, { read, write }: StaleRead): ViolationText {
+  const { keyspace } = read.workload
   const joining = findJoiningNodes(keyspace.cluster!).datacenters
-  const clients = listClients(workload, { read, write })
-  const seesWrite = (reader: string, writer: string) =>
-    isStronglyConsistent(
-      replication,
-      { level: read, datacenter: reader },
-      { level: write, datacenter: writer },
-      joining,
-    )
-  if (clients.every(reader => clients.every(writer => seesWrite(reader, writer)))) return undefined
   const empty = [...joining].filter(name => getDatacenterRf(replication, name) > 0)
   return {
     headline: joinSentences(
-      msg`Reads of keyspace ${keyspace} at ${read} may miss earlier writes`,
+      msg`Reads of keyspace ${keyspace} at ${read.level} may miss earlier writes`,
       msg`while ${formatDatacenters(empty)} ${empty.length === 1 ? 'is' : 'are'} joining`,
     ),
-    detail: msg`The new replicas count toward ${read}, but lack the writes at ${write} from before they were added.`,
+    detail: msg`The new replicas count toward ${read.level}, but lack the writes at ${write.level} from before they were added.`,
     help: 'Finish `nodetool rebuild` on every joining node before you rely on these reads',
   }
 }
 
-function describeSameDatacenterStaleRead(
-  { name }: Keyspace,
-  replication: RingReplication,
-  client: string,
-  { read, write }: ReadWriteLevels,
-): Omit<ViolationText, 'help'> {
+function describeSameDatacenterStaleRead(replication: RingReplication, stale: StaleRead): Omit<ViolationText, 'help'> {
+  const { workload, datacenter: client, level: read } = stale.read
+  const write = stale.write.level
   const readCount = computeBlockFor(read, replication, client)
   const writeCount = write === 'ANY' ? 0 : computeBlockFor(write, replication, client)
   const areBothLocal = isLocalLevel(read) && isLocalLevel(write) && replication.kind !== 'simple'
   const rf = areBothLocal ? getDatacenterRf(replication, client) : getTotalRf(replication)
   const inDatacenter = areBothLocal && ` in datacenter ${client}`
   return {
-    headline: msg`Reads of keyspace ${name} at ${read} may miss the latest write at ${write}`,
+    headline: msg`Reads of keyspace ${workload.keyspace} at ${read} may miss the latest write at ${write}`,
     detail:
       writeCount + readCount <= rf
         ? joinSentences(

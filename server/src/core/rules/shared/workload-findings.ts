@@ -4,6 +4,7 @@
  */
 
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDecimal, formatList } from '../../format/text-format.ts'
 import { describeClient } from '../../model/client/client.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -11,6 +12,7 @@ import { datacenterEntity, type Entity, workloadEntity } from '../../model/entit
 import type { Workload, WorkloadOperation, WorkloadUse } from '../../model/keyspace/workload.ts'
 import type { LinkConfig } from '../../model/project-config/project-config.ts'
 import type { WorkloadUseTolerance } from '../../simulation/assessment/workload-tolerance.ts'
+import { keepsStrongReads } from '../../simulation/verdict/stale-reads.ts'
 import type { Fix, Violation } from '../rule.ts'
 
 /** Names a use in a headline, such as "QUORUM on keyspace shop" or "ALL for writes to keyspace shop". */
@@ -124,7 +126,7 @@ export function describeLocalLevelFailover({ config, failover }: Workload): stri
 }
 
 /** Returns the datacenter-local counterpart of a consistency level, or undefined if the level is already local. */
-export function toLocalLevel(level: string): string | undefined {
+export function toLocalLevel(level: string): ConsistencyLevel | undefined {
   if (level === 'ONE') return 'LOCAL_ONE'
   if (level === 'SERIAL') return 'LOCAL_SERIAL'
   return ['TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) ? 'LOCAL_QUORUM' : undefined
@@ -150,7 +152,10 @@ export function createLevelFixes(
 
 /** Offers the local counterpart of a level, unless that could give up the strong consistency that is required. */
 export function createLocalLevelFixes(subject: Pick<WorkloadUseTolerance, 'workload' | 'use'>): readonly Fix[] {
-  return subject.workload.config?.strong ? [] : createLevelFixes(subject, toLocalLevel(subject.use.level))
+  const { workload, use } = subject
+  const level = toLocalLevel(use.level)
+  const isSafe = level && workload.config?.strong !== true && keepsStrongReads(workload.keyspace, use, level)
+  return isSafe ? createLevelFixes(subject, level) : []
 }
 
 /** Finds the link between two datacenters in foretell.yaml that has a configured round trip. */

@@ -1,0 +1,158 @@
+/**
+ * Whether the reads of a workload see the latest write. With `strong`, that covers every expected write of the
+ * keyspace, and otherwise only the workload's own. Requests count where their clients are, not where they fail over to.
+ */
+
+import {
+  type ConsistencyLevel,
+  type DatacenterConsistencyLevel,
+  isLocalLevel,
+  isStronglyConsistent,
+} from '../../analysis/requests/consistency-level.ts'
+import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { unique } from '../../collections/lists.ts'
+import { type Client, isStated } from '../../model/client/client.ts'
+import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import {
+  getRingReplication,
+  getWorkloads,
+  type Workload,
+  type WorkloadOperation,
+  type WorkloadUse,
+} from '../../model/keyspace/workload.ts'
+import { knownValue } from '../../source/fact.ts'
+import {
+  isNonexistentDatacenter,
+  listKeyspaceRequests,
+  resolveClientDatacenters,
+} from '../requests/workload-requests.ts'
+import { findJoiningNodes } from '../scenario/joining-nodes.ts'
+
+/** The reads or the writes of a workload from one datacenter. */
+export interface Access extends DatacenterConsistencyLevel {
+  readonly workload: Workload
+  readonly use: WorkloadUse
+}
+
+export interface ReadWritePair {
+  readonly read: Access
+  readonly write: Access
+}
+
+export interface StaleRead extends ReadWritePair {
+  /** `joining` means that the levels overlap, but not in the replicas that have the writes from before a join. */
+  readonly cause: 'same-datacenter' | 'other-datacenter' | 'joining'
+}
+
+/** Lists the reads that may miss a write at levels that the files state, those within a datacenter first. */
+export function listStaleReads(workload: Workload): readonly StaleRead[] {
+  const stale = listReadWritePairs(workload)
+    .filter(({ read, write }) => isCertain(read) && isCertain(write))
+    .flatMap(pair => findStaleRead(pair) ?? [])
+  const order = ['same-datacenter', 'other-datacenter', 'joining']
+  return stale.sort((a, b) => order.indexOf(a.cause) - order.indexOf(b.cause))
+}
+
+/** The level of a statement is for a read or for a write, and the code does not show which. */
+const isCertain = ({ workload }: Access): boolean =>
+  !workload.levelsAssumed && workload.config?.levelsFrom?.profile.requests !== 'statements'
+
+function findStaleRead({ read, write }: ReadWritePair): StaleRead | undefined {
+  const { keyspace } = read.workload
+  const replication = getRingReplication(keyspace)!
+  if (!isStronglyConsistent(replication, read, write))
+    return { read, write, cause: read.datacenter === write.datacenter ? 'same-datacenter' : 'other-datacenter' }
+  const joining = findJoiningNodes(keyspace.cluster!).datacenters
+  return isStronglyConsistent(replication, read, write, joining) ? undefined : { read, write, cause: 'joining' }
+}
+
+export function listReadWritePairs(workload: Workload): readonly ReadWritePair[] {
+  const strong = workload.config?.strong
+  const writers = strong ? unique([workload, ...listExpectedWorkloads(workload.keyspace)]) : [workload]
+  const writes = writers.flatMap(writer => listAccesses(writer, 'write'))
+  return listAccesses(workload, 'read').flatMap(read =>
+    writes.filter(write => strong !== 'local' || write.datacenter === read.datacenter).map(write => ({ read, write })),
+  )
+}
+
+const listExpectedWorkloads = (keyspace: Keyspace): readonly Workload[] =>
+  unique([...getWorkloads(keyspace), ...listKeyspaceRequests(keyspace).map(({ workload }) => workload)])
+
+const findUse = ({ uses }: Workload, kind: WorkloadOperation): WorkloadUse | undefined =>
+  uses.find(({ kinds }) => kinds.includes(kind))
+
+function listAccesses(workload: Workload, kind: WorkloadOperation): readonly Access[] {
+  const use = findUse(workload, kind)
+  const replication = getRingReplication(workload.keyspace)
+  if (!use || !replication) return []
+  const { level } = use
+  return listDatacenters(workload, replication, level).map(datacenter => ({ workload, use, level, datacenter }))
+}
+
+/** The overlap depends only on the replication, so a datacenter without known nodes counts too. */
+function listDatacenters(workload: Workload, replication: RingReplication, level: ConsistencyLevel): readonly string[] {
+  const cluster = workload.keyspace.cluster!
+  const { clients } = resolveClientDatacenters(cluster, replication, workload)
+  if (workload.clients.length > 0) return clients
+  const named = replication.kind === 'simple' ? [] : [...replication.rfByDatacenter.keys()]
+  const possible = named.filter(
+    name => getDatacenterRf(replication, name) > 0 && !isNonexistentDatacenter(cluster, name),
+  )
+  const all = unique([...clients, ...possible])
+  return all.length > 0 || isLocalLevel(level) ? all : ['']
+}
+
+/** Checks whether every `strong` of the keyspace holds if a use gets another level. */
+export function keepsStrongReads(keyspace: Keyspace, use: WorkloadUse, level: ConsistencyLevel): boolean {
+  const change = (access: Access): Access => (access.use === use ? { ...access, level } : access)
+  return getWorkloads(keyspace)
+    .filter(({ config }) => config?.strong)
+    .flatMap(listReadWritePairs)
+    .every(({ read, write }) => !findStaleRead({ read: change(read), write: change(write) }))
+}
+
+/** What is unknown about a `strong`. */
+export type StrongReadGap =
+  | { readonly kind: 'replication' | 'read-level' | 'write-level' | 'commit-level' | 'datacenter' }
+  | { readonly kind: 'client'; readonly client: Client; readonly level: ConsistencyLevel }
+
+/** Returns undefined if the workload has no `strong`, or if that is certain to hold or to be violated. */
+export function findStrongReadGap(workload: Workload): StrongReadGap | undefined {
+  const { keyspace, config } = workload
+  if (!config?.strong || listStaleReads(workload).length > 0) return undefined
+  if (!getRingReplication(keyspace)) return { kind: 'replication' }
+  const workloads = listExpectedWorkloads(keyspace)
+  if (workload.levelsAssumed || !workloads.some(other => other.config?.strong && findUse(other, 'read')))
+    return { kind: 'read-level' }
+  if (!findUse(workload, 'read')) return undefined
+  const reads = listAccesses(workload, 'read')
+  if (reads.length === 0) return { kind: 'datacenter' }
+  const pairs = listReadWritePairs(workload)
+  const isCovered = ({ datacenter }: Access): boolean =>
+    config.strong === true || reads.some(read => read.datacenter === datacenter)
+  // A lightweight transaction commits at the level of its client's writes.
+  if (workloads.some(other => !findUse(other, 'write') && listAccesses(other, 'serial').some(isCovered)))
+    return { kind: 'commit-level' }
+  if (pairs.length === 0 || pairs.some(({ write }) => write.workload.levelsAssumed)) return { kind: 'write-level' }
+  const stale = pairs.find(findStaleRead)
+  if (!stale) return findUnplacedWriter(keyspace, pairs)
+  const statement = isCertain(stale.write) ? stale.read : stale.write
+  return { kind: 'client', client: statement.workload.config!.levelsFrom!.client, level: statement.level }
+}
+
+/** Finds a client without a known keyspace or datacenter that states a level which a read may miss. */
+function findUnplacedWriter({ cluster, name }: Keyspace, pairs: readonly ReadWritePair[]): StrongReadGap | undefined {
+  for (const client of cluster!.clients) {
+    if (client.isSetupJob || (knownValue(client.keyspace) ?? name) !== name) continue
+    for (const profile of client.profiles) {
+      const { consistency, requests } = profile
+      if (!isStated(consistency) || requests === 'reads' || toWorkloadConfig(cluster!, { client, profile })) continue
+      const level = consistency.value
+      const isDescribed = cluster!.config.workloads.some(({ read, write }) => read === level || write === level)
+      if (!isDescribed && pairs.some(({ read, write }) => findStaleRead({ read, write: { ...write, level } })))
+        return { kind: 'client', client, level }
+    }
+  }
+  return undefined
+}
