@@ -1,4 +1,5 @@
 /** Fixtures and helpers for the tests of clients. */
+import { type ClientSetting, describeProfile } from '../../server/src/core/model/client/client.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
@@ -47,3 +48,26 @@ export const listClientFindings = (text: string): readonly string[] =>
     .map(({ severity, rule, span }) => `${severity} ${rule} ${span.file.path.split('/').at(-1)}`)
 
 export const listGaps = (text: string): readonly string[] => load(text).coverage.notAnalyzed.map(({ reason }) => reason)
+
+const show = (setting: ClientSetting<unknown>): string => (setting.kind === 'known' ? `${setting.value}` : setting.kind)
+
+/** Returns `hosts | keyspace | datacenter | policy | levels` for each client. */
+export const readClients = (text: string): readonly string[] =>
+  load(twoDatacenters + text).clients.map(({ contactPoints, hasUnknownContactPoints, keyspace, profiles }) =>
+    [
+      [...contactPoints.map(({ host, port }) => `${host}:${show(port)}`), ...(hasUnknownContactPoints ? ['?'] : [])],
+      show(keyspace),
+      show(profiles[0].loadBalancing.localDatacenter),
+      profiles[0].loadBalancing.policy,
+      profiles.map(profile => describeProfile(profile) ?? show(profile.consistency)),
+    ].join(' | '),
+  )
+
+export const python = (code: string, path = 'app/db.py') =>
+  `#- ${path}\nfrom cassandra.cluster import Cluster\n${code}\n`
+export const node = (code: string) => `#- app/db.ts\nimport { Client, types } from 'cassandra-driver'\n${code}\n`
+export const go = (code: string) => `#- app/db.go\nimport "github.com/gocql/gocql"\nfunc connect() {\n${code}\n}\n`
+export const java = (code: string, name = 'com.datastax.oss.driver.api.core.CqlSession', file = 'Db.java') =>
+  `#- shop/src/main/java/${file}\nimport ${name};\n${code}\n`
+export const springData = 'org.springframework.data.cassandra.repository.Consistency'
+export const hosts = '"10.20.1.11", "10.20.1.12"'

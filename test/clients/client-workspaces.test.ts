@@ -300,10 +300,21 @@ test('`nodes` lists each execution profile of a client', () => {
 
 describe('a client that leads to no cluster', () => {
   const workload = '#- foretell.yaml\nworkloads: [{ keyspace: shop, read: ONE, write: ONE }]\n'
-  const lost = (...lines: readonly string[]) => twoDatacenters + withHosts(springFile('dc1', ...lines), '${HOSTS}')
+  const lost = (...lines: readonly string[]) =>
+    twoDatacenters + withHosts(springFile('dc1', ...lines), 'db.example.org')
   const passes = (text: string, request = {}) =>
     unwrap(buildFailureReport(load(text), { lose: ['db1'], allUp: true, failOnOutage: true, ...request })).report.gate!
       .passed
+
+  test('is assumed to use the only cluster if its hosts are unknown', () => {
+    const open = (level: string) =>
+      twoDatacenters + withHosts(springFile('dc1', `request.consistency: ${level}`), '${HOSTS}')
+    expect([passes(open('one')), passes(open('all')), passes(open('one'), { lose: ['db1', 'db2'] })]).toEqual([
+      true,
+      false,
+      false,
+    ])
+  })
 
   test('is settled by a workload or a level, unless it states its own level', () => {
     expect([passes(lost()), passes(lost() + workload), passes(lost(), { level: 'ONE' })]).toEqual([false, true, true])

@@ -148,10 +148,11 @@ spring.cassandra.local-datacenter: dc1
     ])
   })
 
-  test.each(['${DC}', '@datacenter@', '"{{ dc }}"'])('%s is unknown and listed', value => {
+  test.each(['${DC}', '@datacenter@', '"{{ dc }}"'])('%s is tried in each datacenter', value => {
     const text = twoDatacenters + springFile(value)
     expect(listClientFindings(text)).toEqual([])
-    expect(listGaps(text)).toContainEqual(expect.stringContaining('`local-datacenter` is unknown'))
+    expect(listGaps(text)).toEqual([])
+    expect(simulateWrites(text, 'dc:dc2')).toContain('LOCAL_ONE from dc2 fails')
   })
 })
 

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
-import { type ClientSetting, describeProfile } from '../../server/src/core/model/client/client.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { getLineText } from '../../server/src/core/source/line-index.ts'
 import { isIrrelevantFile } from '../../server/src/core/syntax/file-kind.ts'
@@ -13,35 +12,20 @@ import { checkFix } from '../check.ts'
 import { unwrap } from '../unwrap.ts'
 import {
   driverFile,
+  go,
+  hosts,
+  java,
   listClientFindings,
   listGaps,
   load,
+  node,
+  python,
+  readClients,
   simulateWrites,
+  springData,
   springFile,
   twoDatacenters,
 } from './client-fixtures.ts'
-
-const show = (setting: ClientSetting<unknown>): string => (setting.kind === 'known' ? `${setting.value}` : setting.kind)
-
-/** Returns `hosts | keyspace | datacenter | policy | levels` for each client. */
-const readClients = (text: string): readonly string[] =>
-  load(twoDatacenters + text).clients.map(({ contactPoints, hasUnknownContactPoints, keyspace, profiles }) =>
-    [
-      [...contactPoints.map(({ host, port }) => `${host}:${show(port)}`), ...(hasUnknownContactPoints ? ['?'] : [])],
-      show(keyspace),
-      show(profiles[0].loadBalancing.localDatacenter),
-      profiles[0].loadBalancing.policy,
-      profiles.map(profile => describeProfile(profile) ?? show(profile.consistency)),
-    ].join(' | '),
-  )
-
-const python = (code: string, path = 'app/db.py') => `#- ${path}\nfrom cassandra.cluster import Cluster\n${code}\n`
-const node = (code: string) => `#- app/db.ts\nimport { Client, types } from 'cassandra-driver'\n${code}\n`
-const go = (code: string) => `#- app/db.go\nimport "github.com/gocql/gocql"\nfunc connect() {\n${code}\n}\n`
-const java = (code: string, name = 'com.datastax.oss.driver.api.core.CqlSession', file = 'Db.java') =>
-  `#- shop/src/main/java/${file}\nimport ${name};\n${code}\n`
-const springData = 'org.springframework.data.cassandra.repository.Consistency'
-const hosts = '"10.20.1.11", "10.20.1.12"'
 
 describe('settings', () => {
   test.each([
@@ -112,13 +96,13 @@ protected String getLocalDataCenter() { return "x"; }`,
     ],
   ])('%s', (text, expected) => expect(readClients(text)).toEqual([expected]))
 
-  test.each(['NAME', "os.getenv('DC', 'x')", "'x' + suffix", "f'{name}'", "'x'\n  if test else 'dc1'", "'x'.upper()"])(
+  test.each(['NAME', "os.getenv('DC')", "'x' + suffix", "f'{name}'", "'x'\n  if test else 'dc1'", "'x'.upper()"])(
     'the datacenter %s is unknown',
     value => {
       const text =
         twoDatacenters + python(`Cluster([${hosts}], load_balancing_policy=DCAwareRoundRobinPolicy(${value}))`)
       expect(listClientFindings(text)).toEqual([])
-      expect(listGaps(text)).toContainEqual(expect.stringContaining('because it is computed'))
+      expect(load(text).clients[0]!.profiles[0].loadBalancing.localDatacenter.kind).toBe('unknown')
     },
   )
 

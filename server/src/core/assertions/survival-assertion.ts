@@ -319,7 +319,8 @@ function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]
     const reason = describeRequestFailure(request, assessment, isNetworkOnlyFailure(projection.topology, failure))
     return createFailedResult(context, { size: units.length, outage: describeOutage(units), reason })
   }
-  if (mayLackRemoteNodes) return createUndecidedResult(describeChosenNodes(outcome.clientDatacenter))
+  if (mayLackRemoteNodes)
+    return createUndecidedResult(describeChosenNodes(outcome.clientDatacenter, request.loadBalancing))
   return createUndecidedResult(
     hasHiddenTimeouts(outcome)
       ? `while ${describeOutage(units)}, ${describeTimeouts('writes', [outcome])}`

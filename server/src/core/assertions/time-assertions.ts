@@ -11,6 +11,8 @@ import { omitUndefined } from '../collections/omit-undefined.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { code } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
+import { describeClient } from '../model/client/client.ts'
+import { findRoamingClient } from '../model/client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { HintDeliveryAssertion, LocalityAssertion, RebuildAssertion } from '../model/project-config/assertion.ts'
@@ -98,6 +100,9 @@ export function evaluateLocalityAssertion(
   const requests = listAssertedRequests(keyspace, assertion)
   if (!requests.ok) return createUndecidedResult(requests.error)
   if (cluster.datacenters.length === 1) return passedAssertionResult
+  const roaming = findRoamingClient(cluster, keyspace.name)
+  if (roaming)
+    return createFailedResult(`${describeClient(roaming)} picks coordinators in every datacenter`, [], keyspace.name)
   const nonLocal = requests.value.find(request => !isLocalRequest(request))
   if (!nonLocal) return evaluateAssumedSettings(cluster, requests.value, assertion, isLocalRequest)
   const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated

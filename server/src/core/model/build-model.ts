@@ -14,22 +14,20 @@ import { collectDeployments } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { markScaledDeployments } from '../deployments/scaling.ts'
 import type { SkippedInput } from '../deployments/skipped-input.ts'
-import { knownValue } from '../source/fact.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
-import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
-import { substringBefore } from '../strings/trim.ts'
+import { dirName, type SourceFile } from '../source/source-file.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
 import { narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
+import { listAssumedClients, toAssumedClient } from './client/assumed-cluster.ts'
 import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { gatherClients } from './client/gather-clients.ts'
 import { addClientSchemas } from './client/packaged-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
-import { defaultClusterName } from './cluster/cluster-name.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
 import {
   assignSchemas,
@@ -52,6 +50,7 @@ import { listNodeInputs, type NodeDraft } from './node/node-draft.ts'
 import { isTestResource } from './node/node-role.ts'
 import { findNonNodeConfigRoles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
+import { nameUnnamedDrafts } from './node/unnamed-drafts.ts'
 import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
 import { splitUnpairedMembers } from './observed/cluster-membership.ts'
 import { joinOutputs } from './observed/join-outputs.ts'
@@ -142,11 +141,16 @@ export function buildModel(
   const deployments = parts.flatMap(part => part.deployments)
   const { clients, skipped } = gatherClients({ files, deployments, configs, cache: caches.deployments }, names.length)
   const clientsByGroup = assignClients(clients, provisional, configs)
+  const tied = new Set([...clientsByGroup.values()].flat())
   const models = provisional.map(part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
-    return buildPartModel({ ...part, clientsByGroup }, partNames, getOverride, caches)
+    const isOwn = ({ span }: Client) =>
+      partNames.length === names.length || configs.getConfig(span.file.path) === part.config
+    const untiedClients = clients.filter(client => !tied.has(client) && isOwn(client))
+    return buildPartModel({ ...part, clientsByGroup, untiedClients, configs }, partNames, getOverride, caches)
   })
+  const assumed = new Set(models.flatMap(model => model.assumedClients))
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
   const nodes = internNodeList(
     'nodes',
@@ -174,7 +178,7 @@ export function buildModel(
     meshes: models.flatMap(model => model.meshes),
     configs,
     deployments,
-    clients,
+    clients: clients.map(client => (assumed.has(client) ? toAssumedClient(client) : client)),
     skippedClients: skipped,
     renderedFiles: [...parts.flatMap(part => part.renderedFiles), ...clients.flatMap(({ schemas }) => schemas ?? [])],
     projects,
@@ -235,7 +239,10 @@ function splitIntoParts(
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */
 function nameDrafts(allParts: readonly ProjectPart[], getOverride: VersionOverride, caches: ModelCaches) {
   const listCounted = ({ drafts }: ProjectPart) => drafts.filter(draft => draft.role === 'node')
-  nameUnnamedDrafts(allParts.flatMap(part => part.drafts))
+  nameUnnamedDrafts(
+    allParts.flatMap(part => part.drafts),
+    unspecifiedVersion,
+  )
   const shortNames = new Map(allParts.flatMap(listCounted).map(draft => [draft, draft.name]))
   disambiguateNodeNames([...shortNames.keys()])
   const unusedFiles: UnusedFile[] = []
@@ -269,6 +276,9 @@ interface ProvisionalPart extends ProjectPart {
 
 interface PartWithClients extends ProvisionalPart {
   readonly clientsByGroup: ReadonlyMap<readonly Node[], readonly Client[]>
+  /** The clients whose contact points lead to no cluster. */
+  readonly untiedClients: readonly Client[]
+  readonly configs: ProjectConfigIndex
 }
 
 function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, caches: ModelCaches): ProvisionalPart {
@@ -349,8 +359,11 @@ function buildPartModel(
   )
   const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), finalGroups, configFolder)
   const { schemasByCluster, standaloneSchemas } = assignment
+  const getObserved = ([first]: readonly Node[]) => draftByNode.get(first!)?.observedCluster
+  const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
+  const assumedClients = listAssumedClients(part.untiedClients, candidates, part.configs)
   const clusters = finalGroups.map((group, i) => {
-    const clients = clientsByGroup.get(groups[i]!) ?? []
+    const clients = [...(clientsByGroup.get(groups[i]!) ?? []), ...assumedClients[i]!.map(toAssumedClient)]
     const schemas = addClientSchemas(schemasByCluster.get(i) ?? [], clients)
     const ownTemplates = clusterTemplates.filter(template =>
       findNearestClusterIndexes(template.yaml, finalGroups).includes(i),
@@ -372,22 +385,9 @@ function buildPartModel(
     templates,
     meshes,
     assignment,
+    assumedClients: assumedClients.flat(),
     standaloneKeyspaces: listStandaloneKeyspaces(standaloneSchemas, records, standaloneVersion),
     fallbackVersion: clusters.length === 1 ? clusters[0]!.version : standaloneVersion,
-  }
-}
-
-/** Names each unnamed draft after its address, or else after its cluster or its file. */
-function nameUnnamedDrafts(drafts: readonly NodeDraft[]): void {
-  for (const draft of drafts) {
-    if (draft.name !== '') continue
-    const { addresses, clusterName } = createNode(draft, unspecifiedVersion)
-    const name = knownValue(clusterName)
-    draft.name =
-      knownValue(addresses.effectiveBroadcast) ??
-      knownValue(addresses.listen) ??
-      (name === defaultClusterName ? undefined : name) ??
-      substringBefore(baseName(draft.yaml?.file.path ?? 'node'), '.')
   }
 }
 

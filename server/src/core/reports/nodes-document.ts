@@ -128,7 +128,12 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
 
 function buildClientTable(clients: readonly ReportedClient[]): ReportBlock {
   const rows = clients.map(({ name, variant, executionProfile, keyspace, localDatacenter, level, ...client }) => {
-    const qualifiers = [variant, executionProfile && `execution profile ${executionProfile}`, client.requests]
+    const qualifiers = [
+      variant,
+      executionProfile && `execution profile ${executionProfile}`,
+      client.requests,
+      client.clusterAssumed && 'cluster assumed',
+    ]
       .filter(Boolean)
       .join(', ')
     return [

@@ -79,6 +79,8 @@ export interface ReportedClient extends ReportedFileLocation {
   readonly variant: string | null
   /** Null for the default profile. */
   readonly executionProfile: string | null
+  /** The files do not show its hosts, and no other cluster fits. */
+  readonly clusterAssumed?: true
   /** Set if the level is for only some requests of the client. */
   readonly requests?: 'reads' | 'writes' | 'statements'
   readonly keyspace: ReportedFact<string>
@@ -162,12 +164,20 @@ function toReportedCluster(cluster: Cluster, settings: readonly string[]): Repor
   }
 }
 
-function toReportedClients({ name, variant, keyspace, profiles, span }: Client): readonly ReportedClient[] {
+function toReportedClients({
+  name,
+  variant,
+  keyspace,
+  profiles,
+  span,
+  isClusterAssumed,
+}: Client): readonly ReportedClient[] {
   return profiles.map(({ name: profile, requests, consistency, loadBalancing }) => ({
     name,
     variant: variant ?? null,
     executionProfile: profile ?? null,
     ...(requests && { requests }),
+    ...(isClusterAssumed && { clusterAssumed: true }),
     keyspace: toReportedFact(keyspace),
     localDatacenter: toReportedFact(loadBalancing.localDatacenter),
     level: toReportedFact(consistency),

@@ -73,6 +73,7 @@ import clientFragileContactPoints from './client/fragile-contact-points.ts'
 import clientInvalidValue from './client/invalid-value.ts'
 import clientLocalhostInContainer from './client/localhost-in-container.ts'
 import clientNoLocalReplicas from './client/no-local-replicas.ts'
+import clientRemoteCoordinators from './client/remote-coordinators.ts'
 import clientSettingIgnored from './client/setting-ignored.ts'
 import clientStaleReadsAfterFailover from './client/stale-reads-after-failover.ts'
 import clientTimeoutTooShort from './client/timeout-too-short.ts'
@@ -418,6 +419,7 @@ export const allRules: readonly AnyRule[] = [
   clientInvalidValue,
   clientLocalhostInContainer,
   clientNoLocalReplicas,
+  clientRemoteCoordinators,
   clientSettingIgnored,
   clientStaleReadsAfterFailover,
   clientTimeoutTooShort,

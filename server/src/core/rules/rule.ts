@@ -6,6 +6,7 @@ import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Wording } from '../format/text.ts'
+import type { Client } from '../model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import type { Entity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
@@ -178,6 +179,8 @@ export interface Violation extends ViolationText {
    */
   readonly cause?: string | undefined
   readonly goal?: MissedGoal | undefined
+  /** The client that it is about, unless `goal` names it. If its cluster is assumed, the finding is no error. */
+  readonly client?: Client | undefined
   /** Creates the fixes on demand. */
   readonly fixes?: (context: FixContext) => readonly Fix[]
 }

@@ -39,6 +39,7 @@ import { recognizeSavedOutput } from './saved-output/recognize.ts'
 import { mayBuildCassandraImage, mayScaleWorkloads } from './scaling-commands.ts'
 import { findDriverDependency, isDependencyList, mentionsDriver } from './source-code/driver-use.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './source-code/languages.ts'
+import { mayHaveRequests } from './source-code/request-mentions.ts'
 import { isVendored } from './source-code/source-role.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
@@ -136,6 +137,7 @@ export function isRelevantSource(path: string, text: string): boolean {
   const language = detectProgrammingLanguage(path)
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
   const prefix = text.slice(0, maxSchemaSearchLength)
+  if (mayHaveRequests(prefix)) return true
   if (!hasSourceKeyword(prefix, language)) return false
   const namesClientKeys = /\.(?:java|kt|scala)$/.test(path) && listKeysInCode({ text }).length > 0
   return namesClientKeys || mentionsCqlSchema(path, text) || mentionsDriver(prefix, language)

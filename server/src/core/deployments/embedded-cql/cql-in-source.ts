@@ -14,7 +14,11 @@ import { mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts
 import { splitCqlStatements } from '../../syntax/cql/statement-splitter.ts'
 import type { ProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import type { StringLiteralPart } from '../../syntax/source-code/source-lexer.ts'
-import { findSourceCodeStrings, type SourceCodeString } from '../../syntax/source-code/string-expressions.ts'
+import {
+  findSourceCodeStrings,
+  mayBeExecuted,
+  type SourceCodeString,
+} from '../../syntax/source-code/string-expressions.ts'
 import { extractKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
 import {
   createCqlPlaceholder,
@@ -24,14 +28,6 @@ import {
   replaceInMappedText,
   toCqlPlaceholder,
 } from './placeholders.ts'
-
-/** Functions that print, log, throw or compare a string. They do not execute it. */
-const nonExecutingCallees: readonly RegExp[] = [
-  /(?:^|\.)_?(?:log|logger|logging|logrus|slog|console)\./i,
-  /(?:^|\.)(?:f?print(?:f|ln)?|echo|log|panic|(?:trace|debug|info|warn|warning|error|fatal)(?:f|ln)?)$/i,
-  /(?:^|\.)Log(?:Trace|Debug|Information|Warning|Error|Critical)$|(?:Exception|Error)$|^errors\./,
-  /(?:^|\.)(?:assert\w{0,30}|expect|equals|equalsIgnoreCase|contains|includes|startsWith|indexOf|compile)$/i,
-]
 
 export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLanguage): readonly MappedText[] {
   const markers = findReplaceCallSearchStrings(file.text)
@@ -47,10 +43,6 @@ export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLangu
     if (statements.length >= maxStatementsPerFile) break
   }
   return statements
-}
-
-function mayBeExecuted({ isDocstring, callee = '' }: SourceCodeString): boolean {
-  return !isDocstring && !nonExecutingCallees.some(pattern => pattern.test(callee))
 }
 
 function hasKeyspaceText({ text }: SourceFile, { parts }: SourceCodeString): boolean {

@@ -4,7 +4,7 @@ import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/co
 import { formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { type Client, describeClient, type ExecutionProfile } from '../../model/client/client.ts'
-import { canFailOver, listLocalDatacenters } from '../../model/client/client-routing.ts'
+import { canFailOver, hasUnknownFailover, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { renderClientLevelTable } from '../../reports/keyspace-hover.ts'
@@ -71,9 +71,8 @@ function renderDetails(
 }
 
 function describeFailover(cluster: Cluster, profile: ExecutionProfile, local: readonly string[]): string | undefined {
-  const { policy, maxNodesPerRemoteDc, allowsLocalLevels } = profile.loadBalancing
   const isUnknown =
-    policy === 'custom' || [maxNodesPerRemoteDc, allowsLocalLevels].some(({ kind }) => kind === 'unknown')
+    hasUnknownFailover(profile.loadBalancing) || profile.loadBalancing.allowsLocalLevels.kind === 'unknown'
   if (isUnknown || local.length > 1 || cluster.datacenters.length < 2) return undefined
   const datacenter = `datacenter ${formatBold(local[0]!)}`
   return canFailOver(profile)

@@ -1,9 +1,12 @@
 /** Lists the client settings that workloads rest on although a variable may replace them, such as `${DC:east}`. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { capitalize } from '../../format/text-format.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Workload } from '../keyspace/workload.ts'
-import { type ClientSetting, describeClient, describeOverride } from './client.ts'
+import { type ClientSetting, describeAssumedCluster, describeClient, describeOverride } from './client.ts'
+import { hasOpenDatacenter } from './client-routing.ts'
 import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
 
 export interface AssumedClientSetting {
@@ -27,6 +30,22 @@ export interface AssumedClientSetting {
 export const listAssumedClientSettings: (cluster: Cluster) => readonly AssumedClientSetting[] = memoize(cluster =>
   cluster.clients.flatMap(client => client.profiles.flatMap(profile => listForProfile(cluster, { client, profile }))),
 )
+
+/** Describes the assumptions that only add requests: the cluster of a client, and its being in any datacenter. */
+export function describeAssumedPlaces(cluster: Cluster): readonly string[] {
+  return cluster.clients.flatMap(client => {
+    const name = capitalize(describeClient(client))
+    const isDeclared = cluster.config.workloads.some(
+      ({ keyspace, clients }) => keyspace === knownValue(client.keyspace) && clients.length > 0,
+    )
+    return [
+      client.isClusterAssumed && describeAssumedCluster(client),
+      !isDeclared &&
+        hasOpenDatacenter(cluster, client, client.profiles[0]) &&
+        `${name} is tried in each datacenter, because the files do not show its own.`,
+    ].flatMap(sentence => sentence || [])
+  })
+}
 
 /** Lists the assumed settings of a workload. It may stand for several equal clients, so they match by level. */
 export function listWorkloadAssumptions({ keyspace, config }: Workload): readonly AssumedClientSetting[] {

@@ -8,7 +8,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Client, describeClient, hasIgnoredContactPoints, isStated } from './client.ts'
-import { listLocalDatacenters } from './client-routing.ts'
+import { hasOpenDatacenter, listLocalDatacenters } from './client-routing.ts'
 import { hasLevels, inferKeyspace } from './client-workloads.ts'
 import { isExampleFile, isLocalHost } from './contact-nodes.ts'
 
@@ -41,7 +41,9 @@ export function listClientsWithoutCluster({
 
 export function listClientGaps(model: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
   const getApplication = ({ application, id }: Client) => application ?? id
-  const checked = new Set(model.clusters.flatMap(({ clients }) => clients.map(getApplication)))
+  const checked = new Set(
+    model.clusters.flatMap(({ clients }) => clients.filter(client => !client.isClusterAssumed).map(getApplication)),
+  )
   // Beside a configuration that leads to a cluster, others with known hosts are for other environments.
   const isForOtherCluster = (client: Client) =>
     !client.hasUnknownContactPoints && !client.deployment && checked.has(getApplication(client))
@@ -65,10 +67,19 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
       ...[...model.skippedClients, ...unconnected.map(client => describeUnconnected(client, model))].filter(
         entry => entry.kind === 'limit' || isReal(entry),
       ),
-      ...model.clusters.flatMap(({ clients }) => clients.flatMap(({ skipped }) => skipped)),
+      ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listSkippedSettings(cluster, client))),
       ...simulated.flatMap(cluster => cluster.clients.flatMap(client => listSimulationGaps(cluster, client))),
     ].filter(entry => !isSettled(entry)),
   ).map(entry => withAspects(entry, ['clients']))
+}
+
+/** An assumed cluster stands in for unknown contact points, and an unknown datacenter is tried in each. */
+function listSkippedSettings(cluster: Cluster, client: Client): readonly SkippedInput[] {
+  const skipped = client.skipped.filter(({ option }) => option !== 'local-datacenter')
+  if (!client.isClusterAssumed) return skipped
+  return skipped
+    .filter(({ option }) => option !== 'contact-points' && option !== 'port')
+    .map(entry => skipRequests(client, entry, [cluster]))
 }
 
 function describeUnconnected(client: Client, { clusters }: ModelClients): SkippedInput {
@@ -83,7 +94,11 @@ function describeUnconnected(client: Client, { clusters }: ModelClients): Skippe
       : 'the files do not show its contact points'
   const span = client.options.get('basic.contact-points') ?? client.options.get('basic.contact-points.0') ?? client.span
   const reason = `${capitalize(describeClient(client))} was not checked, because ${cause}.`
-  // A workload cannot correct a level that the client's files state.
+  return skipRequests(client, { span, reason }, clusters)
+}
+
+/** A workload settles the entry, but cannot correct a level that the client's files state. */
+function skipRequests(client: Client, { span, reason }: SkippedInput, clusters: readonly Cluster[]): SkippedInput {
   const stated = client.profiles.flatMap(({ consistency }) => (isStated(consistency) ? consistency.value : []))
   const isDeclared = (level: string) =>
     clusters.length > 0 &&
@@ -96,34 +111,41 @@ function describeUnconnected(client: Client, { clusters }: ModelClients): Skippe
 
 function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const { keyspace, span } = client
-  const notSimulated = (cause: string, at = span) => ({
-    span: at,
-    reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.`,
-  })
+  const skip = (entry: SkippedInput, canSettle = client.isClusterAssumed) =>
+    canSettle ? skipRequests(client, entry, [cluster]) : entry
+  const notSimulated = (cause: string, at = span, canSettle?: true) =>
+    skip(
+      { span: at, reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.` },
+      canSettle,
+    )
   const gaps = client.profiles.flatMap(profile => {
     const { policy, localDatacenter } = profile.loadBalancing
-    if (listLocalDatacenters(cluster, client, profile).length === 0)
+    if (listLocalDatacenters(cluster, client, profile).length === 0 && !hasOpenDatacenter(cluster, client, profile))
       return localDatacenter.kind === 'known'
         ? notSimulated('no node is known to be in its local datacenter', localDatacenter.span)
         : notSimulated('the files do not show its local datacenter')
-    if (profile.consistency.kind === 'unknown' && client.driver) {
+    if (profile.consistency.kind === 'unknown' && (client.driver || profile.origin)) {
       const problem = `A consistency level of ${describeClient(client)} is unknown, because ${profile.consistency.reason}.`
       return skipClient(profile.consistency.span ?? span, problem)
     }
     if (profile.consistency.kind !== 'known') return notSimulated('its consistency level is unknown')
     const reason = `${capitalize(describeClient(client))} has its own load balancing, so its failover is not simulated.`
-    return policy === 'custom' ? { span, reason } : []
+    return policy === 'custom' ? skip({ span, reason }) : []
   })
   if (keyspace.kind === 'known' && !cluster.keyspaces.some(({ name }) => name === keyspace.value))
     gaps.push(notSimulated('no schema in these files creates its keyspace', keyspace.span))
   // Without a keyspace, the workloads of foretell.yaml may describe the client.
   const inferred = inferKeyspace(cluster, client)
   if (inferred !== undefined)
-    gaps.push({
-      span,
-      reason: `Keyspace \`${inferred}\` is assumed for ${describeClient(client)}, whose files name none.`,
-    })
+    gaps.push(
+      skip({
+        span,
+        reason: `Keyspace \`${inferred}\` is assumed for ${describeClient(client)}, whose files ${keyspace.kind === 'absent' ? 'name none' : 'do not show its name'}.`,
+      }),
+    )
   else if (keyspace.kind !== 'known' && cluster.config.workloads.length === 0)
     gaps.push(notSimulated('the files do not show its keyspace'))
+  else if (keyspace.kind !== 'known' && (client.codeFile || client.isClusterAssumed))
+    gaps.push(notSimulated('the files do not show its keyspace', span, true))
   return gaps
 }

@@ -5,7 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
-import type { Client, ExecutionProfile } from './client.ts'
+import type { Client, ExecutionProfile, LoadBalancing } from './client.ts'
 import { listContactNodes } from './contact-nodes.ts'
 
 /** Lists the datacenters of the nodes that a client's contact points name. */
@@ -13,13 +13,27 @@ export function listContactDatacenters({ nodes }: Cluster, client: Client): read
   return unique(listContactNodes(nodes, client).flatMap(({ location }) => knownValue(location.datacenter) ?? []))
 }
 
+/** Checks for round robin over all nodes. */
+export const usesEveryDatacenter = ({ policy, localDatacenter }: LoadBalancing): boolean =>
+  policy === 'basic' && localDatacenter.kind === 'absent'
+
+/** Checks whether the driver keeps to one datacenter, and the files do not show which. */
+export function hasOpenDatacenter(cluster: Cluster, client: Client, profile: ExecutionProfile): boolean {
+  const {
+    policy,
+    localDatacenter: { kind },
+  } = profile.loadBalancing
+  const isOpen = kind === 'unknown' || (kind === 'absent' && policy !== 'default')
+  return isOpen && cluster.datacenters.length > 1 && listLocalDatacenters(cluster, client, profile).length === 0
+}
+
 /** Lists the datacenters whose nodes the driver treats as local. Empty if there are none, or if they are unknown. */
 export function listLocalDatacenters(cluster: Cluster, client: Client, profile: ExecutionProfile): readonly string[] {
   const { policy, localDatacenter } = profile.loadBalancing
   const names = cluster.datacenters.map(({ name }) => name as string)
   if (localDatacenter.kind === 'known') return names.filter(name => name === localDatacenter.value)
-  if (localDatacenter.kind === 'absent' && policy === 'basic') return names
-  const isInferred = localDatacenter.kind === 'absent' && policy === 'inferring'
+  if (usesEveryDatacenter(profile.loadBalancing)) return names
+  const isInferred = localDatacenter.kind === 'absent' && policy === 'inferring' && !client.isClusterAssumed
   // Whatever sets the name, only one can work in a cluster with a single datacenter.
   const candidates = isInferred ? listContactDatacenters(cluster, client) : names
   return candidates.length === 1 ? candidates : []
@@ -30,12 +44,16 @@ export function listLocalDatacenters(cluster: Cluster, client: Client, profile: 
  * Unknown settings count as no failover.
  */
 export function canFailOver({ loadBalancing }: ExecutionProfile, level?: ConsistencyLevel): boolean {
-  const { policy, localDatacenter, maxNodesPerRemoteDc, allowsLocalLevels, consistency } = loadBalancing
-  if (policy === 'preferring' || (policy === 'basic' && localDatacenter.kind === 'absent')) return true
+  const { policy, maxNodesPerRemoteDc, allowsLocalLevels, consistency } = loadBalancing
+  if (policy === 'preferring' || usesEveryDatacenter(loadBalancing)) return true
   if (policy === 'custom' || (knownValue(maxNodesPerRemoteDc) ?? 0) <= 0) return false
   const decidingLevel = level ?? knownValue(consistency)
   return knownValue(allowsLocalLevels) === true || (decidingLevel !== undefined && !isLocalLevel(decidingLevel))
 }
+
+/** Checks whether the driver may fail over in a way that the files do not show. */
+export const hasUnknownFailover = ({ policy, maxNodesPerRemoteDc }: LoadBalancing): boolean =>
+  policy === 'custom' || maxNodesPerRemoteDc.kind === 'unknown'
 
 /** Like `canFailOver`, for requests at any level. One that is not the profile's must be set on each statement. */
 export function canFailOverAt(profile: ExecutionProfile, level: ConsistencyLevel): boolean {

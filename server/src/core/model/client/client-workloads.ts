@@ -6,7 +6,13 @@ import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { WorkloadConfig } from '../project-config/project-config.ts'
 import { type Client, type ExecutionProfile, isStated } from './client.ts'
-import { canFailOverAt, listFailoverDatacenters, listLocalDatacenters } from './client-routing.ts'
+import {
+  canFailOverAt,
+  hasOpenDatacenter,
+  listFailoverDatacenters,
+  listLocalDatacenters,
+  usesEveryDatacenter,
+} from './client-routing.ts'
 
 /** A workload of foretell.yaml, of a client, or of both. */
 export interface EffectiveWorkloadConfig extends WorkloadConfig {
@@ -26,7 +32,9 @@ export interface ClientProfile {
  * that no such workload describes.
  */
 export const listWorkloadConfigs: (cluster: Cluster) => readonly EffectiveWorkloadConfig[] = memoize(cluster => {
-  const fromClients = cluster.clients.flatMap(client =>
+  // Of two equal workloads the first is kept, and that should be the certain one.
+  const clients = cluster.clients.toSorted((a, b) => Number(!!a.isClusterAssumed) - Number(!!b.isClusterAssumed))
+  const fromClients = clients.flatMap(client =>
     client.profiles.flatMap(profile => toWorkloadConfig(cluster, { client, profile }) ?? []),
   )
   const declared = cluster.config.workloads.flatMap(config => completeWorkload(cluster, config, fromClients))
@@ -58,9 +66,10 @@ function selectUndescribed(
   return [{ ...rest, failover, ...(failoverWhen && { failoverWhen }) }]
 }
 
-/** The datacenters in foretell.yaml replace one that is only a default, as in `${DC:east}`. */
+/** The datacenters in foretell.yaml replace one that is unknown or only a default, as in `${DC:east}`. */
 function relocate(fromClient: EffectiveWorkloadConfig, { clients }: WorkloadConfig): EffectiveWorkloadConfig {
-  return hasAssumedDatacenter(fromClient.levelsFrom!) && clients.length > 0 ? { ...fromClient, clients } : fromClient
+  const isOpen = fromClient.clients.length === 0 || hasAssumedDatacenter(fromClient.levelsFrom!)
+  return isOpen && clients.length > 0 ? { ...fromClient, clients } : fromClient
 }
 
 /** Checks whether a variable may replace the local datacenter of a client. */
@@ -69,19 +78,21 @@ export function hasAssumedDatacenter({ profile }: ClientProfile): boolean {
   return localDatacenter.kind === 'known' && localDatacenter.unlessVariable !== undefined
 }
 
-/** A client that names its keyspace in each query is taken to use the only one, unless foretell.yaml has workloads. */
+/** A client without a known keyspace is taken to use the only one, unless foretell.yaml has workloads. */
 export function inferKeyspace({ keyspaces, config }: Cluster, client: Client): string | undefined {
   const [only, second] = keyspaces.filter(({ isSystem }) => !isSystem)
-  return client.keyspace.kind === 'absent' && !second && config.workloads.length === 0 ? only?.name : undefined
+  const isOpen = client.keyspace.kind === 'absent' || (client.keyspace.kind === 'unknown' && client.format === 'code')
+  return isOpen && !second && config.workloads.length === 0 ? only?.name : undefined
 }
 
+/** Its `clients` are empty if the datacenter is open. */
 export function toWorkloadConfig(cluster: Cluster, source: ClientProfile): EffectiveWorkloadConfig | undefined {
   const { client, profile } = source
   const { consistency, serialConsistency, loadBalancing } = profile
   const clients = listLocalDatacenters(cluster, client, profile)
   const keyspace = knownValue(client.keyspace) ?? inferKeyspace(cluster, client)
-  if (keyspace === undefined || consistency.kind !== 'known' || clients.length === 0 || client.isSetupJob)
-    return undefined
+  const isPlaced = clients.length > 0 || hasOpenDatacenter(cluster, client, profile)
+  if (keyspace === undefined || consistency.kind !== 'known' || !isPlaced || client.isSetupJob) return undefined
   const level = consistency.value
   // A statement is taken to be of a kind that accepts its level.
   const reads = profile.requests === 'statements' ? level !== 'ANY' : profile.requests !== 'writes'
@@ -108,13 +119,26 @@ export function toWorkloadConfig(cluster: Cluster, source: ClientProfile): Effec
   }
 }
 
+/** Finds a client of a keyspace that sends its requests to the nodes of every datacenter. */
+export function findRoamingClient(cluster: Cluster, keyspace: string): Client | undefined {
+  return cluster.clients.find(client =>
+    client.profiles.some(
+      profile =>
+        usesEveryDatacenter(profile.loadBalancing) &&
+        toWorkloadConfig(cluster, { client, profile })?.keyspace === keyspace,
+    ),
+  )
+}
+
 function completeWorkload(
   cluster: Cluster,
   config: WorkloadConfig,
   fromClients: readonly EffectiveWorkloadConfig[],
 ): readonly EffectiveWorkloadConfig[] {
-  // Code shows only a part of what an application does, so it never narrows a declared workload.
+  // Code shows only a part of what an application does, so it never narrows a declared workload. Nor does an
+  // assumption.
   const matching = fromClients
+    .filter(({ levelsFrom, clients }) => !levelsFrom!.client.isClusterAssumed && clients.length > 0)
     .filter(({ levelsFrom }) => !hasLevels(config) || !levelsFrom!.client.driver)
     .map(fromClient => relocate(fromClient, config))
     .filter(

@@ -6,10 +6,12 @@
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import type { Absent, Known, Unknown } from '../../source/fact.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { type DriverPolicy, type DriverTraits, java4 } from '../../syntax/source-code/driver-table.ts'
+import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
 
 /** A known value without a span is a default of the driver or of Spring Boot. */
 export interface KnownSetting<T> extends Known<T> {
@@ -49,6 +51,8 @@ export interface ExecutionProfile {
   readonly name: string | undefined
   /** Set if it stands for only some requests. `statements` are those for which code sets a level. */
   readonly requests?: 'reads' | 'writes' | 'statements'
+  /** For `statements`, the value in the code that sets the level. */
+  readonly origin?: { readonly span: Span; readonly setting: 'consistency' | 'serialConsistency' }
   readonly consistency: ClientSetting<ConsistencyLevel>
   readonly serialConsistency: ClientSetting<ConsistencyLevel>
   /** Zero disables the timeout. */
@@ -60,6 +64,13 @@ export interface ExecutionProfile {
 export interface Heartbeat {
   readonly intervalMillis: number
   readonly timeoutMillis: number
+}
+
+/** A statement in the source code of a client. */
+export interface ClientStatement {
+  readonly code: CodeStatement
+  /** Its file imports the driver. */
+  readonly isBesideDriver: boolean
 }
 
 export interface Client {
@@ -74,6 +85,8 @@ export interface Client {
   readonly format: 'hocon' | 'spring' | 'quarkus' | 'micronaut' | 'code' | 'packaged'
   /** Set for source code and packaged applications. All other clients configure the Java driver 4. */
   readonly driver?: DriverTraits
+  /** The source file that sets up the session. */
+  readonly codeFile?: SourceFile
   /** The keyspaces that a packaged application creates. */
   readonly schemas?: readonly ParsedCql[]
   /** It creates its keyspace and exits. */
@@ -86,6 +99,9 @@ export interface Client {
   readonly usesPublishedPorts?: boolean
   /** Its contact points lead to its own container. It is `possible` if something that was not read may set others. */
   readonly dialsItself?: 'certain' | 'possible'
+  /** Its hosts are unknown, and its cluster is the only one that fits. It then adds requests, and causes no errors. */
+  readonly isClusterAssumed?: true
+  readonly statements?: readonly ClientStatement[]
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
   readonly hasUnknownContactPoints: boolean
@@ -108,7 +124,12 @@ export interface Client {
   /** The effective value of every option that is set, whether it is modeled or not. */
   readonly options: ReadonlyMap<string, Span>
   /** What was not read or resolved, although it may change the settings. */
-  readonly skipped: readonly SkippedInput[]
+  readonly skipped: readonly SkippedSetting[]
+}
+
+export interface SkippedSetting extends SkippedInput {
+  /** Set if only the value of this option is unknown. */
+  readonly option?: string
 }
 
 export interface InvalidClientValue {
@@ -160,7 +181,9 @@ export function listClientQualifiers({ variant }: Client, profile?: ExecutionPro
 }
 
 /** Returns text such as "execution profile slow", or undefined for the default profile. */
-export function describeProfile({ name, requests, consistency }: ExecutionProfile): string | undefined {
+export function describeProfile(profile: ExecutionProfile): string | undefined {
+  const { name, requests, origin } = profile
+  const consistency = profile[origin?.setting ?? 'consistency']
   if (requests !== 'statements') return name === undefined ? requests : `execution profile ${name}`
   return consistency.kind === 'known' ? `statements at ${consistency.value}` : 'some statements'
 }
@@ -171,11 +194,15 @@ export function describeClient(client: Client, profile?: ExecutionProfile): stri
   return `client \`${client.name}\`${suffix === '' ? '' : ` (${suffix})`}`
 }
 
+export const describeAssumedCluster = (client: Client): string =>
+  `The files do not show the hosts of ${describeClient(client)}, so it is assumed to use this cluster.`
+
 const unreadSources: ReadonlyMap<string, string> = new Map([
   ['include', 'the included file that was not read'],
   ['spring.config.import', 'the import that was not read'],
   ['spring.config.location', 'the file that was not read'],
   ['contact-points', 'the code or the environment'],
+  ['framework-version', 'the code or another version of the framework'],
   ['SPRING_CASSANDRA_*', 'a variable that was not read'],
   ['SPRING_PROFILES_ACTIVE', 'an active Spring profile'],
 ])

@@ -1,53 +1,63 @@
 /**
- * Clients that source code sets up. Each session is one client, with the literal settings of its file. A level in a
- * file without a session belongs to the nearest client.
+ * Clients that source code sets up. Each session is one client, with the settings of its file. The levels and
+ * statements in a file without a session belong to the nearest client.
  */
 
 import { isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import { absent, known, knownValue, unknown } from '../../source/fact.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
-import { getSpanText, type Span } from '../../source/span.ts'
+import { getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
 import { type Driver, type DriverSetting, java4 } from '../../syntax/source-code/driver-table.ts'
-import { type CodeValue, type DriverUse, findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { type CodeValue, type DriverUse, findDriverUse, isLevelSetting } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import { toLevelName } from '../../syntax/source-code/level-names.ts'
 import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
-import type { Client, ClientSetting, ExecutionProfile } from './client.ts'
+import type { Client, ClientSetting, ContactPoint, ExecutionProfile } from './client.ts'
 import { skipClient } from './client-gaps.ts'
+import { type CodeEnvironment, listEnvironments, toSetting } from './code-environment.ts'
 import { isExampleFile } from './contact-nodes.ts'
 import { toStoredName } from './driver-settings.ts'
 import { locateOnHost } from './local-contact-points.ts'
 import { createProfile, parseHostList, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
+interface CodeSources {
+  readonly files: readonly SourceFile[]
+  readonly containers: readonly ApplicationContainer[]
+  readonly configs: ProjectConfigIndex
+}
+
 /** Returns the clients of configuration files, with the levels that code adds to them, and the clients in code. */
 export function addCodeClients(
   configured: readonly Client[],
-  files: readonly SourceFile[],
-  configs: ProjectConfigIndex,
+  sources: CodeSources,
 ): { readonly clients: readonly Client[]; readonly skipped: readonly SkippedInput[] } {
+  const { files, containers, configs } = sources
   const isApplication = (file: SourceFile) =>
     classifySourceCodeFile(file, dirName(configs.getConfig(file.path).file?.path ?? '')) === 'application'
   const uses = files.flatMap(file => findDriverUse(file) ?? []).filter(({ span }) => isApplication(span.file))
-  const created = new Map(uses.map(use => [use, createClients(use, configured)]))
+  const created = new Map(uses.map(use => [use, createClients(use, configured, sources)]))
   const clients = [...configured, ...[...created.values()].flatMap(list => list ?? [])]
-  const addedLevels = new Map<Client, CodeValue[]>()
+  const added = new Map<Client, DriverUse[]>()
   const skipped: SkippedInput[] = []
   const withoutClient: DriverUse[] = []
   const managed = new Set(uses.filter(use => created.get(use)?.length === 0).map(({ name }) => name))
   for (const use of uses.filter(use => !created.get(use) && !isExampleFile(use.span, configs))) {
-    const levels = use.values.filter(isLevel)
+    const level = use.values.find(isLevelSetting)
     const nearest = findNearestClients(use, clients)
     const owners = new Set(nearest.map(client => (client.driver ? knownValue(client.keyspace) : client.application)))
-    if (owners.size === 0 && !managed.has(use.name)) withoutClient.push(use)
-    else if (owners.size > 1 && levels[0])
-      skipped.push(skipClient(levels[0].span, 'It sets a consistency level for one of several clients.'))
-    else for (const client of nearest) for (const level of levels) addToGroup(addedLevels, client, level)
+    if (owners.size === 0 && !managed.has(use.name) && !use.isIndirect) withoutClient.push(use)
+    else if (owners.size > 1 && level)
+      skipped.push(skipClient(level.span, 'It sets a consistency level for one of several clients.'))
+    else for (const client of nearest) addToGroup(added, client, use)
   }
+  const addUse = (client: Client, use: DriverUse) => addRequests(client, use, listEnvironments(use, containers, files))
   return {
-    clients: clients.map(client => addLevels(client, addedLevels.get(client) ?? [])),
+    clients: clients.map(client => (added.get(client) ?? []).reduce(addUse, client)),
     skipped: [...skipped, ...skipProjects(withoutClient)],
   }
 }
@@ -62,8 +72,6 @@ function skipProjects(uses: readonly DriverUse[]): readonly SkippedInput[] {
   })
 }
 
-const isLevel = ({ setting }: CodeValue): boolean => /level$/i.test(setting)
-
 /** Returns the folder of the Maven or Gradle module, with `src/main/`. */
 function getModule({ path }: SourceFile): string | undefined {
   const index = `/${path}`.indexOf('/src/main/')
@@ -72,9 +80,9 @@ function getModule({ path }: SourceFile): string | undefined {
 
 function findNearestClients({ driver, span: { file } }: DriverUse, clients: readonly Client[]): readonly Client[] {
   const languages = driver?.languages ?? []
-  const candidates = clients.filter(({ format, application, span }) =>
-    format === 'code'
-      ? languages.includes(detectProgrammingLanguage(span.file.path)!)
+  const candidates = clients.filter(({ codeFile, application }) =>
+    codeFile
+      ? languages.includes(detectProgrammingLanguage(codeFile.path)!)
       : application !== undefined && languages.includes('java'),
   )
   const depths = candidates.map(({ application }) => countCommonFolders(file.path, `${application}/`))
@@ -88,7 +96,11 @@ const isInside = ({ start, end }: Span, outer: Span): boolean => outer.start <= 
 const maxSessions = 20
 
 /** Returns undefined if the file sets up no session of its own, and no clients if it uses a managed service. */
-function createClients(use: DriverUse, configured: readonly Client[]): readonly Client[] | undefined {
+function createClients(
+  use: DriverUse,
+  configured: readonly Client[],
+  { containers, files }: CodeSources,
+): readonly Client[] | undefined {
   const { driver, values, span } = use
   const has = (...settings: readonly DriverSetting[]) => values.some(({ setting }) => settings.includes(setting))
   if (!driver || !has('session', 'hosts', 'datacenter', 'cloud')) return undefined
@@ -97,6 +109,28 @@ function createClients(use: DriverUse, configured: readonly Client[]): readonly 
   const module = driver.name === java4.name ? getModule(span.file) : undefined
   const base = configured.find(({ format, application }) => format === 'hocon' && application === `${module}resources`)
   if (base && !has('hosts', 'datacenter', 'keyspace')) return undefined
+  const environments = listEnvironments(use, containers, files)
+  const sessions = splitSessions({ ...use, driver })
+  return environments.flatMap(environment =>
+    sessions.map((session, index) => {
+      const qualifiers = [
+        environments.length > 1 && `in ${environment.container!.name}`,
+        sessions.length > 1 && `session ${index + 1}`,
+      ]
+      return createClient(session, environment, qualifiers.filter(Boolean).join(', ') || undefined, base)
+    }),
+  )
+}
+
+interface SessionUse extends DriverUse {
+  readonly driver: Driver
+  /** The call that creates the session. */
+  readonly session?: Span | undefined
+}
+
+function splitSessions(use: SessionUse): readonly SessionUse[] {
+  const { values } = use
+  const hasDatacenter = values.some(({ setting }) => setting === 'datacenter')
   const all = values.filter(({ setting }) => setting === 'session')
   const settings = values.filter(({ setting }) => setting !== 'session')
   // A call without contact points beside one with them is usually another library's.
@@ -104,94 +138,148 @@ function createClients(use: DriverUse, configured: readonly Client[]): readonly 
     settings.some(value => value.setting === 'hosts' && isInside(value.span, session.span)),
   )
   const sessions = [...new Map(withHosts.map(session => [getSpanText(session.span), session])).values()]
-  if (sessions.length < 2)
-    return [createClient({ ...use, driver, values: settings }, (withHosts[0] ?? all[0])?.span, undefined, base)]
+  if (sessions.length < 2) return [{ ...use, values: settings, session: (withHosts[0] ?? all[0])?.span }]
   // Only variables show which session the settings outside the calls are for.
   const shared = settings
     .filter(value => !withHosts.some(session => isInside(value.span, session.span)))
-    .map(value => (isLevel(value) ? value : { ...value, literal: undefined }))
-  return sessions.map((session, index) => {
+    .map(value => (isLevelSetting(value) ? value : { ...value, literal: undefined, variable: undefined }))
+  return sessions.map(session => {
     const own = settings.filter(value => isInside(value.span, session.span))
-    const policy = own.some(({ setting }) => setting === 'policy') && has('datacenter') ? use.policy : undefined
-    const part = { ...use, driver, values: [...own, ...shared], policy: policy ?? (use.policy && 'custom') }
-    return createClient(part, session.span, `session ${index + 1}`, base)
+    const policy = own.some(({ setting }) => setting === 'policy') && hasDatacenter ? use.policy : undefined
+    return { ...use, values: [...own, ...shared], policy: policy ?? (use.policy && 'custom'), session: session.span }
   })
 }
 
 const inherit = <T>(setting: ClientSetting<T>, fallback: ClientSetting<T> | undefined): ClientSetting<T> =>
   setting.kind === 'absent' ? (fallback ?? setting) : setting
 
-const toSetting = ({ literal, span }: CodeValue): ClientSetting<string> =>
-  literal ? known(literal.value, literal.span) : unknown('it is computed', span)
+/** A session opens `system` only to create or choose its keyspace. */
+const listValues = ({ values }: SessionUse, setting: DriverSetting): readonly CodeValue[] =>
+  values.filter(value => value.setting === setting && (setting !== 'keyspace' || value.literal?.value !== 'system'))
+
+const hasOtherSettings = (use: SessionUse): boolean =>
+  !use.session || listValues(use, 'options').length > 0 || /\.\.\.\w|\*\*\w/.test(getSpanText(use.session))
+
+function readSetting(use: SessionUse, environment: CodeEnvironment, setting: DriverSetting): ClientSetting<string> {
+  const values = listValues(use, setting)
+  const [first, ...others] = values.map(value => toSetting(value, environment))
+  if (!first) return hasOtherSettings(use) ? unknown('it may be set elsewhere') : absent
+  const isUniform = others.every(other => knownValue(other) === knownValue(first))
+  return isUniform ? first : unknown('the file has several values for it', values[0]!.span)
+}
+
+/** Returns undefined for an unknown host. A default stays open, because it is usually for development. */
+function readHost(
+  use: SessionUse,
+  environment: CodeEnvironment,
+  value: CodeValue,
+): readonly ContactPoint[] | undefined {
+  const host = toSetting(value, { ...environment, mayBeSet: () => true })
+  if (host.kind !== 'known') return undefined
+  const { unlessVariable } = host
+  const port = toPort(value.port ? toSetting(value.port, environment) : readSetting(use, environment, 'port'))
+  return parseHostList({ value: host.value, span: host.span! }, port).map(point => ({
+    ...point,
+    ...(unlessVariable && { unlessVariable }),
+  }))
+}
+
+function readLevel(value: CodeValue, environment: CodeEnvironment): ExecutionProfile['consistency'] {
+  const level = toSetting(value, environment)
+  return toLevel(level.kind === 'known' ? { ...level, value: toLevelName(level.value) ?? '' } : level)
+}
+
+function readDatacenter(use: SessionUse, environment: CodeEnvironment): ClientSetting<string> {
+  const { policy, baseClass, span } = use
+  // Round robin ignores a datacenter.
+  const datacenter = policy === 'basic' ? absent : readSetting(use, environment, 'datacenter')
+  if (datacenter.kind !== 'absent' || !baseClass) return datacenter
+  if (span.file.text.includes('getLocalDataCenter')) return unknown('it is computed')
+  return { ...known('datacenter1', toAnchorSpan(baseClass)), unlessVariable: 'framework-version' }
+}
+
+function createProfiles(
+  use: SessionUse,
+  environment: CodeEnvironment,
+  inherited: ExecutionProfile | undefined,
+): Client['profiles'] {
+  const { driver, policy } = use
+  const [level] = listValues(use, 'level')
+  const [serial] = listValues(use, 'serialLevel')
+  const consistency = level ? readLevel(level, environment) : toLevel(readSetting(use, environment, 'level'))
+  const datacenter = readDatacenter(use, environment)
+  const localDatacenter = inherit(datacenter, inherited?.loadBalancing.localDatacenter)
+  const profile = {
+    ...createProfile(
+      inherit(inherit(consistency, inherited?.consistency), known(driver.defaultLevel)),
+      {
+        ...inherited?.loadBalancing,
+        policy: policy ?? inherited?.loadBalancing.policy ?? driver.defaultPolicy,
+        localDatacenter,
+      },
+      driver.neverRetries,
+    ),
+    serialConsistency: serial
+      ? readLevel(serial, environment)
+      : inherit(toLevel(readSetting(use, environment, 'serialLevel')), inherited?.serialConsistency),
+  }
+  // Fixes and renames edit each place that names the datacenter.
+  const places = listValues(use, 'datacenter').map(value => toSetting(value, environment))
+  const distinct = new Map(places.map(place => [place.kind === 'known' && place.span?.start, place]))
+  const repeats = (datacenter.kind === 'known' ? [...distinct.values()].slice(1) : []).map(place => ({
+    ...profile,
+    loadBalancing: { ...profile.loadBalancing, localDatacenter: place },
+  }))
+  return [profile, ...repeats]
+}
 
 function createClient(
-  { driver, values, policy, span: importSpan }: DriverUse & { readonly driver: Driver },
-  session: Span | undefined,
+  use: SessionUse,
+  environment: CodeEnvironment,
   variant: string | undefined,
   base: Client | undefined,
 ): Client {
-  // A session opens `system` only to create or choose its keyspace.
-  const list = (setting: DriverSetting) =>
-    values.filter(value => value.setting === setting && (setting !== 'keyspace' || value.literal?.value !== 'system'))
-  const hasOtherSettings = !session || list('options').length > 0 || /\.\.\.\w|\*\*\w/.test(getSpanText(session))
-  const read = (setting: DriverSetting): ClientSetting<string> => {
-    const [first, ...others] = list(setting)
-    if (!first) return hasOtherSettings ? unknown('it may be set elsewhere') : absent
-    const isUniform = others.every(({ literal }) => literal?.value === first.literal?.value)
-    return isUniform ? toSetting(first) : unknown('the file has several values for it', first.span)
-  }
-  const hosts = list('hosts')
-  const ownPoints = hosts.flatMap(({ literal, port }) =>
-    literal ? parseHostList(literal, toPort(port ? toSetting(port) : read('port'))) : [],
-  )
-  const [level] = list('level')
-  const inherited = base?.profiles[0]
-  const consistency = inherit(toLevel(level ? toSetting(level) : read('level')), inherited?.consistency)
-  const datacenter = read('datacenter')
-  const localDatacenter = inherit(datacenter, inherited?.loadBalancing.localDatacenter)
-  const profile = createProfile(
-    inherit(consistency, known(driver.defaultLevel)),
-    { policy: policy ?? inherited?.loadBalancing.policy ?? driver.defaultPolicy, localDatacenter },
-    driver.neverRetries,
-  )
-  // Fixes and renames edit each place that names the datacenter.
-  const repeats = (datacenter.kind === 'known' ? list('datacenter').slice(1) : []).map(value => ({
-    ...profile,
-    loadBalancing: { ...profile.loadBalancing, localDatacenter: toSetting(value) },
-  }))
-  const keyspace = read('keyspace')
-  const { path } = importSpan.file
+  const {
+    driver,
+    values,
+    session,
+    span: { file },
+  } = use
+  const { container } = environment
+  const hosts = listValues(use, 'hosts').map(value => readHost(use, environment, value))
+  const ownPoints = [
+    ...new Map(
+      hosts.flatMap(points => points ?? []).map(point => [`${point.host} ${point.span.start}`, point]),
+    ).values(),
+  ]
+  const keyspace = readSetting(use, environment, 'keyspace')
   const client: Client = {
     ...unreadSettings,
-    name: baseName(path),
+    name: baseName(file.path),
     variant,
-    application: base?.application ?? path,
-    id: `${path}\n${variant}`,
+    application: base?.application ?? file.path,
+    id: `${file.path}\n${variant}`,
     format: 'code',
     driver,
-    span: ownPoints[0]?.span ?? toFirstWord(session ?? values[0]!.span),
-    deployment: base?.deployment,
+    codeFile: file,
+    span: ownPoints.find(({ span }) => span.file === file)?.span ?? toFirstWord(session ?? values[0]!.span),
+    deployment: container ? { scope: container.scope, namespace: container.namespace } : base?.deployment,
     contactPoints: [...ownPoints, ...(base?.contactPoints ?? [])],
     hasUnknownContactPoints:
-      hosts.some(({ literal }) => !literal) ||
-      (hosts.length === 0 && hasOtherSettings) ||
+      hosts.includes(undefined) ||
+      (hosts.length === 0 && hasOtherSettings(use)) ||
       base?.hasUnknownContactPoints === true,
     keyspace:
       keyspace.kind === 'known'
         ? { ...keyspace, value: toStoredName(keyspace.value) }
         : inherit(keyspace, base?.keyspace),
-    profiles: [profile, ...repeats],
+    profiles: createProfiles(use, environment, base?.profiles[0]),
     options: indexOptions(values),
-    skipped:
-      datacenter.kind === 'unknown' && datacenter.span
-        ? [skipClient(datacenter.span, `The local datacenter was not checked, because ${datacenter.reason}.`)]
-        : [],
+    skipped: [],
   }
-  const located = locateOnHost([client], true)[0]!
-  return addLevels(
-    located,
-    values.filter(value => isLevel(value) && value !== level),
-  )
+  const defaults = [listValues(use, 'level')[0], listValues(use, 'serialLevel')[0]]
+  const others = values.filter(value => !defaults.includes(value))
+  return addRequests(locateOnHost([client], true)[0]!, { ...use, values: others }, [environment])
 }
 
 const indexOptions = (values: readonly CodeValue[]): Client['options'] =>
@@ -204,14 +292,22 @@ const indexOptions = (values: readonly CodeValue[]): Client['options'] =>
 /** A call may span many lines. */
 const toFirstWord = (span: Span): Span => ({ ...span, end: span.start + getSpanText(span).search(/\W|$/) })
 
-/** Adds a profile for each place that sets a level for some statements. */
-function addLevels(client: Client, levels: readonly CodeValue[]): Client {
+/** Adds the statements of a file, and a profile for each place that sets a level for some statements. */
+function addRequests(client: Client, use: DriverUse, environments: readonly CodeEnvironment[]): Client {
   const [main] = client.profiles
-  const added = levels.map((value): ExecutionProfile => {
-    const level = toLevel(toSetting(value))
-    const profile = { ...main, name: undefined, requests: 'statements' } as const
-    const isSerial = value.setting === 'serialLevel' && level.kind === 'known' && isSerialLevel(level.value)
-    return isSerial ? { ...profile, serialConsistency: level } : { ...profile, consistency: level }
-  })
-  return added.length === 0 ? client : { ...client, profiles: [...client.profiles, ...added] }
+  const added = use.values.filter(isLevelSetting).flatMap(value =>
+    environments.map((environment): ExecutionProfile => {
+      const level = readLevel(value, environment)
+      const isSerial = /serial/i.test(value.setting) && level.kind === 'known' && isSerialLevel(level.value)
+      const setting = isSerial ? 'serialConsistency' : 'consistency'
+      const origin = { span: value.span, setting } as const
+      return { ...main, name: undefined, requests: 'statements', origin, serialConsistency: absent, [setting]: level }
+    }),
+  )
+  const statements = use.statements.map(code => ({ code, isBesideDriver: !use.isIndirect }))
+  return {
+    ...client,
+    profiles: [...client.profiles, ...added],
+    statements: [...(client.statements ?? []), ...statements],
+  }
 }

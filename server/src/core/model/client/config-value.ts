@@ -25,7 +25,14 @@ export interface ConfigObject {
   readonly fields: ReadonlyMap<string, ConfigValue>
 }
 
-export type ConfigValue = ConfigString | ConfigList | ConfigObject | { readonly kind: 'null' } | Unknown
+export type ConfigValue = ConfigString | ConfigList | ConfigObject | { readonly kind: 'null' } | ConfigUnknown
+
+export interface ConfigUnknown extends Unknown {
+  /** No environment can give it a value. */
+  readonly isBroken?: true
+}
+
+export const brokenValue = (reason: string, span: Span): ConfigUnknown => ({ ...unknown(reason, span), isBroken: true })
 
 export const emptyConfigObject: ConfigObject = { kind: 'object', fields: new Map() }
 

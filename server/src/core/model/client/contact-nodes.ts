@@ -90,10 +90,13 @@ export function isExampleFile(span: Span, configs: ProjectConfigIndex): boolean 
 /** The nodes of one cluster. */
 type NodeGroup = readonly Node[]
 
+/** An example is a client of example clusters only. */
+export const mayUseNodes = (client: Client, group: NodeGroup, configs: ProjectConfigIndex): boolean =>
+  !isExampleFile(client.span, configs) || group.some(({ span }) => isExampleFile(span, configs))
+
 /**
  * Assigns each client to the cluster that its contact points lead to, unless there is none or several. A client is
- * matched only with the clusters under its own foretell.yaml, if there are any. An example is a client of example
- * clusters only.
+ * matched only with the clusters under its own foretell.yaml, if there are any.
  */
 export function assignClients(
   clients: readonly Client[],
@@ -105,8 +108,7 @@ export function assignClients(
     const config = configs.getConfig(client.span.file.path)
     const own = projects.find(project => project.config === config)?.groups ?? []
     const group = findReachedGroup(own.length > 0 ? own : projects.flatMap(({ groups }) => groups), client)
-    if (group && (!isExampleFile(client.span, configs) || group.some(({ span }) => isExampleFile(span, configs))))
-      addToGroup(byGroup, group, client)
+    if (group && mayUseNodes(client, group, configs)) addToGroup(byGroup, group, client)
   }
   return byGroup
 }

@@ -2,7 +2,6 @@
 
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
-import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import { absent, known, knownValue, unknown } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
@@ -16,6 +15,7 @@ import type {
   InvalidClientValue,
   KnownSetting,
   LoadBalancing,
+  SkippedSetting,
 } from './client.ts'
 import { type ConfigString, type ConfigValue, getConfigValue, withFallback } from './config-value.ts'
 import type { HoconAssignment } from './hocon-assignments.ts'
@@ -63,7 +63,7 @@ export const driverLevels = 'ANY ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM
 /** Collects what the conversions cannot turn into a known setting. */
 export interface SettingProblems {
   readonly invalidValues: InvalidClientValue[]
-  readonly skipped: SkippedInput[]
+  readonly skipped: SkippedSetting[]
 }
 
 interface ValueType<T> {
@@ -124,7 +124,11 @@ function convert<T>(
   if (value.kind === 'unknown') {
     const { span, reason } = value
     if (span && !problems.invalidValues.some(invalid => invalid.span === span))
-      problems.skipped.push({ span, reason: `The client's \`${name}\` is unknown, because ${reason}.` })
+      problems.skipped.push({
+        span,
+        ...(!value.isBroken && { option: name }),
+        reason: `The client's \`${name}\` is unknown, because ${reason}.`,
+      })
     return value
   }
   const parsed = value.kind === 'string' ? type.parse(value.text) : undefined

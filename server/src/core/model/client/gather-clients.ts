@@ -148,7 +148,7 @@ function readClients({ files, deployments, configs, cache }: ClientSources, hasC
   const configured = [...clients, ...imageOnly].flatMap(({ split, ...client }) => split?.(client) ?? client)
   if (!hasClusters) return { clients: configured, skipped }
   const packaged = readPackagedClients(containers, [...byPath.values()])
-  const withCode = addCodeClients(configured, [...byPath.values()], configs)
+  const withCode = addCodeClients(configured, { files: [...byPath.values()], containers, configs })
   const all = [...withCode.clients, ...packaged.clients]
   const unread = listUnreadClients(
     { files, containers: allContainers, deployments, configs },

@@ -171,6 +171,16 @@ function usesCassandra(installation: Installation): boolean {
   return hosts.kind !== 'absent' && (isSelected ?? hosts.kind === 'known')
 }
 
+/** No code can replace the default of an image, so it is checked like a stated value. A file shows no version. */
+function locateDefault(
+  setting: ClientSetting<string>,
+  span: Span,
+  container: Installation['container'],
+): ClientSetting<string> {
+  if (setting.kind !== 'known' || setting.span) return setting
+  return { ...setting, span, ...(!container && { unlessVariable: 'framework-version' }) }
+}
+
 function createClient(installation: Installation): Client {
   const { row, container, name, span, values } = installation
   // A default has no text that a fix could edit.
@@ -183,8 +193,7 @@ function createClient(installation: Installation): Client {
   const datacenter = read(installation, row.datacenter && `<${row.datacenter}>`)
   const routing = {
     policy: datacenter.kind === 'absent' && row.policy === 'preferring' ? 'basic' : row.policy,
-    // No code can replace the default, so it is checked like a stated value.
-    localDatacenter: datacenter.kind === 'known' ? { span: anchor, ...datacenter } : datacenter,
+    localDatacenter: locateDefault(datacenter, anchor, container),
   } as const
   const toProfile = (level: string) =>
     createProfile(toLevel(read(installation, level)), routing, row.driver.neverRetries)
@@ -211,6 +220,7 @@ function createClient(installation: Installation): Client {
         : [
             { ...toProfile(row.read), requests: 'reads' },
             { ...toProfile(row.write), requests: 'writes' },
+            ...(row.systemLevel ? [{ ...toProfile(row.systemLevel), requests: 'statements' } as const] : []),
           ],
     options: new Map(hosts.kind !== 'absent' && hosts.span ? [['contactpoints', hosts.span]] : []),
     skipped: container?.unreadSource

@@ -28,6 +28,8 @@ export interface PackagedApplication {
   readonly datacenter?: string
   readonly read: string
   readonly write?: string
+  /** The level of its own bookkeeping, which no setting changes. */
+  readonly systemLevel?: string
   /** With a local datacenter. Without one, all nodes are used. */
   readonly policy: DriverPolicy
   readonly driver: DriverTraits
@@ -137,7 +139,7 @@ const thingsBoard: PackagedApplication = {
   replication: [[{}, simple('1')]],
 }
 
-/** 1.1.0: CQLConfigOptions and CQLStoreManager. The default datacenter depends on the version. */
+/** 1.1.0: CQLConfigOptions, CQLStoreManager and CQLStoreFeaturesBuilder. */
 export const janusGraphFile: PackagedApplication = {
   name: 'JanusGraph',
   images: [],
@@ -146,6 +148,7 @@ export const janusGraphFile: PackagedApplication = {
   defaults: {
     'storage.cql.keyspace': '<graph.graphname>',
     'graph.graphname': 'janusgraph',
+    'storage.cql.local-datacenter': 'datacenter1',
     'storage.cql.read-consistency-level': 'QUORUM',
     'storage.cql.write-consistency-level': 'QUORUM',
     'storage.cql.replication-strategy-class': 'SimpleStrategy',
@@ -157,6 +160,7 @@ export const janusGraphFile: PackagedApplication = {
   datacenter: 'storage.cql.local-datacenter',
   read: '<storage.cql.read-consistency-level>',
   write: '<storage.cql.write-consistency-level>',
+  systemLevel: 'QUORUM',
   policy: 'inferring',
   driver: java4,
   replication: [
@@ -202,7 +206,6 @@ export const packagedApplications: readonly PackagedApplication[] = [
       ...janusGraphFile.defaults,
       'storage.backend': '<JANUS_PROPS_TEMPLATE>',
       'storage.hostname': 'cassandra',
-      'storage.cql.local-datacenter': 'datacenter1',
     },
   },
 ]

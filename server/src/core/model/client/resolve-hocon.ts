@@ -2,6 +2,7 @@
  * Resolves HOCON assignments as Lightbend Config does. Resolution is lazy, so a substitution that the driver's settings
  * do not depend on is never evaluated.
  */
+
 import { addToGroup } from '../../collections/group-by.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
@@ -11,6 +12,7 @@ import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Span } from '../../source/span.ts'
 import type { HoconExpression, HoconPart, HoconSubstitution } from '../../syntax/hocon/hocon-tree.ts'
 import {
+  brokenValue,
   type ConfigValue,
   emptyConfigObject,
   getConfigValue,
@@ -135,7 +137,7 @@ function evaluateAssignment(resolver: Resolver, index: number): Evaluation {
   if ('value' in assignment) return assignment
   const { results, active } = resolver
   const { span } = assignment.expression
-  if (active.has(index)) return { value: unknown('its substitutions form a cycle', span) }
+  if (active.has(index)) return { value: brokenValue('its substitutions form a cycle', span) }
   if (!results.has(index)) {
     throwIfOverLimit(inputLimits.clientConfigDepth, active.add(index).size, span)
     results.set(index, evaluateExpression(resolver, assignment.expression, { ...assignment, index }))
@@ -173,7 +175,7 @@ function evaluateExpression(resolver: Resolver, { parts, span }: HoconExpression
   }
   if (solid.every(({ kind }) => kind === 'object'))
     return { value: solid.reduce((earlier, later) => withFallback(later, earlier, resolver.charge)) }
-  return { value: unknown('it concatenates values of different types', span) }
+  return { value: brokenValue('it concatenates values of different types', span) }
 }
 
 function evaluatePart(resolver: Resolver, part: HoconPart, site: Site): Evaluation {

@@ -1,4 +1,5 @@
 /** Spring's `Environment`: property sources in order of precedence, with relaxed names and placeholders. */
+
 import { memoize } from '../../cache/memoize.ts'
 import type { ApplicationContainer, LaunchValue } from '../../deployments/applications/application-container.ts'
 import { type Unknown, unknown } from '../../source/fact.ts'
@@ -6,7 +7,13 @@ import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { toUniformVariableName } from '../../syntax/client-config.ts'
 import { buildPlaceholderPattern, type SpringProperty, toUniformName } from '../../syntax/spring/spring-documents.ts'
-import { type ConfigString, isEnvironmentComplete, readLaunchValue, sliceConfigString } from './config-value.ts'
+import {
+  brokenValue,
+  type ConfigString,
+  isEnvironmentComplete,
+  readLaunchValue,
+  sliceConfigString,
+} from './config-value.ts'
 
 export interface PropertySource {
   /** By uniform name. */
@@ -143,7 +150,7 @@ function resolveProperty(resolution: Resolution, { kind }: PropertySource, prope
   const { text, span } = property
   if (kind !== 'file') return readLaunchValue(property)
   if (text.match(buildPlaceholderPattern)) return unknown('the build fills it in', span)
-  if (resolution.active.has(property)) return unknown('its placeholders form a cycle', span)
+  if (resolution.active.has(property)) return brokenValue('its placeholders form a cycle', span)
   resolution.active.add(property)
   const value = resolvePlaceholders(resolution, { kind: 'string', text, span })
   resolution.active.delete(property)

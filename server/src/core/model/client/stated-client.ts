@@ -13,7 +13,7 @@ export const unreadSettings: Pick<Client, 'usesTls' | 'hasCredentials' | 'invali
 
 export function createProfile(
   consistency: ClientSetting<ConsistencyLevel>,
-  { policy, localDatacenter }: Pick<LoadBalancing, 'policy' | 'localDatacenter'>,
+  routing: Pick<LoadBalancing, 'policy' | 'localDatacenter'> & Partial<LoadBalancing>,
   neverRetries: boolean | undefined,
 ): ExecutionProfile {
   const failover = { maxNodesPerRemoteDc: absent, allowsLocalLevels: absent, preferredRemoteDcs: [] }
@@ -22,7 +22,7 @@ export function createProfile(
     consistency,
     serialConsistency: absent,
     timeoutMillis: absent,
-    loadBalancing: { policy, localDatacenter, consistency, ...failover, ...(neverRetries && { neverRetries }) },
+    loadBalancing: { ...failover, ...routing, consistency, ...(neverRetries && { neverRetries }) },
   }
 }
 

@@ -15,6 +15,7 @@ import { detectUnreadForm } from '../../syntax/unread-forms.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import type { Client } from './client.ts'
 import { skipClient } from './client-gaps.ts'
+import { findRunningContainers } from './code-environment.ts'
 
 interface WorkspaceParts {
   readonly files: readonly ParsedFile[]
@@ -57,10 +58,12 @@ function listUnreadContainers({ containers, deployments }: WorkspaceParts, read:
   )
   return containers.flatMap(container => {
     const { name, scope, build, aliases, variables, span } = container
-    const runs = (client: Client) =>
-      client.deployment
+    const runs = (client: Client) => {
+      if (client.codeFile) return findRunningContainers(client.codeFile, [container]).length > 0
+      return client.deployment
         ? client.deployment.scope === scope && client.name === name
         : build && isInFolder(client.span.file.path, build.context)
+    }
     const isOther = aliases.some(alias => operatorToolPattern.test(alias) || /(?:^|[-_])tests?$/.test(alias))
     if (read.usedContainers.has(container) || members.has(getKey(span)) || isOther || read.clients.some(runs)) return []
     const variable = variables.find(candidate => hasClientVariable(candidate.name))

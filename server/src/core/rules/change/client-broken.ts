@@ -91,7 +91,9 @@ spring:
         }
       const problem = cluster.clients.includes(after)
         ? describeNewRequirement(listUsedNodes(oldCluster, before), listUsedNodes(cluster, after), after)
-        : !isRemoved && describeDisconnection(listContactNodes(oldCluster.nodes, after), after)
+        : !isRemoved &&
+          !before.isClusterAssumed &&
+          describeDisconnection(listContactNodes(oldCluster.nodes, after), after)
       if (problem) yield { span: after.span, ...problem, entities }
     }
   },

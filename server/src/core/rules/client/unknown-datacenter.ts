@@ -128,14 +128,17 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   // The name may be that of nodes outside the workspace, unless it is a typical mistake.
   const isComplete = isClusterComplete(cluster)
   if (!isComplete && (cluster.nodesWithoutDatacenter.length > 0 || (!sameLetters && value !== 'datacenter1'))) return
-  const suggestion = sameLetters ?? (contacted.length === 1 ? contacted[0] : findClosestName(value, names))
+  const suggestion =
+    sameLetters ??
+    (contacted.length === 1 ? contacted[0] : findClosestName(value, names)) ??
+    (client.isClusterAssumed && names.length === 1 ? names[0] : undefined)
   const failsOver = canFailOver(profile)
   const target = client.format === 'packaged' ? code(getOption(client)) : 'the local datacenter'
   yield {
     span,
     effect: failsOver || !isComplete ? 'breaks-later' : 'never-works',
     basis: [localDatacenter],
-    headline: text`${name} uses the local datacenter "${value}", but no datacenter${isComplete ? '' : ' in these files'} has that name`,
+    headline: text`${name} uses the ${localDatacenter.unlessVariable === 'framework-version' ? 'default' : 'local'} datacenter "${value}", but no datacenter${isComplete ? '' : ' in these files'} has that name`,
     detail: joinSentences(
       sameLetters !== undefined &&
         joinSentences(

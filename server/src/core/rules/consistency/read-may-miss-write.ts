@@ -8,6 +8,7 @@ import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts } from '../../format/text.ts'
+import { usesEveryDatacenter } from '../../model/client/client-routing.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
 import { listEmptyReadClients } from '../../simulation/assessment/empty-reads.ts'
@@ -139,6 +140,9 @@ workloads:
 /** Without `strong`, the clients of a local level must be known, and consistency/read-may-be-empty comes first. */
 function isWorthAnInfo({ read, write, cause }: StaleRead): boolean {
   if (isPlacedByAssumption(read) || isPlacedByAssumption(write)) return false
+  // client/remote-coordinators names that cause, and QUORUM would hide it.
+  const routing = read.workload.config?.levelsFrom?.profile.loadBalancing
+  if (routing && usesEveryDatacenter(routing) && read.datacenter !== write.datacenter) return false
   return cause !== 'joining' || listEmptyReadClients(read.workload, read.use).length === 0
 }
 

@@ -69,6 +69,7 @@ export function* checkClients(
       yield {
         ...violation,
         effect,
+        client,
         ...(variable !== undefined && {
           headline: text`${violation.headline} (unless overridden)`,
           detail: joinTexts(

@@ -7,9 +7,11 @@
  *
  * The driver chooses its remote nodes when it connects, in no fixed order, and does not replace one that goes down.
  */
+
 import type { Failure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology } from '../../analysis/ring/cluster-topology.ts'
 import type { LoadBalancing } from '../../model/client/client.ts'
+import { hasUnknownFailover } from '../../model/client/client-routing.ts'
 import { knownValue } from '../../source/fact.ts'
 
 export interface DriverRequest {
@@ -54,12 +56,15 @@ export function findCoordinatingDatacenter(
   return attempts.toSorted((a, b) => rank(b) - rank(a))[0]
 }
 
-/** Checks whether the result gets worse if the remote nodes that the driver has chosen are those that are down. */
+/** Checks whether the result gets worse if the remote nodes that the driver has chosen are down, or may be none. */
 export function dependsOnChosenNodes(request: DriverRequest, cluster: ClusterInFailure, rank: RankDatacenter): boolean {
+  if (hasUnknownFailover(request.loadBalancing)) return true
   const best = findCoordinatingDatacenter(request, cluster, rank)
   const worst = findCoordinatingDatacenter(request, cluster, rank, 'down')
   return best !== undefined && (worst === undefined || rank(worst) < rank(best))
 }
 
-export const describeChosenNodes = (datacenter: string): string =>
-  `the driver uses only \`max-nodes-per-remote-dc\` nodes in ${datacenter}, and those may be the ones that are down`
+export const describeChosenNodes = (datacenter: string, loadBalancing: LoadBalancing | undefined): string =>
+  loadBalancing && hasUnknownFailover(loadBalancing)
+    ? `the files do not show whether the driver fails over to ${datacenter}`
+    : `the driver uses only \`max-nodes-per-remote-dc\` nodes in ${datacenter}, and those may be the ones that are down`

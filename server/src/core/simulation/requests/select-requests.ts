@@ -1,4 +1,5 @@
 /** Applies the options of a command, or the words of an assertion, to the requests of a keyspace. */
+
 import type { SimulationFilter } from '../../analysis/failure/failure-simulation.ts'
 import {
   type ConsistencyLevel,
@@ -8,7 +9,7 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { canFailOverAt } from '../../model/client/client-routing.ts'
+import { canFailOverAt, hasUnknownFailover } from '../../model/client/client-routing.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { createDefaultWorkload, getWorkloads } from '../../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
@@ -102,6 +103,7 @@ export function changeRequest(
   { operation, level, source }: Pick<KeyspaceRequest, 'operation' | 'level' | 'source'>,
 ): KeyspaceRequest {
   const driver = request.workload.config?.failoverFrom?.profile
-  const failover = driver && !canFailOverAt(driver, level) ? [] : request.failover
+  const failover =
+    driver && !canFailOverAt(driver, level) && !hasUnknownFailover(driver.loadBalancing) ? [] : request.failover
   return { ...request, operation, level, source, failover, ...getDefaultCommitLevel(operation, level) }
 }

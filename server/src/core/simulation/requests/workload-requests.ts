@@ -12,6 +12,7 @@ import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
 import { isStated, type LoadBalancing } from '../../model/client/client.ts'
+import { hasUnknownFailover } from '../../model/client/client-routing.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
 import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import {
@@ -97,11 +98,13 @@ export function resolveClientDatacenters(
   const keepExisting = (names: readonly string[]) => names.filter(name => !isNonexistentDatacenter(cluster, name))
   const withReplicas = listReplicaDatacenters(cluster, replication)
   const clients = keepExisting(workload.clients)
-  const failover = keepExisting(workload.failover)
+  const routing = workload.config?.failoverFrom?.profile.loadBalancing
+  const failover = routing && hasUnknownFailover(routing) ? withReplicas : keepExisting(workload.failover)
   if (workload.config && workload.clients.length > 0) return { clients, failover, isLocationAssumed: false }
   return {
     clients: workload.config ? withReplicas : clients,
-    failover: workload.failover.length > 0 ? failover : withReplicas,
+    // A driver that is tried in each datacenter stays there, as it would in a known one.
+    failover: workload.failover.length > 0 || routing ? failover : withReplicas,
     isLocationAssumed: true,
   }
 }
@@ -142,9 +145,9 @@ export function mayBeElsewhere({ workload }: KeyspaceRequest): boolean {
 /** Clients in code and packaged applications only add requests, because any statement may have its own level. */
 function replacesDefault(request: KeyspaceRequest): boolean {
   const { config, levelsAssumed } = request.workload
-  if (levelsAssumed || mayBeElsewhere(request)) return false
-  const { driver, keyspace } = config!.levelsFrom!.client
-  return !driver && isStated(keyspace)
+  if (levelsAssumed || request.isLocationAssumed || mayBeElsewhere(request)) return false
+  const { driver, keyspace, isClusterAssumed } = config!.levelsFrom!.client
+  return !driver && !isClusterAssumed && isStated(keyspace)
 }
 
 function getSource({ config, levelsAssumed }: Workload): ExpectedRequest['source'] {

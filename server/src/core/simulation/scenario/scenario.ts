@@ -11,7 +11,7 @@ import { type RingReplication, unknownDatacenter } from '../../analysis/ring/clu
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
 import {
   authKeyspaceName,
@@ -124,6 +124,7 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
       ...(snapshot ? listSnapshotAssumptions(original, snapshot) : []),
       ...(snapshot && possibleLogins ? [noAuthenticationAssumption] : []),
       ...new Set(original.nodes.flatMap(({ deployment }) => deployment?.assumptions ?? [])),
+      ...new Set(describeAssumedPlaces(original)),
       ...new Set(listAssumedClientSettings(original).map(({ text }) => text)),
     ],
     notices: [

@@ -256,12 +256,12 @@ function describeFailover(result: SummarizedResult): string {
 
 /** Returns the end of a sentence about a request that does not succeed, including the period. */
 function describeReason(
-  { outcome, hasNoCoordinator, mayLackRemoteNodes, client }: SummarizedResult,
+  { outcome, hasNoCoordinator, mayLackRemoteNodes, client, loadBalancing }: SummarizedResult,
   context: SimulationSummaryContext,
 ): string {
   if (hasNoCoordinator)
     return context.scenario.cluster.datacenters.length > 1 ? `. No node is up in ${client}.` : '. No node is up.'
-  if (mayLackRemoteNodes) return `, because ${describeChosenNodes(outcome.clientDatacenter)}.`
+  if (mayLackRemoteNodes) return `, because ${describeChosenNodes(outcome.clientDatacenter, loadBalancing)}.`
   if (outcome.freshness === 'empty') return ', because the replicas of a joining datacenter have no data yet.'
   const { needed, alive } = findTightestReplicaRequirement(outcome.required)
   const isShort = alive < needed && outcome.verdict !== 'unknown'

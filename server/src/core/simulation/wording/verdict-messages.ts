@@ -140,6 +140,7 @@ export function listVerdictAssumptions(
     ...listAssumedClientSettings(cluster)
       .filter(({ keyspace }) => isOk && expected.coversKeyspace(keyspace))
       .map(({ noun }) => `the default ${noun} of a client`),
+    ...listAssumedPlaces(requests),
     logins?.isAssumed === true &&
       requests.some(({ source }) => source === 'login') &&
       'the default replication of system_auth',
@@ -149,4 +150,17 @@ export function listVerdictAssumptions(
     unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     isOk && network !== undefined && !isNetworkKnown && 'that the unknown parts of the network work',
   ].filter((phrase, index, all): phrase is string => phrase !== false && all.indexOf(phrase) === index)
+}
+
+function listAssumedPlaces(requests: Assessment['results']): readonly (string | false)[] {
+  const sources = requests.flatMap(({ workload, isLocationAssumed }) => {
+    const client = workload?.config?.levelsFrom?.client
+    return client ? { client, isLocationAssumed } : []
+  })
+  const tied = distinct(sources.flatMap(({ client }) => (client.isClusterAssumed ? client.name : [])))
+  const tried = distinct(sources.flatMap(({ client, isLocationAssumed }) => (isLocationAssumed ? client.name : [])))
+  return [
+    tied.length > 0 && msg`that ${tied} [uses|use] this cluster`,
+    tried.length > 0 && msg`that ${tried} [runs|run] in each datacenter`,
+  ]
 }

@@ -11,7 +11,7 @@
  * | `f()=` | The value that the method `f` returns at once |
  *
  * A place may have a receiver, as in `connection.setup()`. `cluster` stands for any receiver that may be a cluster,
- * and an empty one for none.
+ * `QueryOptions` for an object of that class, and an empty one for none.
  */
 import type { SourceCodeToken } from './source-lexer.ts'
 import { matchBrackets } from './string-expressions.ts'
@@ -38,7 +38,26 @@ export const createCode = (source: string, tokens: readonly SourceCodeToken[]): 
   ...matchBrackets(tokens),
 })
 
-const getText = ({ tokens }: Code, index: number): string => tokens[index]?.text ?? ''
+export const getText = ({ tokens }: Code, index: number): string => tokens[index]?.text ?? ''
+
+/** Returns the start of a range without its comments, with `"` in place of each string. */
+export const joinTokens = ({ tokens }: Code, { first, end }: TokenRange, separator = ''): string =>
+  tokens
+    .slice(Math.max(0, first), Math.min(end, first + maxValueSteps))
+    .map(({ text }) => text || '"')
+    .join(separator)
+
+export function readString({ source, tokens }: Code, index: number): string | undefined {
+  const contents = findPlainString(tokens[index])
+  return contents && source.slice(contents.start, contents.end)
+}
+
+/** Returns the index of the bracket that the last token of a range closes. */
+export function findLastGroup({ closing }: Code, { first, end }: TokenRange): number | undefined {
+  let open = first
+  while (open < end && closing.get(open) !== end - 1) open = (closing.get(open) ?? open) + 1
+  return open < end ? open : undefined
+}
 
 /** Returns the range of a string's contents in the source, unless it has escapes or interpolations. */
 export function findPlainString(token: SourceCodeToken | undefined): { start: number; end: number } | undefined {
@@ -48,14 +67,15 @@ export function findPlainString(token: SourceCodeToken | undefined): { start: nu
 /** No literal is longer, and the limit keeps the work for one value constant. */
 const maxValueSteps = 200
 
-function readValue(code: Code, first: number): TokenRange {
+export function readValue(code: Code, first: number): TokenRange {
   const { tokens, closing, enclosing } = code
-  const endsWithLine = !/^[([]$/.test(getText(code, enclosing[first] ?? -1))
+  const open = enclosing[first] ?? -1
+  const endsWithLine = !/^[([]$/.test(getText(code, open)) || /^(?:const|var)$/.test(getText(code, open - 1))
   let end = first
   for (let steps = 0; end < tokens.length && steps < maxValueSteps; steps++) {
     const { text, kind, startsLine } = tokens[end]!
     const startsStatement = endsWithLine && startsLine && kind !== 'symbol' && end > first
-    if (/^[,;)\]}]$/.test(text) || (startsStatement && getText(code, end - 1) !== '.')) break
+    if (/^[,;)\]}]$/.test(text) || (startsStatement && !/^[.+|?]$/.test(getText(code, end - 1)))) break
     end = (closing.get(end) ?? end) + 1
   }
   return { first, end }
@@ -73,18 +93,23 @@ export function listCodeArguments(code: Code, places: ReadonlySet<string>): read
   const found: CodeArgument[] = []
   const text = (index: number): string => getText(code, index)
   const clusters = new Set([')'])
+  const queryOptions = new Set(['QueryOptions', 'getQueryOptions'])
+  /** The closing brackets of the calls that return such an object. */
+  const optionCalls = new Set<number | undefined>()
+  const isOnOptions = (index: number): boolean =>
+    text(index - 1) === '.' && (queryOptions.has(text(index - 2)) || optionCalls.has(index - 2))
   /** Returns the places with and without the receiver of the name at an index. */
   const qualify = (index: number, suffix: string, name = text(index)): readonly string[] => {
     const receiver = text(index - 1) === '.' ? text(index - 2) : ''
-    return [`${clusters.has(receiver) || /cluster/i.test(receiver) ? 'cluster' : receiver}.`, ''].map(
-      prefix => prefix + name + suffix,
-    )
+    const owner = clusters.has(receiver) || /cluster/i.test(receiver) ? 'cluster' : receiver
+    return [`${isOnOptions(index) ? 'QueryOptions' : owner}.`, ''].map(prefix => prefix + name + suffix)
   }
   const add = (candidates: readonly string[], first: number): void => {
     const place = candidates.find(candidate => places.has(candidate))
     if (place !== undefined) found.push({ place, ...readValue(code, first) })
   }
   const addCall = (index: number): void => {
+    if (queryOptions.has(text(index)) || isOnOptions(index)) optionCalls.add(code.closing.get(index + 1))
     add(qualify(index, '()'), index)
     const items = listItems(code, index + 1)
     for (const [position, { first }] of items.entries()) {
@@ -100,8 +125,8 @@ export function listCodeArguments(code: Code, places: ReadonlySet<string>): read
     if (text(index + 1) === '(') addCall(index)
     const first = findAssignedValue(code, index)
     if (first === undefined) continue
-    const string = findPlainString(token)
-    const key = string ? code.source.slice(string.start, string.end) : token.text
+    const key = readString(code, index) ?? token.text
+    if ([0, 1].some(offset => text(first + offset) === 'QueryOptions')) queryOptions.add(key)
     if ([0, 1, 2].some(offset => text(first + offset).endsWith('Cluster'))) clusters.add(key)
     add([...qualify(findOwner(code, index), `(${key})`), ...qualify(index, '=', key)], first)
   }

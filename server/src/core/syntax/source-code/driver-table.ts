@@ -16,6 +16,7 @@ export type DriverSetting =
   | 'level'
   | 'statementLevel'
   | 'serialLevel'
+  | 'statementSerialLevel'
   /** Takes a load balancing policy. It is a custom one unless the file names one of `policies`. */
   | 'policy'
   /** Takes several settings at once. Unless they are written there, those that the file leaves out are unknown. */
@@ -30,6 +31,9 @@ export type DriverPolicy = 'default' | 'basic' | 'inferring' | 'preferring' | 'c
 export interface DriverTraits {
   readonly name: string
   readonly datacenterOption: string
+  /** The code that keeps coordinators in the datacenter `DC`. */
+  readonly localPolicy: string
+  readonly serialOption: string
   /** What happens if no node is in the local datacenter and the driver does not fail over. A full sentence. */
   readonly wrongDatacenter: string
   /** After an Unavailable error, the driver does not try another node. */
@@ -42,6 +46,8 @@ export interface Driver extends DriverTraits {
   readonly imports: RegExp
   readonly defaultLevel: 'LOCAL_ONE' | 'QUORUM'
   readonly defaultPolicy: DriverPolicy
+  /** The base classes that set the local datacenter to `datacenter1`. */
+  readonly baseClasses?: readonly string[]
   readonly places: Readonly<Partial<Record<DriverSetting, string>>>
   /** The first row with a place in the file applies. */
   readonly policies?: readonly (readonly [DriverPolicy, string])[]
@@ -50,10 +56,12 @@ export interface Driver extends DriverTraits {
 const python: Driver = {
   name: 'Python driver',
   languages: ['python'],
-  imports: /from cassandra(?:\.\w{1,30}){0,3} import|import cassandra\b/g,
+  imports: /from cassandra(?:\.\w{1,30}){0,3} import|import (?:[\w.]{1,30}, ){0,9}cassandra\b/g,
   defaultLevel: 'LOCAL_ONE',
   defaultPolicy: 'inferring',
   datacenterOption: 'local_dc',
+  localPolicy: "DCAwareRoundRobinPolicy(local_dc='DC')",
+  serialOption: 'serial_consistency_level',
   wrongDatacenter: 'The driver will ignore every node, and fail with NoHostAvailable.',
   places: {
     session: 'Cluster() connection.setup() register_connection()',
@@ -66,7 +74,8 @@ const python: Driver = {
     level: `ExecutionProfile(consistency_level) default_consistency_level= connection.setup(2)
       connection.setup(consistency) register_connection(consistency)`,
     statementLevel: 'consistency_level= consistency(0)',
-    serialLevel: 'serial_consistency_level= default_serial_consistency_level=',
+    serialLevel: 'ExecutionProfile(serial_consistency_level) default_serial_consistency_level=',
+    statementSerialLevel: 'serial_consistency_level=',
     policy: 'load_balancing_policy= ExecutionProfile(0)',
     options: 'Cluster(execution_profiles) register_connection(cluster_options)',
     cloud: 'Cluster(cloud)',
@@ -81,10 +90,12 @@ const python: Driver = {
 const node: Driver = {
   name: 'Node.js driver 4',
   languages: ['javascript'],
-  imports: /["']cassandra-driver["']/g,
+  imports: /["']cassandra-driver["'/]/g,
   defaultLevel: 'LOCAL_ONE',
   defaultPolicy: 'default',
   datacenterOption: 'localDataCenter',
+  localPolicy: "DCAwareRoundRobinPolicy('DC')",
+  serialOption: 'serialConsistency',
   wrongDatacenter: 'The driver will not connect, and fail with an ArgumentError.',
   places: {
     session: 'Client()',
@@ -94,14 +105,16 @@ const node: Driver = {
     datacenter: 'localDataCenter= localDc= DCAwareRoundRobinPolicy(0) defaultLoadBalancingPolicy(0)',
     level: 'queryOptions(consistency)',
     statementLevel: 'consistency=',
-    serialLevel: 'serialConsistency=',
+    serialLevel: 'queryOptions(serialConsistency)',
+    statementSerialLevel: 'serialConsistency=',
     policy: 'loadBalancing=',
     options: 'Client(0) Client(queryOptions) Client(policies) Client(profiles) Client(protocolOptions)',
     cloud: 'secureConnectBundle=',
   },
   policies: [
-    ['custom', 'RoundRobinPolicy() AllowListPolicy() WhiteListPolicy() DefaultLoadBalancingPolicy(0)'],
+    ['custom', 'AllowListPolicy() WhiteListPolicy() DefaultLoadBalancingPolicy(0)'],
     ['default', 'DCAwareRoundRobinPolicy() DefaultLoadBalancingPolicy() defaultLoadBalancingPolicy()'],
+    ['basic', 'RoundRobinPolicy()'],
   ],
 }
 
@@ -112,6 +125,8 @@ export const gocql: Driver = {
   defaultLevel: 'QUORUM',
   defaultPolicy: 'basic',
   datacenterOption: 'DCAwareRoundRobinPolicy',
+  localPolicy: 'gocql.DCAwareRoundRobinPolicy("DC")',
+  serialOption: 'SerialConsistency',
   wrongDatacenter: 'The host filter will reject every node, so the session will not open.',
   neverRetries: true,
   places: {
@@ -123,7 +138,8 @@ export const gocql: Driver = {
       DataCenterHostFilter(0)`,
     level: 'cluster.Consistency= ClusterConfig(Consistency)',
     statementLevel: 'Consistency(0) SetConsistency(0) Cons= Consistency=',
-    serialLevel: 'SerialConsistency= SerialConsistency(0)',
+    serialLevel: 'cluster.SerialConsistency= ClusterConfig(SerialConsistency)',
+    statementSerialLevel: 'SerialConsistency= SerialConsistency(0)',
     policy: 'HostSelectionPolicy= HostFilter=',
   },
   policies: [
@@ -141,6 +157,8 @@ export const java4: Driver = {
   defaultLevel: 'LOCAL_ONE',
   defaultPolicy: 'default',
   datacenterOption: 'withLocalDatacenter',
+  localPolicy: 'withLocalDatacenter("DC")',
+  serialOption: 'setSerialConsistencyLevel',
   wrongDatacenter: 'Every request will fail with "No node was available to execute the query".',
   places: {
     session: 'CqlSession.builder() CqlSessionBuilder()',
@@ -149,7 +167,8 @@ export const java4: Driver = {
     datacenter: 'withLocalDatacenter(0) withLocalDatacenter(1) withString(LOAD_BALANCING_LOCAL_DATACENTER)',
     level: 'withString(REQUEST_CONSISTENCY)',
     statementLevel: 'setConsistencyLevel(0) consistencyLevel(0) @Consistency(0) @Consistency(value) consistencyLevel=',
-    serialLevel: 'setSerialConsistencyLevel(0) serialConsistencyLevel(0) withString(REQUEST_SERIAL_CONSISTENCY)',
+    serialLevel: 'withString(REQUEST_SERIAL_CONSISTENCY)',
+    statementSerialLevel: 'setSerialConsistencyLevel(0) serialConsistencyLevel(0)',
     policy: `withNodeFilter(0) withNodeDistanceEvaluator(0) withClass(LOAD_BALANCING_POLICY_CLASS)
       withString(LOAD_BALANCING_POLICY_CLASS) withInt(LOAD_BALANCING_DC_FAILOVER_MAX_NODES_PER_REMOTE_DC)`,
     options: 'withConfigLoader(0)',
@@ -157,11 +176,15 @@ export const java4: Driver = {
   },
 }
 
-/** Whether its configuration classes have a default datacenter depends on the version. */
 const springData: Driver = {
   ...java4,
   imports: /import (?:static )?org\.springframework\.data\.cassandra\./g,
   defaultPolicy: 'inferring',
+  baseClasses: [
+    'AbstractCassandraConfiguration',
+    'AbstractReactiveCassandraConfiguration',
+    'AbstractSessionConfiguration',
+  ],
   places: {
     ...java4.places,
     session: `${java4.places.session} CqlSessionFactoryBean() .getKeyspaceName()`,
@@ -179,6 +202,7 @@ const java3: Driver = {
   imports: /import (?:static )?com\.datastax\.driver\./g,
   defaultPolicy: 'inferring',
   datacenterOption: 'withLocalDc',
+  localPolicy: 'DCAwareRoundRobinPolicy.builder().withLocalDc("DC").build()',
   wrongDatacenter: 'The driver will ignore every node, and fail with NoHostAvailableException.',
   places: {
     session: 'cluster.builder()',
@@ -186,8 +210,10 @@ const java3: Driver = {
     port: 'withPort(0)',
     keyspace: 'cluster.connect(0)',
     datacenter: 'withLocalDc(0) DCAwareRoundRobinPolicy(0)',
+    level: 'QueryOptions.setConsistencyLevel(0)',
     statementLevel: java4.places.statementLevel!,
-    serialLevel: java4.places.serialLevel!,
+    serialLevel: 'QueryOptions.setSerialConsistencyLevel(0)',
+    statementSerialLevel: java4.places.statementSerialLevel!,
     policy: 'withLoadBalancingPolicy(0)',
   },
   policies: [

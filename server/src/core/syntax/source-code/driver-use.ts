@@ -1,15 +1,23 @@
-/** Finds the settings that a source file gives to a Cassandra driver. */
+/** Finds the settings and statements that a source file gives to a Cassandra driver. */
+
 import { memoize } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import {
   type Code,
+  type CodeArgument,
   createCode,
+  findLastGroup,
   findPlainString,
+  joinTokens,
   listCodeArguments,
   listItems,
   type TokenRange,
 } from './call-arguments.ts'
+import { findStatements, findStatementsOfLevel, type StatementPlace } from './code-statements.ts'
+import { isConditional } from './conditions.ts'
+import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts'
 import {
   type Driver,
   type DriverPolicy,
@@ -19,6 +27,8 @@ import {
   unreadDrivers,
 } from './driver-table.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages.ts'
+import { listLooseLevels, readLevelName } from './level-names.ts'
+import { mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
 
 export interface CodeValue {
@@ -27,17 +37,30 @@ export interface CodeValue {
   readonly span: Span
   /** The contents of a string, a number, or a consistency level as CQL spells it. Undefined if it is computed. */
   readonly literal?: Located<string> | undefined
+  /** The environment variable that supplies the value. `literal` is then its default. */
+  readonly variable?: string | undefined
   /** The port that is written beside a host. */
   readonly port?: CodeValue | undefined
+}
+
+export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
+  readonly span: Span
+  /** The spans of the values that set its levels. */
+  readonly levels: readonly Span[]
 }
 
 export interface DriverUse {
   readonly name: string
   /** The import. */
   readonly span: Span
+  /** The file imports no driver, so it may have nothing to do with one. It has only levels and statements. */
+  readonly isIndirect?: true
   /** Undefined if its settings are not read. */
   readonly driver: Driver | undefined
   readonly values: readonly CodeValue[]
+  readonly statements: readonly CodeStatement[]
+  /** Where the file extends one of the driver's `baseClasses`. */
+  readonly baseClass?: Span | undefined
   /** Undefined if the file chooses none. */
   readonly policy: DriverPolicy | undefined
 }
@@ -55,19 +78,28 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
   const language = detectProgrammingLanguage(file.path)
   if (!language) return findDriverDependency(file)
   const mentioned = listImported(file.text, language)
-  if (mentioned.length === 0) return undefined
+  if (mentioned.length === 0 && !mentionsRequests(file.text)) return undefined
   const tokens = tokenizeSourceCode(file.text, language)
+  const code = { ...createCode(file.text, tokens), file, language }
   const starts = new Set(tokens.map(({ start }) => start))
   for (const { name, imports } of mentioned) {
     const match = [...file.text.matchAll(imports)].find(({ index }) => starts.has(index))
     if (!match) continue
     const driver = drivers.find(candidate => candidate.imports === imports)
     const span = createSpan(file, match.index, match.index + match[0].length)
-    const settings = driver && readSettings({ ...createCode(file.text, tokens), file }, driver)
-    return { name, span, driver, values: [], policy: undefined, ...settings }
+    return { name, span, driver, ...(driver ? readCode(code, driver, true) : nothingRead) }
   }
-  return undefined
+  const driver = drivers.find(({ languages }) => languages.includes(language))
+  const read = driver ? readCode(code, driver, false) : nothingRead
+  const [first] = [...read.values, ...read.statements]
+  return first && { name: driver!.name, span: first.span, driver, isIndirect: true, ...read }
 })
+
+type CodeContents = Pick<DriverUse, 'values' | 'statements' | 'policy' | 'baseClass'>
+
+const nothingRead: CodeContents = { values: [], statements: [], policy: undefined }
+
+export const isLevelSetting = ({ setting }: Pick<CodeValue, 'setting'>): boolean => /level$/i.test(setting)
 
 export const isDependencyList = (path: string): boolean => driverDependencies.has(baseName(path))
 
@@ -75,11 +107,12 @@ export function findDriverDependency(file: SourceFile): DriverUse | undefined {
   const { name, pattern } = driverDependencies.get(baseName(file.path)) ?? {}
   const start = pattern ? file.text.search(pattern) : -1
   if (name === undefined || start < 0) return undefined
-  return { name, span: createSpan(file, start, start), driver: undefined, values: [], policy: undefined }
+  return { name, span: createSpan(file, start, start), driver: undefined, ...nothingRead }
 }
 
 interface CodeFile extends Code {
   readonly file: SourceFile
+  readonly language: ProgrammingLanguage
 }
 
 const splitPlaces = (places: string): readonly string[] => places.split(/\s+/)
@@ -87,50 +120,133 @@ const splitPlaces = (places: string): readonly string[] => places.split(/\s+/)
 const toSpan = ({ file, tokens }: CodeFile, { first, end }: TokenRange): Span =>
   createSpan(file, tokens[first]!.start, tokens[end - 1]!.end)
 
-function readSettings(code: CodeFile, { places, policies = [] }: Driver): Pick<DriverUse, 'values' | 'policy'> {
+/** The key of the Python driver's default execution profile. */
+const defaultProfilePlace = 'EXEC_PROFILE_DEFAULT='
+
+function readCode(code: CodeFile, driver: Driver, importsDriver: boolean): CodeContents {
+  const { places, policies = [], baseClasses = [] } = driver
   const settings = new Map(
     Object.entries(places).flatMap(([setting, list]) =>
       splitPlaces(list).map(place => [place, setting as DriverSetting]),
     ),
   )
-  const requested = new Set([...settings.keys(), ...policies.flatMap(([, list]) => splitPlaces(list))])
+  const requested = new Set([
+    ...settings.keys(),
+    ...policies.flatMap(([, list]) => splitPlaces(list)),
+    defaultProfilePlace,
+  ])
   const found = listCodeArguments(code, requested).filter(
     range => range.end > range.first && !/^(?:None|null|nil|undefined|0|""|'')$/.test(getSpanText(toSpan(code, range))),
   )
-  const values = found.flatMap(range => {
+  const session = found.find(({ place }) => settings.get(place) === 'session')
+  const profile = found.find(({ place }) => place === defaultProfilePlace)
+  const placed = found.flatMap(range => {
     const setting = settings.get(range.place)
-    return setting ? readValues(code, setting, range) : []
+    if (!setting) return []
+    const narrow = statementSettings[setting]
+    const values = readValues(
+      code,
+      narrow && !isSessionDefault(code, range, session, profile) ? narrow : setting,
+      range,
+    )
+    return values
+      .filter(value => importsDriver || (isLevelSetting(value) && value.literal))
+      .map(value => ({ value, range }))
   })
+  const all = [...placed, ...readLooseLevels(code, placed, importsDriver)]
+  const values = all.map(({ value }) => value)
   const used = new Set(found.map(({ place }) => place))
   const named = policies.find(([, list]) => splitPlaces(list).some(place => used.has(place)))?.[0]
-  return { values, policy: named ?? (values.some(({ setting }) => setting === 'policy') ? 'custom' : undefined) }
+  const base = code.tokens.find(
+    ({ text }, index) => baseClasses.includes(text) && /(?:extends|:)$/.test(readLineBefore(code, index)),
+  )
+  return {
+    values,
+    statements: readStatements(code, all, importsDriver),
+    policy: named ?? (values.some(({ setting }) => setting === 'policy') ? 'custom' : undefined),
+    baseClass: base && createSpan(code.file, base.start, base.end),
+  }
+}
+
+const statementSettings: Partial<Record<DriverSetting, DriverSetting>> = {
+  level: 'statementLevel',
+  serialLevel: 'statementSerialLevel',
+}
+
+/** A level under a condition, or in a named execution profile, leaves the default in force. */
+function isSessionDefault(
+  code: CodeFile,
+  level: CodeArgument,
+  session: TokenRange | undefined,
+  profile: TokenRange | undefined,
+): boolean {
+  const { source, tokens } = code
+  if (session && isConditional(source, tokens[level.first]!.start, tokens[session.first]!.start)) return false
+  if (!level.place.startsWith('ExecutionProfile(')) return true
+  if (!profile) return source.includes(defaultProfilePlace.slice(0, -1))
+  const call = resolveValue(code, profile)
+  return !joinTokens(code, call).includes('ExecutionProfile(') || (call.first <= level.first && level.end <= call.end)
+}
+
+interface PlacedValue {
+  readonly value: CodeValue
+  readonly range: TokenRange
+}
+
+function readLooseLevels(
+  code: CodeFile,
+  placed: readonly PlacedValue[],
+  importsDriver: boolean,
+): readonly PlacedValue[] {
+  const explained = placed
+    .filter(({ value }) => isLevelSetting(value) && value.literal)
+    .flatMap(({ range }) => [range, resolveValue(code, range)])
+  return listLooseLevels(code, explained, importsDriver).map(({ level, ...range }) => {
+    const span = toSpan(code, range)
+    const setting = level?.endsWith('SERIAL') ? 'statementSerialLevel' : 'statementLevel'
+    return { range, value: { setting, span, literal: level === undefined ? undefined : located(level, span) } }
+  })
+}
+
+function readStatements(
+  code: CodeFile,
+  placed: readonly PlacedValue[],
+  importsDriver: boolean,
+): readonly CodeStatement[] {
+  const places = findStatements(code, code.language, importsDriver)
+  const levels = new Map<StatementPlace, Span[]>()
+  for (const { value, range } of placed.filter(({ value }) => Object.values(statementSettings).includes(value.setting)))
+    for (const place of findStatementsOfLevel(code, places, range.first)) addToGroup(levels, place, value.span)
+  return [...places.values()].map(place => {
+    const { index, ...statement } = place
+    const { start, end } = place.string ?? code.tokens[index]!
+    return { ...statement, span: createSpan(code.file, start, end), levels: levels.get(place) ?? [] }
+  })
 }
 
 function readValues(code: CodeFile, setting: DriverSetting, range: TokenRange): readonly CodeValue[] {
   const span = toSpan(code, range)
-  if (setting === 'hosts') return readHosts(code, range, 0)
-  if (setting === 'options') return /^[[{]/.test(getSpanText(span)) ? [] : [{ setting, span }]
-  const literal = /level$/i.test(setting) ? readLevel(span) : readLiteral(code, range)
-  return [{ setting, span, literal }]
+  if (setting === 'hosts') return readHosts(code, range, 0).map(host => ({ ...host, span }))
+  const value = resolveValue(code, range)
+  if (setting === 'options') {
+    const text = joinTokens(code, value)
+    const isWritten = /^[[{]/.test(text) && (value.first === range.first || !/\.\.\.|\*\*/.test(text))
+    return isWritten ? [] : [{ setting, span }]
+  }
+  if (!isLevelSetting({ setting })) return [{ setting, span, ...readLiteral(code, value) }]
+  const level = readLevelName(code, value)
+  const literal = level === undefined ? undefined : located(level, toSpan(code, value))
+  return [{ setting, span, literal, variable: value.variable }]
 }
 
-function readLiteral(code: CodeFile, range: TokenRange): Located<string> | undefined {
-  const { tokens, file } = code
-  // Java names a keyspace with `CqlIdentifier.fromCql("shop")`.
-  const isIdentifier = range.end - range.first === 6 && tokens[range.first + 2]!.text === 'fromCql'
-  if (!isIdentifier && range.end - range.first !== 1) return undefined
-  const token = tokens[range.first + (isIdentifier ? 4 : 0)]!
-  const contents = /^\d{1,5}$/.test(token.text) ? token : findPlainString(token)
-  const span = contents && createSpan(file, contents.start, contents.end)
-  return span && located(getSpanText(span), span)
-}
-
-/** `ConsistencyLevel.LOCAL_ONE`, `gocql.LocalOne`, `types.consistencies.localOne` or `"LOCAL_ONE"`. */
-const levelPattern = /^(?:"|[\w.]{0,99}(?:ConsistencyLevel|CL|consistencies|gocql)\.)(\w{1,12})(?:"|\.name\(\))?$/
-
-function readLevel(span: Span): Located<string> | undefined {
-  const name = levelPattern.exec(getSpanText(span))?.[1]
-  return name === undefined ? undefined : located(name.replace(/([a-z])([A-Z])/g, '$1_$2').toUpperCase(), span)
+function readLiteral(
+  { tokens, file }: CodeFile,
+  { first, end, variable }: ResolvedValue,
+): Pick<CodeValue, 'literal' | 'variable'> {
+  const token = end - first === 1 ? tokens[first] : undefined
+  const contents = /^\d{1,5}$/.test(token?.text ?? '') ? token : findPlainString(token)
+  const span = contents && contents.end > contents.start ? createSpan(file, contents.start, contents.end) : undefined
+  return { literal: span && located(getSpanText(span), span), variable }
 }
 
 /** What may precede the brackets of a literal list or address. */
@@ -138,20 +254,22 @@ const hostListPattern =
   /^(?:|\[\]string|(?:List|Set)\.of|Arrays\.asList|Collections\.singleton(?:List)?|listOf|(?:new )?InetSocketAddress(?:\.createUnresolved)?)$/
 const maxListDepth = 3
 
-function readHosts(code: CodeFile, range: TokenRange, depth: number): readonly CodeValue[] {
-  if (range.end === range.first) return []
-  const span = toSpan(code, range)
-  const value: CodeValue = { setting: 'hosts', span, literal: readLiteral(code, range) }
-  let open = range.first
-  while (open < range.end && code.closing.get(open) !== range.end - 1) open = (code.closing.get(open) ?? open) + 1
-  if (open >= range.end || depth > maxListDepth) return [value]
-  const prefix = code.source.slice(span.start, code.tokens[open]!.start)
-  if (!hostListPattern.test(prefix)) return [value]
+function readHosts(code: CodeFile, written: TokenRange, depth: number): readonly Omit<CodeValue, 'span'>[] {
+  const range = resolveValue(code, written)
+  const value = { setting: 'hosts', ...readLiteral(code, range) } as const
+  const open = findLastGroup(code, range)
+  if (open === undefined || depth > maxListDepth) return [value]
+  const prefix = code.source.slice(code.tokens[range.first]!.start, code.tokens[open]!.start)
   const items = listItems(code, open).filter(({ first, end }) => end > first)
   const [host, port] = items
-  const isPair = prefix.includes('InetSocketAddress') || (depth > 0 && prefix === '')
-  if (!isPair) return items.flatMap(item => readHosts(code, item, depth + 1))
-  return [
-    host && port ? { ...value, literal: readLiteral(code, host), port: readValues(code, 'port', port)[0] } : value,
-  ]
+  if (!host || !hostListPattern.test(prefix)) return [value]
+  if (prefix.includes('InetSocketAddress') || (depth > 0 && prefix === ''))
+    return [
+      port
+        ? { ...value, ...readLiteral(code, resolveValue(code, host)), port: readValues(code, 'port', port)[0] }
+        : value,
+    ]
+  return items
+    .flatMap(item => readHosts(code, item, depth + 1))
+    .map(item => ({ ...item, variable: range.variable ?? item.variable }))
 }

@@ -32,8 +32,11 @@ interface Parser {
   parts: StringLiteralPart[]
 }
 
-export function findSourceCodeStrings(text: string, language: ProgrammingLanguage): readonly SourceCodeString[] {
-  const tokens = tokenizeSourceCode(text, language)
+export function findSourceCodeStrings(
+  text: string,
+  language: ProgrammingLanguage,
+  tokens = tokenizeSourceCode(text, language),
+): readonly SourceCodeString[] {
   const parser: Parser = { text, language, tokens, ...matchBrackets(tokens), index: 0, parts: [] }
   const expressions: SourceCodeString[] = []
   const consumed = new Set<number>()
@@ -44,6 +47,18 @@ export function findSourceCodeStrings(text: string, language: ProgrammingLanguag
     expressions.push(expression)
   }
   return expressions
+}
+
+/** Functions that print, log, throw or compare a string. They do not execute it. */
+const nonExecutingCallees: readonly RegExp[] = [
+  /(?:^|\.)_?(?:log|logger|logging|logrus|slog|console)\./i,
+  /(?:^|\.)(?:f?print(?:f|ln)?|echo|log|panic|(?:trace|debug|info|warn|warning|error|fatal)(?:f|ln)?)$/i,
+  /(?:^|\.)Log(?:Trace|Debug|Information|Warning|Error|Critical)$|(?:Exception|Error)$|^errors\./,
+  /(?:^|\.)(?:assert\w{0,30}|expect|equals|equalsIgnoreCase|contains|includes|startsWith|indexOf|compile)$/i,
+]
+
+export function mayBeExecuted({ isDocstring, callee = '' }: SourceCodeString): boolean {
+  return !isDocstring && !nonExecutingCallees.some(pattern => pattern.test(callee))
 }
 
 const isOpening = (text: string): boolean => text === '(' || text === '[' || text === '{'

@@ -1,0 +1,57 @@
+/** Ties a client whose hosts the files leave open to the cluster that a reader would choose. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
+import type { Node } from '../node/node.ts'
+import type { ObservedCluster } from '../observed/observed.ts'
+import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
+import type { Client } from './client.ts'
+import { isLocalHost, mayUseNodes } from './contact-nodes.ts'
+
+interface CandidateCluster {
+  readonly nodes: readonly Node[]
+  readonly schemas: readonly ParsedCql[] | undefined
+  readonly saved: ObservedCluster | undefined
+}
+
+const listKeyspaces = ({ schemas = [], saved }: CandidateCluster): readonly string[] => [
+  ...schemas.flatMap(listCreatedKeyspaces).map(({ text }) => text),
+  ...(saved?.keyspaces ?? []).map(({ name }) => name.value),
+]
+
+/**
+ * A default of `localhost` is for a developer's machine. Any other host names another cluster. A packaged application
+ * that creates its keyspace would supply replication, and an assumption may only add requests.
+ */
+function hasOpenHosts({ contactPoints, hasUnknownContactPoints, dialsItself, schemas = [] }: Client): boolean {
+  if (dialsItself || schemas.length > 0 || !contactPoints.every(({ host }) => isLocalHost(host))) return false
+  return hasUnknownContactPoints || contactPoints.some(({ unlessVariable }) => unlessVariable !== undefined)
+}
+
+/** Returns the same copy each time, so that an unchanged cluster keeps its identity. */
+export const toAssumedClient = memoize((client: Client): Client => ({ ...client, isClusterAssumed: true }))
+
+/** Returns the only cluster, or the only one that has the client's keyspace. */
+function findAssumedCluster(
+  client: Client,
+  clusters: readonly CandidateCluster[],
+  configs: ProjectConfigIndex,
+): CandidateCluster | undefined {
+  if (!hasOpenHosts(client)) return undefined
+  const keyspace = knownValue(client.keyspace) ?? ''
+  const [only, second] =
+    clusters.length > 1 ? clusters.filter(cluster => listKeyspaces(cluster).includes(keyspace)) : clusters
+  return only && !second && mayUseNodes(client, only.nodes, configs) ? only : undefined
+}
+
+/** Lists the clients that are assumed for each of the clusters. */
+export function listAssumedClients(
+  clients: readonly Client[],
+  clusters: readonly CandidateCluster[],
+  configs: ProjectConfigIndex,
+): readonly (readonly Client[])[] {
+  const chosen = clients.map(client => findAssumedCluster(client, clusters, configs))
+  return clusters.map(cluster => clients.filter((_, index) => chosen[index] === cluster))
+}

@@ -1,0 +1,76 @@
+/** Reports a client at a local consistency level that picks its coordinators in every datacenter. */
+
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
+import type { Client } from '../../model/client/client.ts'
+import { listContactDatacenters, usesEveryDatacenter } from '../../model/client/client-routing.ts'
+import { defineRule } from '../rule.ts'
+import { checkClients, locateSetting } from '../shared/client-checks.ts'
+
+export default defineRule({
+  id: 'client/remote-coordinators',
+  scope: 'cluster',
+  effects: ['breaks-later', 'informs'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'local consistency level without a datacenter-aware policy',
+  description:
+    'Reports a client that uses a local consistency level, but sends its requests to the nodes of every datacenter.',
+  rationale: joinParagraphs(
+    joinSentences(
+      "A local level counts the replicas in the coordinator's datacenter, wherever the client is.",
+      'With round robin, one datacenter may confirm a write and another answer the next read, which then misses it.',
+    ),
+    'Round robin over all nodes is the default policy of gocql.',
+  ),
+  remedy: 'Use a datacenter-aware load balancing policy, and name the datacenter that is near the application.',
+  sources: ['Cassandra: ConsistencyLevel', 'Java driver: BasicLoadBalancingPolicy.computeNodeDistance'],
+  invalid: `
+#- cluster: 2x3
+#- app/db.py
+from cassandra.cluster import Cluster
+session = Cluster(['10.20.1.11', '10.20.1.12'], load_balancing_policy=RoundRobinPolicy()).connect()
+session.default_consistency_level = ConsistencyLevel.LOCAL_QUORUM
+#                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[client/remote-coordinators]: DCAware
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- app/db.py
+from cassandra.cluster import Cluster
+cluster = Cluster(['10.20.1.11', '10.20.1.12'], load_balancing_policy=RoundRobinPolicy())
+#                   ^^^^^^^^^^ info[client/remote-coordinators]: LOCAL_ONE
+`,
+  ],
+  valid: `
+#- cluster: 2x3
+#- app/db.py
+from cassandra.cluster import Cluster
+session = Cluster(['10.20.1.11', '10.20.1.12'], load_balancing_policy=DCAwareRoundRobinPolicy('dc1')).connect()
+session.default_consistency_level = ConsistencyLevel.LOCAL_QUORUM
+`,
+  check: cluster =>
+    checkClients(cluster, function* ({ client, name }) {
+      const levels = client.profiles
+        .filter(({ loadBalancing }) => usesEveryDatacenter(loadBalancing))
+        .flatMap(({ consistency, serialConsistency }) => [consistency, serialConsistency])
+        .flatMap(level => (level.kind === 'known' && isLocalLevel(level.value) ? level : []))
+      const level = levels.find(({ span }) => span) ?? levels[0]
+      if (!level || cluster.datacenters.length < 2) return
+      const [contacted = 'NAME', second] = listContactDatacenters(cluster, client)
+      yield {
+        span: locateSetting(client, level),
+        effect: level.span ? 'breaks-later' : 'informs',
+        basis: [level],
+        headline: text`${name} picks coordinators in every datacenter, so ${level.value} is not local`,
+        detail: 'Its requests will cross datacenters, and a read may miss a write that another datacenter confirmed.',
+        help: advisePolicy(client, second === undefined ? contacted : 'NAME'),
+      }
+    }),
+})
+
+function advisePolicy({ format, driver }: Client, datacenter: string): string {
+  if (format !== 'code') return "Set the local datacenter in the client's configuration"
+  return `Use a datacenter-aware policy, such as ${code(driver!.localPolicy.replace(/\bDC\b/, () => datacenter))}`
+}

@@ -1,0 +1,180 @@
+/** Finds the statements that source code sends, as strings or through a mapper, and the levels that are set on each. */
+import { type Code, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
+import { isConditional } from './conditions.ts'
+import { findAssignment, listUses } from './constants.ts'
+import type { ProgrammingLanguage } from './languages.ts'
+import { findSourceCodeStrings, mayBeExecuted, type SourceCodeString } from './string-expressions.ts'
+
+export type StatementForm = 'transaction' | 'batch'
+
+export interface StatementPlace {
+  /** Its first token. */
+  readonly index: number
+  /** Undefined if a mapper or a query builder writes the text. */
+  readonly string?: SourceCodeString
+  /** What the code shows about a statement whose text cannot be parsed. */
+  readonly form?: StatementForm | undefined
+}
+
+/** By the index of the first token. */
+export type StatementPlaces = ReadonlyMap<number, StatementPlace>
+
+const queryPattern = /^[\s|]{0,200}(?:select|insert\s{1,99}into|update|delete|begin|use)\s/i
+const writePattern = /\b(?:insert\s{1,99}into|where)\s/i
+const conditionPattern = /[\s)?]if\s{1,99}(?:(?:not\s{1,99})?exists\b|[\w".[\]']{1,99}\s{0,9}(?:[=<>!]|in\b))/i
+/** A condition that is appended to a statement. */
+const fragmentPattern = /^ {1,9}if (?:not )?exists;?$/i
+
+/** A text search, for files and strings that are not parsed. */
+export const mentionsCondition = (text: string): boolean => conditionPattern.test(text) && writePattern.test(text)
+
+/** Each pattern matches a name with the two tokens after it. Names that other libraries have too need the import. */
+const mapperForms: readonly { form: StatementForm; pattern: RegExp; needsImport?: true }[] = [
+  { form: 'transaction', pattern: /^(?:if_not_exists|if_exists|iff|ifNotExists|withIf(?:Not)?Exists)\(/ },
+  { form: 'transaction', pattern: /^(?:Map)?(?:Scan|ExecuteBatch|Exec)CAS(?:Context|Release)?\(/ },
+  { form: 'transaction', pattern: /^if(?:Not)?Exists[:=]true$/ },
+  {
+    form: 'transaction',
+    pattern: /^(?:ifExists|ifColumn|ifCondition|ifRaw|if_|onlyIf)\(|^customIfClause=/,
+    needsImport: true,
+  },
+  {
+    form: 'batch',
+    pattern: /^(?:BatchStatement|BatchQuery|batch|batchOps)\(|^(?:LoggedBatch|LOGGED)[,)]/,
+    needsImport: true,
+  },
+]
+
+/** A schema change has `IF NOT EXISTS` too, and only a logged batch needs more than its writes. */
+const otherMeanings: { readonly [F in StatementForm]: RegExp } = {
+  transaction:
+    /(?:create|drop|alter|add)_?(?:keyspace|table|index|type|column|materialized|schema|extension|constraint)|SchemaBuilder|Specification/i,
+  batch: /unlogged|counter|logged:false|^(?:def|func|async)/i,
+}
+
+function readPart(source: string, part: SourceCodeString['parts'][number]): string {
+  if (part.kind === 'escape') return part.value
+  return part.kind === 'text' ? source.slice(part.start, part.end) : 'value'
+}
+
+export function findStatements(code: Code, language: ProgrammingLanguage, importsDriver: boolean): StatementPlaces {
+  const { source, tokens } = code
+  const indexes = new Map(tokens.map(({ start }, index) => [start, index]))
+  const places = new Map<number, StatementPlace>()
+  for (const string of findSourceCodeStrings(source, language, tokens).filter(mayBeExecuted)) {
+    const index = indexes.get(string.start)!
+    const text = string.parts.map(part => readPart(source, part)).join('')
+    if (queryPattern.test(text)) {
+      const isTransaction = !/^[\s|]{0,200}(?:select|use)/i.test(text) && mentionsCondition(text)
+      places.set(index, { index, string, form: isTransaction ? 'transaction' : undefined })
+    } else if (
+      fragmentPattern.test(text) &&
+      writePattern.test(source.slice(Math.max(0, string.start - 500), string.start))
+    )
+      places.set(index, { index, form: 'transaction' })
+  }
+  for (const index of tokens.keys()) {
+    const form = findMapperForm(code, index, importsDriver)
+    if (!form) continue
+    const isKnown =
+      form === 'transaction' && findStatementsAround(code, places, index).some(place => place.form === form)
+    if (!isKnown) places.set(index, { index, form })
+  }
+  return places
+}
+
+function findMapperForm(code: Code, index: number, importsDriver: boolean): StatementForm | undefined {
+  if (!/if|CAS|batch|logged/i.test(getText(code, index))) return undefined
+  const text = joinTokens(code, { first: index, end: index + 3 })
+  const { form } =
+    mapperForms.find(({ pattern, needsImport }) => pattern.test(text) && (importsDriver || !needsImport)) ?? {}
+  if (!form || /^\w{1,30}\(false$/i.test(text)) return undefined
+  const whole = listExpressions(code, index).at(-1)!
+  const context = [whole, findValueOfName(code, whole.first) ?? whole].map(range => joinTokens(code, range))
+  return context.some(part => otherMeanings[form].test(part)) ? undefined : form
+}
+
+/** These limits keep the work for one level constant. */
+const maxExpressionTokens = 300
+const maxNames = 3
+const maxNesting = 6
+
+/** Lists the arguments and items that contain a token, from the innermost to the whole statement of the program. */
+function listExpressions(code: Code, index: number): readonly TokenRange[] {
+  const ranges: TokenRange[] = []
+  for (let inner = index; ranges.length < maxNesting; inner = code.enclosing[inner]!) {
+    const open = code.enclosing[inner]!
+    const isBlock = open < 0 || (getText(code, open) === '{' && !/^[(,=:[]$/.test(getText(code, open - 1)))
+    let first = inner
+    while (first > open + 1 && inner - first < maxExpressionTokens && !startsItem(code, first, open, isBlock)) first--
+    ranges.push({ first, end: Math.min(readValue(code, inner).end, inner + maxExpressionTokens) })
+    if (isBlock) break
+  }
+  return ranges
+}
+
+function startsItem(code: Code, index: number, open: number, isBlock: boolean): boolean {
+  const { startsLine, kind } = code.tokens[index]!
+  if (code.enclosing[index - 1] !== open || code.enclosing[index] !== open) return false
+  const before = getText(code, index - 1)
+  const continuesLine = /^[.=+]$/.test(before) || (getText(code, index).startsWith('@') && before === ')')
+  return /^[,;]$/.test(before) || (isBlock && startsLine && kind !== 'symbol' && !continuesLine)
+}
+
+/** Returns the last value that a name was given, or its only one. */
+function findValueOfName(code: Code, index: number): TokenRange | undefined {
+  const uses = listUses(code, index)
+  const values = uses.flatMap(use => findAssignment(code, use) ?? [])
+  const value = values.findLast(({ end }) => end <= index) ?? (values.length === 1 ? values[0] : undefined)
+  // A string that is sent from several places may have another level in each.
+  const isShared = value && code.tokens[value.first]?.kind === 'string' && uses.length > 2 * values.length
+  return isShared || findAssignment(code, index) ? undefined : value
+}
+
+/** Lists the statements in a range, or else those of the first name in it that holds any. */
+function findStatementsIn(
+  code: Code,
+  places: StatementPlaces,
+  range: TokenRange,
+  { seen, depth }: { readonly seen: Set<string>; readonly depth: number },
+): readonly StatementPlace[] {
+  const indexes = Array.from(
+    { length: Math.min(range.end - range.first, maxExpressionTokens) },
+    (_, i) => range.first + i,
+  )
+  const direct = indexes.flatMap(index => places.get(index) ?? [])
+  // A name that holds several statements does not show which one is meant.
+  if (direct.length > 0 || depth === maxNames) return depth > 0 && direct.length > 1 ? [] : direct
+  for (const index of indexes) {
+    const value =
+      seen.has(getText(code, index)) || seen.size > maxExpressionTokens ? undefined : findValueOfName(code, index)
+    const found = value
+      ? findStatementsIn(code, places, value, { seen: seen.add(getText(code, index)), depth: depth + 1 })
+      : []
+    if (found.length > 0) return found
+  }
+  return []
+}
+
+function findStatementsAround(code: Code, places: StatementPlaces, index: number): readonly StatementPlace[] {
+  const seen = new Set<string>()
+  for (const range of places.size > 0 ? listExpressions(code, index) : []) {
+    const found = findStatementsIn(code, places, range, { seen, depth: 0 })
+    if (found.length > 0) return found
+  }
+  return []
+}
+
+/** Lists the statements that always get the level at an index: beside it, or beside the name of its options. */
+export function findStatementsOfLevel(code: Code, places: StatementPlaces, index: number): readonly StatementPlace[] {
+  const open = code.enclosing[index]!
+  const isInOptions = getText(code, open) === '{' && getText(code, open - 1) === '='
+  const uses = isInOptions
+    ? listUses(code, open - 2).filter(use => findValueOfName(code, use)?.first === open)
+    : [index]
+  return uses.flatMap(use =>
+    findStatementsAround(code, places, use).filter(
+      place => !isConditional(code.source, code.tokens[use]!.start, code.tokens[place.index]!.start),
+    ),
+  )
+}

@@ -1,0 +1,143 @@
+/**
+ * Resolves a value as far as its own file shows it: through a name that is assigned once, a conversion, and a read of
+ * an environment variable with its default. It follows no call and no parameter.
+ */
+import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import {
+  type Code,
+  findLastGroup,
+  getText,
+  joinTokens,
+  listItems,
+  readString,
+  readValue,
+  type TokenRange,
+} from './call-arguments.ts'
+
+/** With a variable, the range is its default, or else the expression that reads it. */
+export interface ResolvedValue extends TokenRange {
+  readonly variable?: string | undefined
+}
+
+/** These limits keep the work for one value constant. */
+const maxSteps = 8
+const maxUses = 200
+const maxLineTokens = 24
+
+const indexWords = memoize(({ tokens }: Code) => groupBy([...tokens.keys()], index => tokens[index]!.text))
+
+/** Lists the places where the name at an index occurs. */
+export function listUses(code: Code, index: number): readonly number[] {
+  const uses = code.tokens[index]?.kind === 'word' ? indexWords(code).get(getText(code, index))! : []
+  return uses.length > maxUses ? [] : uses
+}
+
+/** Returns the tokens between the start of a line or statement and an index, with spaces between them. */
+export function readLineBefore(code: Code, index: number): string {
+  let first = index
+  while (
+    first > 0 &&
+    index - first < maxLineTokens &&
+    !code.tokens[first]!.startsLine &&
+    getText(code, first - 1) !== ';'
+  )
+    first--
+  return joinTokens(code, { first, end: index }, ' ')
+}
+
+/** Returns the value in `name = x`, `name := x`, `name: Type = x` or Go's `name string = x`. */
+export function findAssignment(code: Code, index: number): TokenRange | undefined {
+  const open = code.enclosing[index]!
+  if (getText(code, open) === '(' && !/^(?:const|var)$/.test(getText(code, open - 1))) return undefined
+  for (let next = index + 1; next < index + 9 && code.tokens[next]?.startsLine === false; next++) {
+    if (getText(code, next) !== '=') continue
+    const isTyped = /^(?:|string|:[\w.<>[\]?]{0,99})$/.test(joinTokens(code, { first: index + 1, end: next }))
+    return isTyped && !/^[=>]$/.test(getText(code, next + 1)) ? readValue(code, next + 1) : undefined
+  }
+  return undefined
+}
+
+/** Checks for a parameter, a loop variable, an import, an edit, or a field that a framework may fill. */
+function mayGetOtherValue(code: Code, index: number): boolean {
+  const before = readLineBefore(code, index)
+  const after = joinTokens(code, { first: index + 1, end: index + 3 })
+  if (/^(?:\+=|=>|->|\.(?:append|extend|push|add|addAll|update)$)/.test(after)) return true
+  if (/\b(?:for|as|lambda|for \( \w{1,30})$|\bimport\b|&$/.test(before)) return true
+  if (findAssignment(code, index))
+    return (
+      before.endsWith(',') || (/\b(?:private|protected)\b/.test(before) && !/\b(?:final|val|readonly)\b/.test(before))
+    )
+  const inner = code.enclosing[index]!
+  const open = getText(code, inner - 1) === '(' ? inner - 1 : inner
+  if (getText(code, open) !== '(' || getText(code, index - 1) === '=') return false
+  const head = readLineBefore(code, open).split(/[{=]/).at(-1)!
+  const close = code.closing.get(open) ?? open
+  const hasBody = /^(?:\{|=>|->|throws)/.test(joinTokens(code, { first: close + 1, end: close + 3 }))
+  return /\b(?:def|fun|func|function|class)\b/.test(head) || (hasBody && !/\b(?:if|while|try)\b/.test(head))
+}
+
+function resolveName(code: Code, range: TokenRange, steps: number): ResolvedValue | undefined {
+  if (!/^(?:(?:self|this)\.)?[A-Za-z_]\w{0,99}$/.test(joinTokens(code, range, ' ').replace(' . ', '.')))
+    return undefined
+  const uses = listUses(code, range.end - 1).filter(
+    index => getText(code, index - 1) !== '.' || /^(?:self|this)$/.test(getText(code, index - 2)),
+  )
+  const [value, second, third] = uses.flatMap(index => findAssignment(code, index) ?? [])
+  if (!value || third || uses.some(index => mayGetOtherValue(code, index))) return undefined
+  const resolved = resolveValue(code, value, steps)
+  if (!second) return resolved
+  // Go writes a default as `if name == "" { name = "x" }`.
+  const isDefault = joinTokens(code, { first: second.first - 6, end: second.first - 2 }) === '=="{'
+  return isDefault ? addDefault(resolved, resolveValue(code, second, steps)) : undefined
+}
+
+const addDefault = ({ variable }: Pick<ResolvedValue, 'variable'>, value: ResolvedValue): ResolvedValue | undefined =>
+  variable === undefined || value.variable !== undefined ? undefined : { ...value, variable }
+
+/** Resolves `a || b`, `a ?? b`, `a ?: b` and `a or b`. */
+function resolveAlternative(code: Code, { first, end }: TokenRange, steps: number): ResolvedValue | undefined {
+  for (let index = first; index < end; index = (code.closing.get(index) ?? index) + 1) {
+    const isWord = getText(code, index) === 'or'
+    if (!isWord && !['||', '??', '?:'].includes(getText(code, index) + getText(code, index + 1))) continue
+    const fallback = resolveValue(code, { first: index + (isWord ? 1 : 2), end }, steps)
+    return addDefault(resolveValue(code, { first, end: index }, steps), fallback) ?? { first, end }
+  }
+  return undefined
+}
+
+/** Functions that only change the type of their first argument. */
+const conversionPattern =
+  /^(?:int|str|Number|(?:Integer\.)?parseInt|strings\.Split|CqlIdentifier\.fromCql|gocql\.ParseConsistency|(?:Default)?ConsistencyLevel\.valueOf)$/
+/** `os.getenv`, `os.environ.get`, `System.getenv().getOrDefault`, and a program's own `getEnv`. */
+const isEnvironmentReader = (callee: string): boolean => /env/i.test(callee) && /^[\w.()]{1,60}$/.test(callee)
+
+function resolveCall(code: Code, range: TokenRange, steps: number): ResolvedValue | undefined {
+  const open = findLastGroup(code, range)
+  const [argument, second] = open === undefined ? [] : listItems(code, open)
+  if (open === undefined || !argument) return undefined
+  const callee = joinTokens(code, { first: range.first, end: open })
+  if (conversionPattern.test(callee) || (callee === '' && getText(code, open) === '(' && !second))
+    return resolveValue(code, argument, steps)
+  const string = argument.end === argument.first + 1 ? readString(code, argument.first) : undefined
+  if (callee.endsWith('.split') && string === ',') return resolveValue(code, { ...range, end: open - 2 }, steps)
+  if (!isEnvironmentReader(callee) || !/^[A-Za-z_]\w{0,99}$/.test(string ?? '')) return undefined
+  if (!second) return { ...range, variable: string }
+  const first = second.first + (getText(code, second.first + 1) === '=' ? 2 : 0)
+  return addDefault({ variable: string }, resolveValue(code, { ...second, first }, steps))
+}
+
+/** Returns the range itself if the file does not show more. */
+export function resolveValue(code: Code, { first, end }: TokenRange, steps = 0): ResolvedValue {
+  let last = end - 1
+  // Go's `hosts...`, and TypeScript's `host!` and `hosts?.split`.
+  while (last > first && /^[.!?]$/.test(getText(code, last))) last--
+  const range = { first, end: last + 1 }
+  if (steps > maxSteps || last < first) return range
+  if (joinTokens(code, { first, end: last }) === 'process.env.') return { ...range, variable: getText(code, last) }
+  const resolved =
+    resolveAlternative(code, range, steps + 1) ??
+    resolveCall(code, range, steps + 1) ??
+    resolveName(code, range, steps + 1)
+  return resolved && resolved.end > resolved.first ? resolved : range
+}
